@@ -3,6 +3,7 @@
 The conventions for pages are:
 
 - A `pactsim` line in an `sh` block, or in inline code, is a command. `STUDY` stands for the page's latest study.
+- A shell block has no comments, because zsh does not accept them when pasted.
 - A command name alone in inline code is a mention, and only its help is shown.
 - Inline code of the form `--set PATH=VALUE` is validated against the scenario `asian_nato`.
 - A block is a file if its first line is a comment with the file's name, or if it has `title="NAME"`.
@@ -83,6 +84,7 @@ PARSED_ONLY = (
 _BLOCK = re.compile(
     r'^```(?P<language>\w*)(?: title="(?P<title>[^"]+)")?\n(?P<text>.*?)^```$', re.MULTILINE | re.DOTALL
 )
+_SHELL_LANGUAGES = ("", "sh", "bash", "zsh", "shell", "console", "powershell", "bat")
 _FILE_NAME_COMMENT = re.compile(r"# ([\w/]+\.(?:py|yaml))\n")
 _STUDY_ID = re.compile(r"(?<=-)[0-9a-f]{8}\b")
 _SECONDS = re.compile(r"\b\d+ s\b")
@@ -106,8 +108,8 @@ class Example:
 
     @property
     def arguments(self) -> list[str]:
-        """A command's arguments, without the program's name and any comment."""
-        return shlex.split(self.text, comments=True)[1:]
+        """A command's arguments, without the program's name."""
+        return shlex.split(self.text)[1:]
 
 
 def read_page(name: str) -> str:
@@ -118,6 +120,12 @@ def read_page(name: str) -> str:
 def strip_fenced_blocks(page: str) -> str:
     """Return a page's prose."""
     return _BLOCK.sub("", page)
+
+
+def list_shell_lines(page: str) -> list[str]:
+    """Return the lines of a page's shell blocks, including blocks that name no language."""
+    blocks = [block["text"] for block in _BLOCK.finditer(page) if block["language"] in _SHELL_LANGUAGES]
+    return "".join(blocks).splitlines()
 
 
 def extract_examples(page: str) -> list[Example]:
