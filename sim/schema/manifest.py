@@ -115,6 +115,9 @@ class Manifest(ManifestBaseModel):
         facts: Static metadata for figures and baselines.
         format: File format of the tables.
         tables: The stored tables by name.
+        missing_tables: Names of the tables that were not computed because the command was interrupted.
+        generated_files: SHA-256 of each page and figure as it was written, by its path in the study's folder. It shows
+            whether the user has edited the file. Empty in studies of version 0.4.1 and earlier.
     """
 
     format_version: int = FORMAT_VERSION
@@ -144,6 +147,8 @@ class Manifest(ManifestBaseModel):
     facts: StudyReferenceData = Field(default_factory=StudyReferenceData)
     format: TableFormat = "parquet"
     tables: dict[str, ManifestTableEntry] = Field(default_factory=dict)
+    missing_tables: tuple[str, ...] = ()
+    generated_files: dict[str, str] = Field(default_factory=dict)
 
     @property
     def names(self) -> tuple[str, ...]:
