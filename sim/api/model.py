@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from copy import deepcopy
 from functools import partial
 from typing import Any, Self
@@ -10,6 +10,7 @@ from typing import Any, Self
 from mesa import DataCollector
 
 from sim.api.mesa_arguments import convert_mesa_rng_to_seed, make_mesa_scenario, merge_mesa_scenario_arguments
+from sim.api.options import collect_overrides, format_overrides_as_set_args
 from sim.model.country import Country
 from sim.model.custom_rules import overrides_method
 from sim.model.draws import RandomDraws
@@ -19,7 +20,7 @@ from sim.model.parameters import ParameterValues
 from sim.model.recorder import COUNTRY_COLUMNS, THEATRE_COLUMNS
 from sim.model.rule_warnings import warn_once_per_rule
 from sim.scenario.input_warnings import describe_scenario_warnings
-from sim.scenario.loader import ScenarioSource
+from sim.scenario.loader import ScenarioSource, load_scenario
 from sim.scenario.models import ScenarioFileSchema
 from sim.schema.tables import RUN_TABLES
 from sim.simulation.factory import load_scenario_as_model_factory
@@ -71,6 +72,7 @@ class PactModel(MesaBatchModel):
             world: The index of the world, which is `replicate` in tables; by default 0.
             country: A subclass of `Country` with custom decision rules.
             **sets: Scenario overrides, such as `**{"countries.JPN.hub_trust": 0.3}`. `mesa.batch_run` can vary them.
+                `sets=` and `countries=` are also accepted as in `sim.run`, and are applied first.
         """
         if source is not None and "scenario" in sets:
             raise TypeError("the scenario was given both by position and as `scenario=`")
@@ -86,11 +88,12 @@ class PactModel(MesaBatchModel):
             raise ValueError("pass either rng or seed, not both")
         self.world = _validate_world_index(overrides.pop("world", 0))
 
-        factory = load_scenario_as_model_factory(scenario, None, overrides)
+        assignments = _collect_assignments(overrides)
+        factory = load_scenario_as_model_factory(load_scenario(scenario, assignments), None, {})
         for line in describe_scenario_warnings(factory.scenarios, factory.evidence):
             warn_once_per_rule(rule, line)
         self.seed: int = factory.scenarios[0].seed
-        is_random = not seeds and "world" not in arguments and not _is_seed_given_in_call(scenario)
+        is_random = not seeds and "world" not in arguments and not _is_seed_given_in_call(scenario, assignments)
         if is_random and self.seed != ScenarioFileSchema.model_fields["seed"].default:
             warn_once_per_rule(rule, f"a random seed replaces the scenario's seed {self.seed}; pass world=0 to keep it")
         if seeds or is_random:
@@ -175,8 +178,19 @@ class PactModel(MesaBatchModel):
             self.datacollector.collect(self)
 
 
-def _is_seed_given_in_call(scenario: ScenarioSource) -> bool:
+def _collect_assignments(arguments: Mapping[str, Any]) -> list[str]:
+    """Convert a country table, `sets` and overrides given as keywords to `path=value` strings, in this order."""
+    keywords = dict(arguments)
+    sets = keywords.pop("sets", None) or ()
+    is_section = isinstance(keywords.get("countries"), Mapping)  # as in a scenario file
+    table = None if is_section else keywords.pop("countries", None)
+    return [*collect_overrides(sets, table), *format_overrides_as_set_args(keywords)]
+
+
+def _is_seed_given_in_call(scenario: ScenarioSource, assignments: Sequence[str]) -> bool:
     """Return whether the call itself, rather than a file, gives the scenario a seed."""
+    if any(text.partition("=")[0].strip() == "seed" for text in assignments):
+        return True
     return "seed" in scenario if isinstance(scenario, Mapping) else hasattr(scenario, "seed")
 
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Collection, Mapping
 from difflib import get_close_matches
 from typing import TYPE_CHECKING, Any
@@ -10,6 +11,12 @@ import numpy as np
 
 from sim.model.numerics import Floats, logit
 from sim.model.state import State
+from sim.schema.parameter_names import (
+    OTHER_SPELLINGS,
+    PARAMETER_ALIASES,
+    to_display_parameter_name,
+    to_stored_parameter_name,
+)
 
 if TYPE_CHECKING:
     from sim.model.batch import WorldBatch
@@ -71,6 +78,7 @@ _DERIVED = {
     "nuclear": "assign `armed`",
 }
 _DYADIC = ("mistrust", "tie")
+_WORD_SYNONYMS = {"us": "hub", "usa": "hub", "america": "hub", "china": "challenger", "defense": "defence"}
 
 
 def explain_unassignable_attribute(
@@ -89,16 +97,25 @@ def explain_unassignable_attribute(
 
 def suggest_attribute_name(name: str, parameter_names: Collection[str]) -> str | None:
     """Return the assignable name that a new attribute's name probably stands for."""
-    assignable = (*STATE_LIMITS, "declared", *parameter_names)
+    aliases = [
+        alias for alias in (*PARAMETER_ALIASES, *OTHER_SPELLINGS) if to_stored_parameter_name(alias) in parameter_names
+    ]
+    assignable = (*STATE_LIMITS, "declared", *parameter_names, *aliases)
     if name.startswith("_") or name in assignable:
         return None
-    words = sorted(name.lower().replace("defense", "defence").replace("us_", "hub_").split("_"))
-    matches = [candidate for candidate in assignable if sorted(candidate.split("_")) == words]
+    words = _list_meaningful_words(name)
+    matches = [candidate for candidate in reversed(assignable) if _list_meaningful_words(candidate) == words]
     if not matches:
         matches = get_close_matches(name.lower(), assignable, n=1, cutoff=0.8)
     if not matches or name.startswith(f"{matches[0]}_") or name.endswith(f"_{matches[0]}"):
         return None  # a name such as `old_government` is deliberate
-    return matches[0]
+    return to_display_parameter_name(OTHER_SPELLINGS[matches[0]]) if matches[0] in OTHER_SPELLINGS else matches[0]
+
+
+def _list_meaningful_words(name: str) -> list[str]:
+    """Return the sorted words of a name, so that `us_trust`, `trustInUSA` and `hub_trust` are equal."""
+    words = re.sub("(?<=[a-z])(?=[A-Z])", "_", name).lower().split("_")
+    return sorted(_WORD_SYNONYMS.get(word, word) for word in words if word not in ("in", "on", "the"))
 
 
 def validate_assigned_value(name: str, value: Any, limits: Limits) -> None:

@@ -159,6 +159,12 @@ def test_ending_a_treaty_ends_the_alliance() -> None:
         ("mistrust", 0.5, AttributeError, "countries.IND.mistrust"),
         ("hub_trst", 0.5, AttributeError, "did you mean `hub_trust`"),
         ("defense_efort", 3, AttributeError, "did you mean `defence_effort`"),
+        ("trade_dependance", 0.5, AttributeError, "did you mean `trade_dependence`"),
+        ("trade_dependency_us", 0.5, AttributeError, "did you mean `trade_dependence_us`"),
+        ("trust_in_usa", 0.5, AttributeError, "did you mean `trust_in_us`"),
+        ("trust_us", 0.5, AttributeError, "did you mean `trust_in_us`"),
+        ("turst_in_us", 0.5, AttributeError, "did you mean `trust_in_us`"),
+        ("trustInUS", 0.5, AttributeError, "did you mean `trust_in_us`"),
         ("hub_trust", 40, ValueError, "between 0 and 1"),
         ("trust", float("nan"), ValueError, "between 0 and 1"),
         ("hub_trust", "high", TypeError, "must be a number"),
@@ -169,6 +175,20 @@ def test_ending_a_treaty_ends_the_alliance() -> None:
 def test_invalid_assignments_name_the_right_way(name: str, value: Any, error: type[Exception], message: str) -> None:
     with pytest.raises(error, match=message):
         setattr(get_country(make_model(seed=1), "IND"), name, value)
+
+
+@pytest.mark.parametrize("sets", [{"Japan.trust_in_us": 0.2, "seed": 5}, ["Japan.trust_in_us=0.2", "seed=5"]])
+def test_sets_are_accepted_as_in_run(sets: Any) -> None:
+    model = sim.PactModel("status_quo", sets=sets, **{"Korea.trust_in_us": 0.1})
+    assert [get_country(model, code).trust_in_us for code in ("JPN", "KOR")] == [0.2, 0.1]
+    assert model.seed == 5
+
+
+def test_countries_may_be_a_table_or_a_section() -> None:
+    table = sim.countries()
+    table.loc["JPN", "trust_in_us"] = 0.2
+    for countries in (table, {"JPN": {"trust_in_us": 0.2}}):
+        assert get_country(sim.PactModel(countries=countries, seed=1), "JPN").trust_in_us == 0.2
 
 
 def test_rules_keep_their_own_attributes_with_a_warning(caplog: pytest.LogCaptureFixture) -> None:
