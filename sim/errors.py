@@ -115,7 +115,8 @@ def collect_input_errors(problems: list[InputProblem]) -> Iterator[None]:
     try:
         yield
     except InputError as error:
-        problems += [problem for problem in error.problems if problem not in problems]
+        known = set(problems)
+        problems += [problem for problem in error.problems if problem not in known]
 
 
 def sort_input_problems(problems: Iterable[InputProblem]) -> tuple[InputProblem, ...]:
@@ -149,7 +150,8 @@ _STOP_WORDS = ("in", "of", "on", "to", "the", "from", "with")
 def suggest_similar_name(name: str, names: Iterable[str]) -> str | None:
     """Return the valid name that the user most likely meant, or None if none is similar.
 
-    A name made of the same words is preferred (`hub_trust` for `trust_in_us`), then one with a similar spelling.
+    A name made of the same words is preferred (`hub_trust` for `trust_in_us`), then one that differs by a slip
+    of the pen or in its ending. A looser resemblance, as between `agents` and `events`, gives no suggestion.
     """
     from difflib import get_close_matches
 
@@ -168,11 +170,44 @@ def suggest_similar_name(name: str, names: Iterable[str]) -> str | None:
     mentions_power = any(word in _POWER_SYNONYMS for word in _split_words(name))
     if mentions_power and " " in words:
         matches = get_close_matches(words, sorted(by_words), n=1, cutoff=0.8)
-        if matches:
+        if matches and _is_variant_spelling(words, matches[0]):
             return by_words[matches[0]]
 
-    matches = get_close_matches(name.casefold(), sorted(by_spelling), n=1, cutoff=0.6)
-    return by_spelling[matches[0]] if matches else None
+    written = name.casefold()
+    matches = get_close_matches(written, sorted(by_spelling), n=10, cutoff=0.6)
+    return next((by_spelling[match] for match in matches if _is_variant_spelling(written, match)), None)
+
+
+def _is_variant_spelling(first: str, second: str) -> bool:
+    """Return whether two names differ only in their endings, or by as few letters as typing errors explain."""
+    # Words that both names have, as in `countries.JPN.`, do not make the other words more alike.
+    first_words, second_words = _split_words(first), _split_words(second)
+    first_rest = "".join(word for word in first_words if word not in second_words)
+    second_rest = "".join(word for word in second_words if word not in first_words)
+    shorter, longer = sorted((first_rest, second_rest), key=len)
+    if not shorter:
+        return True
+
+    stem = shorter[: max(len(shorter) - 1, 3)]
+    if len(stem) >= 3 and longer.startswith(stem) and len(longer) <= 2 * len(shorter):
+        return True
+    if min(len(first), len(second)) <= 3 and first[0] != second[0] and sorted(first) != sorted(second):
+        return False  # `US` is not a misspelling of `AUS`
+    return _count_typing_errors(shorter, longer) <= 1 + (len(longer) >= 7) + (len(longer) >= 12)
+
+
+def _count_typing_errors(first: str, second: str) -> int:
+    """Count the letters to insert, delete, replace or swap with a neighbour to turn one text into another."""
+    distances = [list(range(len(second) + 1))]
+    for i, letter in enumerate(first, start=1):
+        row = [i]
+        for j, other in enumerate(second, start=1):
+            distance = min(distances[-1][j] + 1, row[-1] + 1, distances[-1][j - 1] + (letter != other))
+            if i > 1 and j > 1 and (letter, other) == (second[j - 2], first[i - 2]):
+                distance = min(distance, distances[-2][j - 2] + 1)
+            row.append(distance)
+        distances.append(row)
+    return distances[-1][-1]
 
 
 def _split_words(name: str) -> list[str]:

@@ -31,3 +31,26 @@ def test_format_key_path(path: tuple[str | int, ...], text: str) -> None:
 )
 def test_suggest_name_ignores_case(written: str, meant: str | None) -> None:
     assert suggest_similar_name(written, ["hub_trust", "JPN", "KOR", "tariff"]) == meant
+
+
+@pytest.mark.parametrize(
+    ("written", "name"),
+    [
+        ("agents", "events"),
+        ("US", "AUS"),
+        ("revisionist", "economist"),
+        ("countries.JPN.foo", "countries.JPN.gdp"),
+        ("us_bases", "hub_tariff"),
+        ("population", "polarisation"),
+    ],
+)
+def test_loose_resemblance_gives_no_suggestion(written: str, name: str) -> None:
+    assert suggest_similar_name(written, [name]) is None
+
+
+@pytest.mark.parametrize(
+    ("written", "name"),
+    [("JNP", "JPN"), ("allied", "ally"), ("Phillipines", "Philippines"), ("median_age_years", "median_age")],
+)
+def test_typing_errors_and_other_endings_give_a_suggestion(written: str, name: str) -> None:
+    assert suggest_similar_name(written, [name, "other"]) == name

@@ -22,6 +22,8 @@ def canonicalize_setting_path(path: str) -> str:
 def canonicalize_key(path: Sequence[str | int]) -> str | int:
     """Return the canonical form of the last part of a scenario path, which may be a key or a text value."""
     match path:
+        case ["runs"]:
+            return "replicates"
         case ["parameters", str(name)]:
             retired = load_deprecated_parameters()[COEFFICIENTS_SECTION].get(name)
             return retired.successor if retired and retired.successor else name
@@ -41,9 +43,13 @@ def canonicalize_key(path: Sequence[str | int]) -> str | int:
 def canonicalize_names_within_scenario(entry: YamlNode, path: KeyPath = ()) -> YamlNode:
     """Return the scenario node at `path` with all its keys and text values in canonical form.
 
+    A single year under `horizon` is the last year.
+
     Raises:
-        InputError: A mapping has the same country or parameter under two names.
+        InputError: A mapping has the same country, parameter or setting under two names.
     """
+    if path == ("horizon",) and isinstance(entry.value, int | float):
+        return replace(entry, value=None, children={"end": entry})
     if entry.children is None:
         if isinstance(entry.value, str) and (value := canonicalize_key((*path, entry.value))) != entry.value:
             return replace(entry, value=value)
@@ -57,7 +63,8 @@ def canonicalize_names_within_scenario(entry: YamlNode, path: KeyPath = ()) -> Y
             child = replace(child, alias=str(written_key))
         if key in children and path != (COEFFICIENTS_SECTION,):
             is_parameter = is_alias or children[key].alias
-            message = f"is the same {'parameter' if is_parameter else 'country'} as in {children[key].key_location}"
+            noun = "parameter" if is_parameter else "country" if path else "setting"
+            message = f"is the same {noun} as in {children[key].key_location}"
             raise InputError([InputProblem(child.key_location, str(written_key), message)])
         children[key] = canonicalize_names_within_scenario(child, (*path, key))
     return replace(entry, children=children)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, replace
 from functools import cache
 from typing import Any, NamedTuple
@@ -82,6 +82,12 @@ def describe_deprecated_parameter(path: str) -> str:
     if retired is None or retired.successor == name:
         return ""
     return retired.advice
+
+
+def suggest_current_path(path: str, paths: Iterable[str]) -> str | None:
+    """Return the scenario path that the user most likely meant, but never that of a retired parameter."""
+    suggestion = suggest_similar_name(path, paths)
+    return None if suggestion and describe_deprecated_parameter(suggestion) else suggestion
 
 
 def complete_legacy_evidence_coefficients(

@@ -87,6 +87,8 @@ def get_country_name(code: str) -> str:
 
 def suggest_country(text: str, known: Collection[str]) -> str | None:
     """Return the code or name that is closest to a text among the countries with `known` codes, or None."""
+    if codes := find_country_codes(text):  # Austria is not a misspelling of Australia
+        return next((code for code in codes if code in known and code != text), None)
     return suggest_similar_name(text, [*known, *map(get_country_name, known)])
 
 

@@ -17,6 +17,7 @@ from sim.errors import InputProblem, KeyPath, SourceLocation, format_key_path, s
 from sim.evidence.loader import Evidence
 from sim.evidence.records import ALL_COUNTRIES
 from sim.evidence.region_builder import RANGE_KEYS
+from sim.evidence.retired import describe_deprecated_parameter
 from sim.evidence.what_if import WHAT_IF
 from sim.parsing.country_names import find_unique_country_code, suggest_country
 from sim.parsing.scalars import coerce_scalar
@@ -25,11 +26,17 @@ from sim.parsing.yaml_tree import YamlNode, insert_yaml_node
 from sim.policy.base import get_field_unit
 from sim.policy.builtin import find_policy_class, registry
 from sim.scenario.models import ParameterUncertaintyRange
-from sim.scenario.name_advice import advise_on_parameter_name
+from sim.scenario.name_advice import advise_on_country_name, advise_on_parameter_name
 
 ModelT = TypeVar("ModelT", bound=BaseModel)
 
-_KEY_SYNONYMS = {"years": "horizon", "period": "horizon", "worlds": "replicates", "levers": "policies"}
+_KEY_SYNONYMS = {
+    **dict.fromkeys(("years", "period", "until", "end_year"), "horizon"),
+    **dict.fromkeys(("runs", "worlds", "iterations", "simulations", "replications", "repetitions"), "replicates"),
+    **dict.fromkeys(("agents", "actors", "states", "nations", "players"), "countries"),
+    **dict.fromkeys(("levers", "policy", "interventions"), "policies"),
+    **dict.fromkeys(("parent", "inherits"), "extends"),
+}
 """Keys that authors expect in a scenario, and the actual keys."""
 
 _POLICY_FIELD_SYNONYMS = {
@@ -38,6 +45,8 @@ _POLICY_FIELD_SYNONYMS = {
     **dict.fromkeys(("until", "stop"), "end"),
 }
 """Fields that authors expect in a policy, and the actual fields."""
+
+_UNKNOWN_COUNTRY = re.compile(r"unknown country '(.+)'")
 
 RELIABILITY_ADVICE = (
     "set trust_in_us for what a country believes, or parameters.reliability_gap for how reliable the US actually is"
@@ -144,7 +153,17 @@ class ScenarioErrorConverter(ValidationErrorConverter):
         errors = list(errors)
         paths = [path for path, _ in self.group_errors(errors)]
         repeats = {f"unknown country '{path[1]}'" for path in paths if _is_country_entry(path)}
-        return [problem for problem in super().translate(errors, prefix) if problem.sentence not in repeats]
+        problems = [problem for problem in super().translate(errors, prefix) if problem.sentence not in repeats]
+        return [self._advise_on_real_country(problem) for problem in problems]
+
+    def _advise_on_real_country(self, problem: InputProblem) -> InputProblem:
+        """Explain why a great power, or a real country without data, cannot be named. Keep other problems."""
+        match = _UNKNOWN_COUNTRY.fullmatch(problem.sentence)
+        if match is None or self.evidence is None:
+            return problem
+        if advice := advise_on_country_name(match[1], self.evidence):
+            return replace(problem, sentence=advice, nearest=None)
+        return problem
 
     def find_path(self, error: ErrorDetails) -> tuple[KeyPath, str]:
         """Skip the policy type that pydantic inserts after the index of a policy, which may also name a field."""
@@ -175,6 +194,8 @@ class ScenarioErrorConverter(ValidationErrorConverter):
         problem = super().build_problem(path, missing_key, errors)
         if problem.sentence.startswith("unknown") and (reason := self._explain_unknown_country(path)):
             problem = replace(problem, sentence=reason, nearest=None)
+        if describe_deprecated_parameter(problem.nearest or ""):
+            problem = replace(problem, nearest=None)
         written_path = problem.path.replace(f".{WHAT_IF}.", ".")
         if not missing_key and (alias := self.get_node(path).alias):
             written_path = f"{written_path.rpartition('.')[0]}.{alias}"
@@ -209,6 +230,8 @@ class ScenarioErrorConverter(ValidationErrorConverter):
             return ErrorWithSuggestion(f"unknown key; {RELIABILITY_ADVICE}")
 
         fields = self.get_fields(parent)
+        if path == ("runs",) and "replicates" in fields and self.root.child("replicates"):
+            return ErrorWithSuggestion("is the same setting as replicates; keep one of them")
         known = [name for name, field in fields.items() if path[0] == "policies" or not field.deprecated]
         is_override = self.get_node(path).key_location.file.startswith("--set")
         if self.evidence and (advice := advise_on_parameter_name(path, known, self.evidence, is_override=is_override)):
@@ -225,12 +248,13 @@ class ScenarioErrorConverter(ValidationErrorConverter):
         if parent[:1] == ("policies",) and _POLICY_FIELD_SYNONYMS.get(key) in known:
             return ErrorWithSuggestion("unknown key", _POLICY_FIELD_SYNONYMS[key])
 
-        suggestion = suggest_similar_name(key, [*known, *nested_keys]) or self.find_only_missing_key(parent)
+        words = [name for name in nested_keys if not name.isupper()]  # `rules` is not a misspelling of `RUS`
+        suggestion = suggest_similar_name(key, [*known, *words]) or self.find_only_missing_key(parent)
         if suggestion in known:
             return ErrorWithSuggestion("unknown key", suggestion)
         if suggestion is not None:
             return ErrorWithSuggestion("unknown key", nested_keys.get(suggestion))
-        if deprecated_key := suggest_similar_name(key, fields):
+        if deprecated_key := suggest_similar_name(key, [name for name in fields if name not in known]):
             return ErrorWithSuggestion(f"unknown key; {deprecated_key} {fields[deprecated_key].deprecated}")
         return ErrorWithSuggestion("unknown key")
 

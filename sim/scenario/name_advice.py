@@ -1,4 +1,4 @@
-"""Lead from an unknown or misplaced parameter name to the one that the user is looking for."""
+"""Lead from an unknown or misplaced name of a parameter or country to the one that the user is looking for."""
 
 from __future__ import annotations
 
@@ -10,6 +10,7 @@ from sim.evidence.loader import Evidence
 from sim.evidence.records import ALL_COUNTRIES
 from sim.evidence.retired import describe_deprecated_parameter
 from sim.evidence.what_if import WHAT_IF
+from sim.parsing.country_names import find_unique_country_code, get_country_name
 from sim.parsing.validation_errors import ErrorWithSuggestion
 from sim.scenario.short_paths import TARIFF, expand_short_path, is_short_path
 from sim.schema.parameter_names import (
@@ -25,6 +26,27 @@ PARAMETER_LIST_HINT = "`pactsim countries --all` lists the parameters"
 
 _MISSPELLING_SIMILARITY = 0.8
 _TARIFF_ADVICE = "a tariff is a policy, such as policies: [{type: tariff, rate: 25}]"
+
+
+def advise_on_country_name(name: str, evidence: Evidence) -> str:
+    """Say why a great power, or a real country that the evidence lacks, is not valid. Return "" for other names."""
+    code = find_unique_country_code(name)
+    if code is None or code in evidence.countries:
+        return ""
+    if code == evidence.hub.iso3:
+        hub = "the US" if code == "USA" else evidence.hub.name
+        return f"{hub} always takes part, as a great power; name only the other countries here"
+    if code in evidence.powers:
+        return (
+            f"{evidence.powers[code].name} is a great power, not one of the countries that choose; name only those here"
+        )
+    if evidence.edition is not None and (reason := evidence.edition.absent.get(code)):
+        return f"{code} is not in the edition of {evidence.year}: {reason}"
+    definition = f"countries: {{{code}: {{like: AUS, near: AUS}}}}"
+    return (
+        f"unknown country '{name}': the model has no data on {get_country_name(code)}; to define it in a scenario "
+        f"file, name a similar country and a neighbour, as in {definition}"
+    )
 
 
 def advise_on_parameter_name(
@@ -72,6 +94,8 @@ def _advise_on_country_parameter(key: str, known: Collection[str], evidence: Evi
 def _advise_on_missing_country(key: str, evidence: Evidence, *, is_override: bool) -> ErrorWithSuggestion | None:
     """Describe a country parameter that is written without a country."""
     is_misspelt_coefficient = get_close_matches(key, evidence.law, cutoff=_MISSPELLING_SIMILARITY)
+    if key in evidence.definitions and (retirement := describe_deprecated_parameter(f"countries.{key}")):
+        return _add_advice(f"{key} {retirement}")
     if to_stored_parameter_name(key) in evidence.definitions:
         names = [to_display_parameter_name(to_stored_parameter_name(key))]
     elif find_parameters_by_search_word(key) and (key == "aging" or not is_misspelt_coefficient):
@@ -99,7 +123,8 @@ def _advise_on_dotted_key(key: str, evidence: Evidence) -> ErrorWithSuggestion |
 
 def _find_intended_parameters(key: str, known: Collection[str], evidence: Evidence) -> list[str]:
     """Return the display name of the parameter that a key resembles, or else those of the parameters on its topic."""
-    similar = suggest_similar_name(key, [*known, *PARAMETER_ALIASES])
+    current = [name for name in known if not describe_deprecated_parameter(f"countries.{name}")]
+    similar = suggest_similar_name(key, [*current, *PARAMETER_ALIASES])
     similar = to_display_parameter_name(similar) if similar else None
     related = find_parameters_by_search_word(key)
     if similar and (similar in related or not related):

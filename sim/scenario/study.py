@@ -24,7 +24,7 @@ from sim.scenario.variants import derive_name_from_title, disambiguate_scenario_
 STUDY_WIDE_SETTINGS = ("seed", "draws", "replicates")
 """Settings that all scenarios of a study take from the first."""
 
-_COMMON_KEYS = (*STUDY_WIDE_SETTINGS, *MEMBERSHIP_KEYS, *DESCRIPTIVE_KEYS, "horizon", "step", "edition")
+_COMMON_KEYS = (*STUDY_WIDE_SETTINGS, *MEMBERSHIP_KEYS, *DESCRIPTIVE_KEYS, "horizon", "step", "edition", "runs")
 """Keys in which compared scenarios cannot differ, or which only describe them."""
 
 _USUAL_PARENT = "status_quo"

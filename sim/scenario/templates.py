@@ -94,6 +94,10 @@ def build_scenario_json_schema(evidence: Evidence | None = None) -> dict[str, An
         properties |= {alias: properties[name] for alias, name in PARAMETER_ALIASES.items() if name in properties}
         if "start" in definition.get("required", ()):
             definition["required"].remove("start")
+    keys = schema["properties"]
+    keys["runs"] = keys["replicates"]
+    last_year = schema["$defs"]["Horizon"]["properties"]["end"]
+    keys["horizon"] = {"description": "years simulated, or the last year", "anyOf": [keys["horizon"], last_year]}
     inherited_policy = {
         "description": "an inherited policy, changed or removed",
         "required": ["id"],

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Annotated, Any, get_args
 
-from pydantic import BaseModel, ConfigDict, Field, model_validator
+from pydantic import AliasChoices, BaseModel, ConfigDict, Field, model_validator
 
 from sim.evidence.loader import Evidence
 from sim.parsing.yaml_reader import read_yaml
@@ -67,7 +67,13 @@ class SweepFileSchema(BaseModel):
     levers: dict[str, Any] = Field(default_factory=dict, description="policy choices to vary: path to range")
     uncertainties: dict[str, Any] = Field(default_factory=dict, description="uncertainties to vary: path to range")
     design: SweepDesign = Field(SweepDesign(type="grid"), description="how the points are chosen; a grid by default")
-    replicates: int | None = Field(None, ge=1, le=100_000, description="number of runs at each point")
+    replicates: int | None = Field(
+        None,
+        ge=1,
+        le=100_000,
+        validation_alias=AliasChoices("replicates", "runs"),
+        description="number of runs at each point",
+    )
     seed: int | None = Field(None, ge=0, le=2**32 - 1, description="random seed; the scenario's by default")
     outcomes: list[Annotated[str, make_known_name_validator("outcomes")]] | None = Field(
         None, min_length=1, description="outcomes to measure; all by default"
@@ -94,6 +100,7 @@ def build_sweep_json_schema(evidence: Evidence) -> dict[str, Any]:
     """Build the JSON Schema (draft 2020-12) of sweep files for the given evidence."""
     schema = SweepFileSchema.model_json_schema()
     properties = schema["properties"]
+    properties["runs"] = properties["replicates"]
 
     # The names of the definitions are public and independent of the class names.
     definitions: dict[str, type[BaseModel]] = {

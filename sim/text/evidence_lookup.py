@@ -121,6 +121,7 @@ def look_up_evidence(evidence: Evidence, name: str) -> list[EvidenceEntry]:
         known += names
     known += [actor.name for actor in evidence.actors]
     known += [_get_utility_term_label(evidence, term) for term in TERM_DESCRIPTIONS]
+    known = [other for other in known if not describe_deprecated_parameter(f"countries.{other}")]
     raise InputError.at("evidence", f"no evidence entry is named '{name}'", suggest_similar_name(name, known))
 
 
@@ -530,7 +531,9 @@ def _look_up_single_parameter(evidence: Evidence, name: str) -> EvidenceEntry | 
     if describe_deprecated_parameter(parameter_name_to_path(name)):
         return None
     related = [other for other in find_parameters_by_search_word(key) if to_stored_parameter_name(other) in parameters]
-    closest = suggest_similar_name(key, map(to_display_parameter_name, parameters)) or next(iter(related), None)
+    section = "powers" if owner in evidence.powers else "countries"
+    current = [other for other in parameters if not describe_deprecated_parameter(f"{section}.{owner}.{other}")]
+    closest = suggest_similar_name(key, map(to_display_parameter_name, current)) or next(iter(related), None)
     raise InputError.at("evidence", f"{owner} has no parameter '{key}'", f"{owner}.{closest}" if closest else None)
 
 

@@ -293,7 +293,7 @@ def test_comparable_list_handles_unvalidated_files(write: Write, evidence: Evide
     write("scenarios/mine.yaml", "extends: base\ninclude: [Japan, KOR]\n")
     write("scenarios/longer.yaml", "extends: mine\nhorizon: {end: 2040}\n")
     write("scenarios/both.yaml", "extends: [longer, mine]\n")
-    write("scenarios/round.yaml", "extends: about\nhorizon: 2030\ninclude: JPN\npowers: [1]\n")
+    write("scenarios/round.yaml", "extends: about\nhorizon: soon\ninclude: JPN\npowers: [1]\n")
     write("scenarios/about.yaml", "extends: round\n")
     write("scenarios/broken.yaml", "a: [")
     written = {"base", "mine", "longer", "round", "about", "broken"}

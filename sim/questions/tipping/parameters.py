@@ -13,7 +13,7 @@ import numpy as np
 from sim.errors import InputError, SourceLocation, suggest_similar_name
 from sim.evidence.loader import Evidence
 from sim.evidence.records import ALL_COUNTRIES
-from sim.evidence.retired import load_deprecated_parameters
+from sim.evidence.retired import load_deprecated_parameters, suggest_current_path
 from sim.model.catalog import ParameterCatalog
 from sim.policy.base import Policy, find_policy_index, path_to_parameter_name
 from sim.policy.builtin import registry
@@ -289,7 +289,7 @@ def _resolve_evidence_parameter(
         message = "is neither a parameter of the evidence nor a policy field (policies.ID.FIELD)"
         if related := find_parameters_by_search_word(path.rpartition(".")[2]):
             message += f"; related parameters are {join_words(related)}, as in Japan.{related[0]} or all.{related[0]}"
-        _reject_vary_argument(argument, message, None if related else suggest_similar_name(path, units))
+        _reject_vary_argument(argument, message, None if related else suggest_current_path(path, units))
     section, code = path.split(".")[:2]
     if section == "countries" and code not in (ALL_COUNTRIES, *scenario.include):
         _reject_vary_argument(
