@@ -7,13 +7,14 @@ import os
 from collections.abc import Iterator
 from pathlib import Path
 
+from sim.utils.code_imports import iter_imports
 from sim.utils.fingerprint import PythonObjectHasher, format_env_vars_for_fingerprint
 
 
 def hash_plugin_dependencies(tree: ast.Module) -> str:
     """Return a hash of the user's modules and the environment variables that a file refers to; empty if none."""
     fingerprinter = PythonObjectHasher()
-    modules = [fingerprinter.find_user_module(module, names) for module, names in _iter_imports(tree)]
+    modules = [fingerprinter.find_user_module(module, names) for module, names in iter_imports(tree)]
     dependencies: list[object] = [module for module in modules if module is not None]
     names = {getattr(node, "attr", None) or getattr(node, "id", None) for node in ast.walk(tree)}
     if names & {"environ", "getenv"}:
@@ -32,13 +33,3 @@ def _iter_string_literals(tree: ast.Module) -> Iterator[str]:
     for node in ast.walk(tree):
         if isinstance(node, ast.Constant) and isinstance(node.value, str):
             yield node.value
-
-
-def _iter_imports(tree: ast.Module) -> Iterator[tuple[str, list[str]]]:
-    """Yield each module that a file imports, with the names after `from module import`."""
-    for node in ast.walk(tree):
-        if isinstance(node, ast.Import):
-            for alias in node.names:
-                yield alias.name, []
-        elif isinstance(node, ast.ImportFrom) and node.module:
-            yield node.module, [alias.name for alias in node.names]

@@ -20,6 +20,7 @@ from typing import Any
 
 import numpy as np
 
+from sim.utils.code_imports import iter_nested_code, list_function_imports
 from sim.utils.file_reads import hash_text_file_or_empty, is_system_or_package_file
 
 MISSING: Any = object()
@@ -233,16 +234,13 @@ class PythonObjectHasher:
         yield from self._digest_each((code, function.__defaults__, function.__kwdefaults__, vars(function)))
         for name, cell in zip(code.co_freevars, function.__closure__ or (), strict=True):
             yield self._describe_variable(cell, name)
+        for module, names in list_function_imports(function):
+            yield self.digest(self.find_user_module(module, names))
         instructions = list(iter_bytecode_instructions(code))
-        last_constant = None
         for instruction in instructions:
             name = instruction.argval
             if instruction.opname in _GLOBAL_OPCODES and not name.startswith("__"):
                 yield self._describe_variable(namespace, name)
-            elif instruction.opname == "LOAD_CONST":
-                last_constant = instruction.argval
-            elif instruction.opname == "IMPORT_NAME":  # preceded by a constant with the imported names, or None
-                yield self.digest(self.find_user_module(name, last_constant or ()))
         strings = [instruction.argval for instruction in instructions if isinstance(instruction.argval, str)]
         if {"environ", "getenv"}.intersection(strings):
             values = [namespace.get(name) for name in strings]
@@ -295,10 +293,8 @@ def format_env_vars_for_fingerprint(names: Collection[str]) -> list[str]:
 
 def iter_bytecode_instructions(code: CodeType) -> Iterator[dis.Instruction]:
     """Yield the instructions of a function, including those of its nested functions and comprehensions."""
-    yield from dis.get_instructions(code)
-    for constant in code.co_consts:
-        if isinstance(constant, CodeType):
-            yield from iter_bytecode_instructions(constant)
+    for nested in iter_nested_code(code):
+        yield from dis.get_instructions(nested)
 
 
 def _describe_bytecode(code: CodeType) -> Iterator[str]:

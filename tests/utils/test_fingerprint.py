@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import ast
+import importlib
 import sys
 from collections.abc import Iterator
 from pathlib import Path
@@ -11,6 +12,7 @@ from typing import Any
 import pytest
 
 from sim.policy.plugin_dependencies import hash_plugin_dependencies
+from sim.utils.code_imports import list_function_imports
 from sim.utils.file_reads import record_file_reads
 from sim.utils.fingerprint import PythonObjectHasher
 
@@ -76,8 +78,8 @@ def submodule(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Path]
 
 
 def forget_helpers() -> None:
-    sys.modules.pop("user_helpers", None)
-    sys.modules.pop("user_helpers.settings", None)
+    for name in ("user_helpers", "user_helpers.settings", "user_helpers.rules"):
+        sys.modules.pop(name, None)
 
 
 def test_submodule_imported_inside_a_function_is_followed(submodule: Path) -> None:
@@ -91,6 +93,48 @@ def test_submodule_imported_inside_a_function_is_followed(submodule: Path) -> No
         forget_helpers()
         plugin_digests.add(hash_plugin_dependencies(ast.parse(source)))
     assert len(rule_digests) == len(plugin_digests) == 2
+
+
+def import_rule(file: Path, source: str) -> Any:
+    """Write `user_helpers.rules` and return its function `rule`."""
+    file.write_text(source, encoding="utf-8")
+    forget_helpers()
+    importlib.invalidate_caches()
+    return importlib.import_module("user_helpers.rules").rule
+
+
+ABSOLUTE_IMPORTS = [
+    "import user_helpers.settings",
+    "import user_helpers.settings as settings",
+    "from user_helpers import settings",
+    "from user_helpers.settings import RATE",
+    "def nested(): from user_helpers import settings",
+]
+RELATIVE_IMPORTS = ["from . import settings", "from .settings import RATE"]
+
+
+@pytest.mark.parametrize(
+    ("statement", "has_source"),
+    [(statement, True) for statement in ABSOLUTE_IMPORTS + RELATIVE_IMPORTS]
+    + [(statement, False) for statement in ABSOLUTE_IMPORTS],
+)
+def test_every_form_of_import_is_followed(submodule: Path, statement: str, has_source: bool) -> None:
+    """The constant before the import is for Python 3.15, which passes no constant of its own to a plain import."""
+    source = f"@(lambda function: function)\ndef rule():\n    margin = 0.05\n    {statement}\n"
+    digests = []
+    for rate in (1, 2, 1):
+        submodule.write_text(f"RATE = {rate}", encoding="utf-8")
+        rule = import_rule(submodule.with_name("rules.py"), source)
+        digests.append(PythonObjectHasher().digest(rule) if has_source else digest_rule(source))
+    assert digests[0] == digests[2] != digests[1]
+
+
+@pytest.mark.parametrize("edited", ["def rule():\n    import json\n", "def rule(:\n", ""])
+def test_function_keeps_its_imports_when_its_file_is_edited(submodule: Path, edited: str) -> None:
+    file = submodule.with_name("rules.py")
+    rule = import_rule(file, "def rule():\n    from user_helpers import settings\n")
+    file.write_text(edited, encoding="utf-8")
+    assert list_function_imports(rule) == [("user_helpers", ["settings"])]
 
 
 @pytest.mark.parametrize(("mode", "is_input"), [("r", True), ("r+", True), ("a", False), ("w", False), ("w+", False)])
