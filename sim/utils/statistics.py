@@ -9,6 +9,7 @@ Worlds lie along the last axis of every array.
 from __future__ import annotations
 
 import math
+from contextlib import suppress
 from statistics import NormalDist
 from typing import NamedTuple
 
@@ -22,6 +23,9 @@ CONFIDENCE_LEVEL = 0.90
 
 SPREAD_QUANTILES = (0.05, 0.95)
 """Quantiles that describe how much an outcome varies between worlds."""
+
+_MIN_FREEDOM_FOR_EXPANSION = 10
+"""From here on, the expansion of a t quantile is within 0.02% of the exact value, up to a probability of 0.999."""
 
 
 class PairedDifference(NamedTuple):
@@ -45,11 +49,22 @@ class PairedDifference(NamedTuple):
 def student_t_quantile(probability: float, freedom: int) -> float:
     """Return a quantile of Student's t distribution with `freedom` degrees of freedom.
 
-    The result is exact for one degree of freedom. Otherwise it uses expansion 26.7.5 of Abramowitz and Stegun, whose
-    error at a probability of 0.95 is below 0.01.
+    Small samples use SciPy. Larger ones avoid its slow import, and the browser does not have it.
     """
+    if freedom < _MIN_FREEDOM_FOR_EXPANSION:
+        with suppress(ImportError):
+            from scipy.special import stdtrit
+
+            return float(stdtrit(freedom, probability))
+    return _approximate_t_quantile(probability, freedom)
+
+
+def _approximate_t_quantile(probability: float, freedom: int) -> float:
+    """Return a t quantile by expansion 26.7.5 of Abramowitz and Stegun, or exactly for 1 or 2 degrees of freedom."""
     if freedom == 1:
         return math.tan(math.pi * (probability - 0.5))
+    if freedom == 2:
+        return (2 * probability - 1) / math.sqrt(2 * probability * (1 - probability))
     x = NormalDist().inv_cdf(probability)
     terms = (
         x,

@@ -150,7 +150,7 @@ def test_equal_studies_give_identical_files_without_importing_mesa_or_pyplot(wor
     code = (
         "import sys, pathlib; from sim.pipeline.save import analyse_and_report_simulation; "
         "analyse_and_report_simulation(pathlib.Path(sys.argv[1])); "
-        "unwanted = ['mesa', 'scipy', 'matplotlib.pyplot']; "
+        "unwanted = ['mesa', 'scipy.stats', 'matplotlib.pyplot']; "
         "print([name for name in unwanted if name in sys.modules])"
     )
     root = Path(__file__).parents[2]

@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 import math
+import sys
 
 import numpy as np
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 from hypothesis.extra.numpy import arrays
+from scipy.special import stdtrit
 
 from sim.utils.statistics import (
     mean_with_confidence_interval,
@@ -28,7 +30,20 @@ ROWS = arrays(np.float64, (3, 7), elements=st.floats(-100, 100))
     [(1, 6.3138), (2, 2.9200), (3, 2.3534), (5, 2.0150), (10, 1.8125), (30, 1.6973), (199, 1.6525)],
 )
 def test_student_quantiles_match_published_tables(freedom, tabulated) -> None:
-    assert student_t_quantile(0.95, freedom) == pytest.approx(tabulated, abs=0.01 if freedom == 2 else 0.002)
+    assert student_t_quantile(0.95, freedom) == pytest.approx(tabulated, abs=0.0001)
+
+
+@pytest.mark.parametrize("probability", [0.95, 0.975, 0.999])
+def test_student_quantiles_are_accurate_with_and_without_scipy(probability, monkeypatch) -> None:
+    freedoms = range(1, 40)
+    exact = stdtrit(freedoms, probability)
+    actual = [student_t_quantile(probability, freedom) for freedom in freedoms]
+    assert actual[:9] == pytest.approx(exact[:9], rel=1e-12)
+    assert actual == pytest.approx(exact, rel=2e-4)
+
+    monkeypatch.setitem(sys.modules, "scipy.special", None)  # as in the browser
+    in_browser = [student_t_quantile(probability, freedom) for freedom in freedoms]
+    assert in_browser == pytest.approx(exact, rel=0.03 if probability > 0.99 else 0.002)
 
 
 def test_mean_interval_matches_manual_calculation() -> None:
