@@ -3,19 +3,22 @@
 from __future__ import annotations
 
 import logging
+from contextlib import suppress
 from functools import cache
 
 from matplotlib.figure import Figure
-from matplotlib.font_manager import findfont, fontManager
+from matplotlib.font_manager import FontEntry, findfont, findSystemFonts, fontManager
 from matplotlib.ft2font import FT2Font
 from matplotlib.text import Text
 
 DEFAULT_FONT = "DejaVu Sans"
 _CONTROL_CHARACTERS = frozenset(map(ord, "\n\r\t"))
+_REGULAR_WEIGHT = 400
+_TEXT_WEIGHTS = range(300, 501)  # some CJK families have no face of regular weight
 
 
 def add_fallback_fonts(figure: Figure) -> None:
-    """Add a fallback font to each text that needs one.
+    """Add fallback fonts to each text that needs them.
 
     The figure must have been drawn once, because Matplotlib creates tick labels only then.
     """
@@ -26,7 +29,7 @@ def add_fallback_fonts(figure: Figure) -> None:
             texts.append(text)
             missing |= missing_here
 
-    fallback = _find_fallback_font(missing)
+    fallback = _find_fallback_fonts(missing)
     for text in texts:
         text.set_fontfamily([DEFAULT_FONT, *fallback, "sans-serif"])
 
@@ -40,24 +43,59 @@ def find_missing_glyphs(text: str) -> frozenset[int]:
 
 @cache
 def _list_glyphs(font_file: str) -> frozenset[int]:
-    """Return the code points that a font covers."""
-    return frozenset(FT2Font(font_file).get_charmap())
+    """Return the code points that a font covers; none if it has been uninstalled or cannot be read."""
+    try:
+        return frozenset(FT2Font(font_file).get_charmap())
+    except (OSError, RuntimeError):
+        return frozenset()
 
 
 @cache
-def _find_fallback_font(code_points: frozenset[int]) -> tuple[str, ...]:
-    """Return the name of the installed font that covers most of the code points, or () if none covers any."""
-    # "Last Resort" claims every character but draws only boxes.
-    font_files = {
-        font.name: font.fname
-        for font in fontManager.ttflist
-        if font.style == "normal" and font.weight == 400 and not font.name.startswith("Last Resort")
-    }
-    coverage = {name: len(code_points & _list_glyphs(file)) for name, file in sorted(font_files.items())}
-    best = max(coverage, key=lambda name: coverage[name])
-    if coverage[best] < len(code_points):
+def _find_fallback_fonts(code_points: frozenset[int]) -> tuple[str, ...]:
+    """Return the names of installed fonts that together cover the code points, and warn if some are left."""
+    names, missing = _select_fonts(code_points)
+    if missing:
+        _register_new_fonts()
+        names, missing = _select_fonts(code_points)
+    if missing:
         _warn_missing_font()
-    return (best,) if coverage[best] else ()
+    return names
+
+
+def _select_fonts(missing: frozenset[int]) -> tuple[tuple[str, ...], frozenset[int]]:
+    """Repeatedly select the font that covers most of the missing code points. Return the names and what is left."""
+    fonts = sorted(filter(_is_text_font, fontManager.ttflist), key=_rank_font)
+    names = []
+    while missing:
+        best = max(fonts, key=lambda font: len(missing & _list_glyphs(font.fname)))
+        if missing.isdisjoint(_list_glyphs(best.fname)):
+            break
+        names.append(best.name)
+        missing -= _list_glyphs(best.fname)
+    return tuple(names), missing
+
+
+def _is_text_font(font: FontEntry) -> bool:
+    """Return whether a font is suitable for labels.
+
+    A "Last Resort" font claims every character but draws only boxes. The names of macOS's internal fonts, such as
+    ".LastResort", start with a dot.
+    """
+    is_internal = font.name.replace(" ", "").startswith((".", "LastResort"))
+    return font.style == "normal" and font.weight in _TEXT_WEIGHTS and not is_internal
+
+
+def _rank_font(font: FontEntry) -> tuple[bool, str]:
+    """Order fonts of regular weight first, then by name, so that ties are resolved in the same way every time."""
+    return font.weight != _REGULAR_WEIGHT, font.name
+
+
+def _register_new_fonts() -> None:
+    """Register the fonts that were installed after Matplotlib built its font cache, which it never refreshes."""
+    known_files = {font.fname for font in fontManager.ttflist}
+    for file in sorted(set(findSystemFonts()) - known_files):
+        with suppress(Exception):  # as Matplotlib does, skip damaged files and bitmap fonts
+            fontManager.addfont(file)
 
 
 @cache

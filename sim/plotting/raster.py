@@ -13,11 +13,15 @@ import numpy as np
 from matplotlib.backends.backend_agg import RendererAgg, get_hinting_flag
 from matplotlib.figure import Figure
 from matplotlib.font_manager import FontProperties, findfont, get_font
+from matplotlib.ft2font import FT2Font
 from numpy.typing import NDArray
 
 from sim.plotting.fonts import add_fallback_fonts, find_missing_glyphs
 
 _SUBPIXELS = 64  # FreeType measures in 64ths of a pixel
+
+_CAN_RENDER_LINES = hasattr(FT2Font, "draw_glyphs_to_bitmap")
+"""Matplotlib has not used this method itself since 3.11 and may remove it. Agg then draws all text."""
 
 
 def rasterise_figure(figure: Figure) -> NDArray[np.uint8]:
@@ -63,10 +67,10 @@ class CachedTextRenderer(RendererAgg):
 
     def get_text_width_height_descent(self, s: str, prop: FontProperties, ismath: Any) -> tuple[float, float, float]:
         """Return the width, height and descent of a line of text, in pixels."""
-        if ismath:
+        self.lines.add(s)
+        if ismath or not _CAN_RENDER_LINES:
             size: tuple[float, float, float] = super().get_text_width_height_descent(s, prop, ismath)
             return size
-        self.lines.add(s)
         bitmap = _render_line(s, prop.copy(), self.dpi)
         return bitmap.width, bitmap.height, bitmap.descent
 
@@ -82,7 +86,7 @@ class CachedTextRenderer(RendererAgg):
         mtext: Any = None,
     ) -> None:
         """Draw a line of text whose baseline starts `x` pixels from the left edge and `y` pixels from the top."""
-        if angle or ismath or not s:
+        if angle or ismath or not s or not _CAN_RENDER_LINES:
             super().draw_text(gc, x, y, s, prop, angle, ismath, mtext)
             return
         bitmap = _render_line(s, prop.copy(), self.dpi)

@@ -54,6 +54,12 @@ def test_rotated_text_formulas_and_blanks_are_identical(text: str, style: dict) 
     np.testing.assert_array_equal(*render_both_ways(text, **style))
 
 
+@pytest.mark.filterwarnings("ignore:Glyph")
+def test_agg_draws_the_text_if_matplotlib_cannot_render_lines(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("sim.plotting.raster._CAN_RENDER_LINES", False)
+    np.testing.assert_array_equal(*render_both_ways("Japan \u1d81"))
+
+
 def test_text_is_clipped() -> None:
     actual, _ = render_both_ways("Philippines", clip_on=True, clip_box=Bbox([[0, 0], [130, 150]]))
     assert actual[:, :130].min() < 255
