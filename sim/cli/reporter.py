@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from contextlib import ExitStack, contextmanager
 from typing import TYPE_CHECKING, Self
 
-from sim.cli.terminal import TerminalProgressBar, print_warnings, stdout_console
+from sim.cli.terminal import TerminalProgressBar, print_study_page, print_warnings, stdout_console
 from sim.pipeline.reporter import ProgressReporter
 from sim.utils.text_table import WrappedText
 
@@ -93,7 +93,7 @@ class IncrementalResultPrinter(ProgressReporter):
             return
         with self._record_broken_pipe():
             for render in parts[self._n_printed_parts :]:
-                stdout_console().print(render(results))
+                print_study_page(render(results))
                 self._n_printed_parts += 1
 
     @contextmanager

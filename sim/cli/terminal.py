@@ -11,6 +11,7 @@ import select
 import sys
 from collections.abc import Callable, Iterable
 from contextlib import redirect_stdout
+from functools import cache
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, TextIO, cast
 
@@ -18,13 +19,10 @@ from sim.errors import EXIT_BAD_INPUT, EXIT_INTERRUPTED, EXIT_OK, InputError, Pa
 from sim.utils.progress import ProgressBar
 
 if TYPE_CHECKING:
-    from rich.console import Console
+    from rich.console import Console, RenderableType
 
 
 MAX_CONSOLE_WIDTH = 100
-_RED = "\x1b[31m"
-_YELLOW = "\x1b[33m"
-_RESET = "\x1b[0m"
 _ASCII_FALLBACK = "pactsim-ascii"
 _ASCII_SUBSTITUTES = {"\N{MINUS SIGN}": "-", "\N{EN DASH}": "-", "\N{EM DASH}": "-", "\N{RIGHTWARDS ARROW}": "->"}
 
@@ -126,12 +124,12 @@ def _current_folder_exists() -> bool:
 
 def print_errors(lines: Iterable[str]) -> None:
     """Print error messages to stderr, in red on a terminal."""
-    _print_to_stderr(lines, _RED)
+    _print_to_stderr(lines, "red")
 
 
 def print_warnings(lines: Iterable[str]) -> None:
     """Print warnings to stderr with the prefix "note:", in yellow on a terminal."""
-    _print_to_stderr((f"note: {line}" for line in lines), _YELLOW)
+    _print_to_stderr((f"note: {line}" for line in lines), "yellow")
 
 
 def print_json(data: Any) -> None:
@@ -150,13 +148,23 @@ def print_unwrapped_lines(lines: Iterable[str]) -> None:
         console.print(line, soft_wrap=True)
 
 
+def print_study_page(page: RenderableType) -> None:
+    """Print a study's results to stdout. Their lines are already laid out, so a narrow console does not rewrap them."""
+    from sim.text.compact_layout import SCREEN_WIDTH
+
+    console = stdout_console()
+    console.width = max(console.width, SCREEN_WIDTH)
+    console.print(page)
+
+
 def stdout_console() -> Console:
     """Return a Rich console for results. It does not interpret markup, and writes plain text to pipes."""
     return _make_console(stderr=False)
 
 
+@cache
 def stderr_console() -> Console:
-    """Return a Rich console for progress bars."""
+    """Return the Rich console for messages and progress bars. They share it, so that a message appears above a bar."""
     return _make_console(stderr=True)
 
 
@@ -180,7 +188,9 @@ def _make_console(*, stderr: bool) -> Console:
         def on_broken_pipe(self) -> None:
             raise BrokenPipeError
 
-    console = PipeAwareConsole(stderr=stderr, markup=False, highlight=False, emoji=False)
+    # Rich takes a pipe on Windows for a legacy console, which has one column fewer.
+    legacy_windows = None if (sys.stderr if stderr else sys.stdout).isatty() else False
+    console = PipeAwareConsole(stderr=stderr, markup=False, highlight=False, emoji=False, legacy_windows=legacy_windows)
     console.width = min(console.width, MAX_CONSOLE_WIDTH)
     return console
 
@@ -188,14 +198,11 @@ def _make_console(*, stderr: bool) -> Console:
 def _print_to_stderr(lines: Iterable[str], colour: str) -> None:
     """Print lines to stderr after any pending output, in the given colour if the terminal supports it."""
     sys.stdout.flush()
-    use_colour = _supports_colour(sys.stderr)
-    for line in lines:
-        text = _escape_control_characters(line)
-        print(f"{colour}{text}{_RESET}" if use_colour else text, file=sys.stderr)
-
-
-def _supports_colour(stream: TextIO) -> bool:
-    return stream.isatty() and not os.environ.get("NO_COLOR") and os.environ.get("TERM") != "dumb"
+    for line in map(_escape_control_characters, lines):
+        if sys.stderr.isatty():
+            stderr_console().print(line, style=colour, soft_wrap=True)
+        else:
+            print(line, file=sys.stderr)  # scripts do not wait for Rich to be imported
 
 
 def _escape_control_characters(text: str) -> str:

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Annotated
 
 import typer
 
-from sim.cli.terminal import print_json, print_unwrapped_lines, stdout_console
+from sim.cli.terminal import print_json, print_study_page, print_unwrapped_lines, stdout_console
 from sim.errors import EXIT_OK
 from sim.pipeline.options import DEFAULT_RESULTS_DIR, DEFAULT_STUDY, DetailsOption, JsonOption, ResultsOption
 
@@ -68,7 +68,7 @@ def _show_study(name: Path, results_dir: Path, *, details: bool, as_json: bool) 
 
     summary = study.path / SUMMARY_FILE
     if list_terminal_parts(results):
-        stdout_console().print(render_study_for_terminal(results, details=details))
+        print_study_page(render_study_for_terminal(results, details=details))
     elif summary.is_file():
         print_unwrapped_lines(summary.read_text(encoding="utf-8").splitlines())
     if has_overview(results):
