@@ -6,8 +6,8 @@ import json
 import re
 from pathlib import Path
 
-import pandas as pd
 import pytest
+from archives import assert_table_is_complete
 
 import sim
 from sim.cli import main
@@ -32,11 +32,7 @@ def test_studies_of_every_format_open_completely(of_format: Path) -> None:
     for name in (name for name, state in states.items() if state == "finished"):
         study = sim.open_study(of_format / name)
         for path in (of_format / name / "tables").iterdir():
-            before = pd.read_csv(path) if path.suffix == ".csv" else pd.read_parquet(path)
-            now = study.table(path.stem)[list(before.columns)]
-            pd.testing.assert_frame_equal(
-                now.astype(object).where(now.notna(), ""), before.astype(object).where(before.notna(), "")
-            )
+            assert_table_is_complete(study, path)
 
 
 def test_migrated_manifest_has_its_model_version(stored: Path) -> None:

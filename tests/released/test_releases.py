@@ -1,0 +1,224 @@
+"""Studies, evidence, class games and links saved by releases still open.
+
+Stored numbers must stay as they are. Numbers that are simulated again may change with the model.
+"""
+
+from __future__ import annotations
+
+import json
+import shutil
+from collections.abc import Callable
+from pathlib import Path
+from typing import NamedTuple
+from urllib.parse import parse_qs
+
+import pandas as pd
+import pytest
+import yaml
+from archives import assert_table_is_complete, extract_archive
+from sampling import slow_except
+
+import sim
+from sim.classroom import save_file
+from sim.classroom.session import ClassroomGameSession
+from sim.cli import main
+from sim.scenario.loader import load_scenario
+from sim.schema.manifest import MODEL_VERSION
+
+HERE = Path(__file__).parent
+Program = Callable[..., str]
+
+
+class Release(NamedTuple):
+    """What the files in the folder of a release hold.
+
+    Attributes:
+        version: The version of the package.
+        law: The version of the model.
+        stored_values: Table, column and the value in its second row, for each finished study.
+        run: The study of a single scenario.
+        killed_sweep: The unfinished study.
+        sweep_worlds: The number of worlds that it has when it is finished.
+    """
+
+    version: str
+    law: int
+    stored_values: dict[str, tuple[str, str, float]]
+    run: str
+    killed_sweep: str
+    sweep_worlds: int
+
+
+RELEASES = {
+    "4569bbf": Release(
+        version="0.2.0",
+        law=2,
+        stored_values={
+            "compare-status_quo-asian_nato-792cd0a8": ("comparison", "level_a", 0.004002210373679797),
+            "explain-asian_nato-AUS-22677b78": ("choice_postures", "mean", -0.29349851729970905),
+            "run-decides-e910198e": ("levels", "mean", 0.005110635422170162),
+            "sweep-trust-53023964": ("worlds", "side.end", 0.4541666666045785),
+        },
+        run="run-decides-e910198e",
+        killed_sweep="sweep-half-48b112cb",
+        sweep_worlds=5000,
+    ),
+    "db8e6e8": Release(
+        version="0.4.1",
+        law=4,
+        stored_values={
+            "compare-asian_nato-asian_nato_JPN_hub_trust_0.28_KOR_export_share_challenger_9.75-34c4f91f": (
+                "comparison", "level_a", 0.8678770086262375,
+            ),
+            "run-with_pakistan-5bc0f012": ("levels", "mean", 0.8537883249421915),
+            "sweep-status_quo-asian_nato-b50d6572": ("worlds", "side.end", 0.504166666418314),
+        },
+        run="run-with_pakistan-5bc0f012",
+        killed_sweep="sweep-asian_nato-aa2e3a32",
+        sweep_worlds=128,
+    ),
+}  # fmt: skip
+COMMITS_BY_STUDY = {name: commit for commit, release in RELEASES.items() for name in release.stored_values}
+GAMES = ["4569bbf/pages/class_half.yaml", "4569bbf/pages/class_finished.yaml", "4569bbf/programs/monday.yaml",
+         "db8e6e8/pages/class_half.yaml", "db8e6e8/programs/monday.yaml"]  # fmt: skip
+LINKS = ["4569bbf/pages/link1.txt", "4569bbf/pages/link2.txt", "db8e6e8/pages/link1.txt"]
+OLD_GAME = HERE / "4569bbf" / "pages" / "class_half.yaml"
+"""A game that was played under an earlier model."""
+
+for_each_release = pytest.mark.parametrize("commit", slow_except(RELEASES, "db8e6e8"))
+
+
+def extract_studies(commit: str, folder: Path) -> Path:
+    """Return the folder of a release's studies, with their scenario and sweep files beside it."""
+    extract_archive(HERE / commit / "studies.tar.xz", folder)
+    shutil.copytree(folder / "files", folder, dirs_exist_ok=True)
+    return folder / "results"
+
+
+@pytest.mark.parametrize("name", slow_except(COMMITS_BY_STUDY, *RELEASES["db8e6e8"].stored_values))
+def test_study_opens_with_every_stored_table(tmp_path: Path, pactsim: Program, name: str) -> None:
+    commit = COMMITS_BY_STUDY[name]
+    results = extract_studies(commit, tmp_path)
+    study = sim.open_study(results / name)
+    table, column, value = RELEASES[commit].stored_values[name]
+    assert study.table(table)[column].iloc[1] == value
+    assert study.manifest.law == RELEASES[commit].law
+    assert str(study)
+    for path in (results / name / "tables").iterdir():
+        assert_table_is_complete(study, path)
+
+    pactsim("export", name, "--table", table, "-o", "out")
+    assert pd.read_csv(f"out/{table}.csv")[column].iloc[1] == pytest.approx(value)
+
+
+@for_each_release
+def test_studies_are_listed(tmp_path: Path, pactsim: Program, commit: str) -> None:
+    release = RELEASES[commit]
+    extract_studies(commit, tmp_path)
+    states = {entry["study"]: entry["state"] for entry in json.loads(pactsim("results", "--json"))}
+    assert states == {**dict.fromkeys(release.stored_values, "finished"), release.killed_sweep: "unfinished"}
+
+
+@for_each_release
+def test_rerun_says_whether_the_model_has_changed(
+    tmp_path: Path, capsys: pytest.CaptureFixture[str], commit: str
+) -> None:
+    release = RELEASES[commit]
+    original = extract_studies(commit, tmp_path) / release.run
+    again = tmp_path / "again"
+    assert main(["run", "--from", str(original), "--results", str(again), "--no-figures"]) == 0
+    assert ("equations have changed" in capsys.readouterr().err) == (release.law != MODEL_VERSION)
+    (folder,) = again.iterdir()
+    assert sim.open_study(folder).scenarios == sim.open_study(original).scenarios
+
+
+@for_each_release
+def test_killed_sweep_is_exported(tmp_path: Path, pactsim: Program, commit: str) -> None:
+    killed = extract_studies(commit, tmp_path) / RELEASES[commit].killed_sweep
+    finished = pd.read_parquet(killed / "parts" / "000000.parquet")
+    pactsim("export", killed.name, "-o", "out")
+    assert pd.read_csv("out/worlds.csv")["hazard.mean"].to_list() == pytest.approx(finished["hazard.mean"].to_list())
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("commit", RELEASES)
+def test_killed_sweep_restarts_in_a_new_folder(tmp_path: Path, pactsim: Program, commit: str) -> None:
+    """Worlds of different versions or evidence are never mixed. Only the version that began a sweep continues it."""
+    release = RELEASES[commit]
+    killed = extract_studies(commit, tmp_path) / release.killed_sweep
+    before = {path: path.read_bytes() for path in killed.rglob("*") if path.is_file()}
+    study = sim.open_study(json.loads(pactsim("sweep", "--resume", killed.name, "--no-figures", "--json"))["path"])
+    assert len(study.table("worlds")) == release.sweep_worlds
+    if release.version != sim.__version__:
+        assert study.path.name != killed.name
+        assert {path: path.read_bytes() for path in before} == before
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("commit", RELEASES)
+def test_copied_evidence_keeps_its_edit(pactsim: Program, tmp_path: Path, commit: str) -> None:
+    extract_archive(HERE / commit / "seeds.tar.xz", tmp_path)
+    (parameter,) = json.loads(pactsim("evidence", "JPN.hub_trust", "--seeds", "my_seeds", "--json"))
+    assert parameter["value"] == 0.44
+    pactsim("evidence", "--check", "--seeds", "my_seeds")
+    study = sim.run("status_quo", seeds="my_seeds", replicates=1, sets={"draws": "central", "horizon.end": 2028})
+    assert study.paths("trust", "JPN")["mean"].iloc[0] == pytest.approx(0.44)
+
+
+@pytest.mark.parametrize("name", slow_except(GAMES, GAMES[0], "db8e6e8/pages/class_half.yaml"))
+def test_class_game_keeps_its_cards_and_is_a_scenario(
+    pactsim: Program, tmp_path: Path, caplog: pytest.LogCaptureFixture, name: str
+) -> None:
+    path = Path(shutil.copy(HERE / name, tmp_path))
+    stored = yaml.safe_load(path.read_text(encoding="utf-8"))["game"]
+    game, _, scenes = save_file.load_saved_game(path)
+    assert stored.items() <= game.model_dump(mode="json").items()
+    assert len(scenes) == len(stored["played"]) + 1
+    is_older = RELEASES[name.partition("/")[0]].law != MODEL_VERSION
+    assert ("recomputed under a newer one" in caplog.text) == is_older
+    pactsim("check", path.name)
+
+
+def test_teacher_is_told_of_the_newer_model_after_every_restart(tmp_path: Path) -> None:
+    path = Path(shutil.copy(OLD_GAME, tmp_path))
+    ClassroomGameSession(path, save_file.load_saved_game(path), minutes=7).update_game()
+    saved = yaml.safe_load(path.read_text(encoding="utf-8"))["game"]
+    assert saved["format_version"] == save_file.GAME_FORMAT_VERSION
+
+    session = ClassroomGameSession(path, save_file.load_saved_game(path), minutes=7)
+    (notice,) = session.teacher_view(saved["keys"]["teacher"])["notices"]
+    assert "recomputed under a newer one" in notice
+
+
+def test_class_game_opens_when_the_cards_have_changed(tmp_path: Path, caplog: pytest.LogCaptureFixture) -> None:
+    """The file says what a card did in its release, which need not be what the card does today."""
+    text = OLD_GAME.read_text(encoding="utf-8")
+    path = tmp_path / "game.yaml"
+    path.write_text(text.replace("change: 0.33", "change: 0.31"), encoding="utf-8")
+    game, _, scenes = save_file.load_saved_game(path)
+    assert game.chosen == {"USA": "usa_open", "JPN": "ask_america"}
+    assert "saved by another version" in caplog.text
+
+    caplog.clear()
+    save_file.write_game_save_file(path, game, scenes[-1])
+    assert save_file.load_saved_game(path).game == game
+    assert "saved by another version" not in caplog.text
+
+
+def test_downloaded_scenario_keeps_its_settings() -> None:
+    scenario = load_scenario(HERE / "4569bbf" / "pages" / "downloaded.yaml").resolved()
+    assert scenario["countries"]["JPN"] == {"median_age": 54.3, "hub_trust": 0.2, "export_share_challenger": 40}
+    pact, tariff = scenario["policies"]
+    assert (pact["quorum"], tariff["change"]) == (3, 25)
+
+
+@pytest.mark.parametrize("name", slow_except(LINKS, *LINKS[1:]))
+def test_scenario_in_a_link_is_answered(name: str) -> None:
+    link = parse_qs((HERE / name).read_text(encoding="utf-8").strip().removeprefix("#"))
+    scenario = json.loads(link["change"][0])
+    answer = sim.answer({"scenario": scenario, "worlds": 5})
+    assert not answer.get("problems")
+    assert answer["worlds"] == 5
+    for linked, answered in zip(scenario["policies"], answer["file"]["policies"], strict=True):
+        linked.pop("minimum", None)  # the link spells out its default
+        assert linked.items() <= answered.items()
