@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import json
 import os
-import pty
 import re
 import subprocess
 import sys
@@ -96,6 +95,7 @@ def test_interrupted_tipping_search_saves_nothing(tmp_path: Path) -> None:
 
 def on_a_terminal(*words: str, cwd: Path, **extra: str) -> tuple[int, str]:
     """Run the program on a pseudo-terminal and return its exit code and output."""
+    pty = pytest.importorskip("pty", reason="Windows has no pseudo-terminals", exc_type=ImportError)
     leader, follower = pty.openpty()
     kept = {key: value for key, value in os.environ.items() if key not in ("NO_COLOR", "FORCE_COLOR")}
     env = {**kept, "PYTHONPATH": str(ROOT), "TERM": "xterm", **extra}

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import hashlib
 import re
-import resource
 import socket
 import subprocess
 from collections.abc import Callable, Iterator
@@ -153,6 +152,7 @@ def test_killed_cluster_worker_does_not_affect_the_results(place: Path) -> None:
 @pytest.mark.end_to_end
 def test_full_disk_is_reported(place: Path, resumed: Callable[[Path], None]) -> None:
     """A file size limit simulates a disk with room for the plan but not for any results."""
+    resource = pytest.importorskip("resource", reason="Windows has no file size limits")
 
     def limited() -> None:
         resource.setrlimit(resource.RLIMIT_FSIZE, (60_000, 60_000))

@@ -146,7 +146,7 @@ def extract_examples(page: str) -> list[Example]:
         elif block["language"] == "text" and examples and examples[-1].kind == "command":
             examples[-1] = replace(examples[-1], output_span=block.span("text"))
         else:
-            lines = text.replace("\\\n", " ").splitlines()
+            lines = text.replace("\\\n", " ").replace(" && ", "\n").splitlines()
             examples.extend(Example("command", line) for line in lines if line.startswith("pactsim "))
     examples.extend(_iter_inline_commands(page[position:]))
     return examples

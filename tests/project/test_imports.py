@@ -28,8 +28,9 @@ def _filter_by_package(modules: set[str], *packages: str) -> set[str]:
 
 
 def test_import_contracts_hold() -> None:
-    tool = Path(sys.executable).with_name("lint-imports")
-    process = subprocess.run([str(tool), "--no-cache"], cwd=ROOT, capture_output=True, text=True, check=False)
+    program = "from importlinter.cli import lint_imports_command; lint_imports_command()"
+    command = [sys.executable, "-X", "utf8", "-c", program, "--no-cache"]
+    process = subprocess.run(command, cwd=ROOT, capture_output=True, encoding="utf-8", check=False)
     assert process.returncode == 0, process.stdout + process.stderr
     assert "0 broken" in process.stdout
 

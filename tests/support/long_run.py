@@ -8,6 +8,7 @@ import subprocess
 import sys
 import time
 from collections.abc import Callable
+from contextlib import suppress
 from pathlib import Path
 
 import psutil
@@ -26,7 +27,7 @@ def start_pactsim(
     Args:
         arguments: The command-line arguments.
         cwd: The working directory.
-        before_exec: Called in the child process before the command starts.
+        before_exec: Called in the child process before the command starts, except on Windows.
     """
 
     def prepare() -> None:
@@ -37,7 +38,7 @@ def start_pactsim(
     env = {**os.environ, "PYTHONPATH": str(ROOT)}
     return subprocess.Popen(
         command, cwd=cwd, env=env, stdout=subprocess.PIPE, stderr=subprocess.PIPE, start_new_session=True,
-        preexec_fn=prepare,
+        preexec_fn=None if sys.platform == "win32" else prepare,
     )  # fmt: skip
 
 
@@ -63,6 +64,9 @@ def interrupt_process(process: subprocess.Popen[bytes]) -> tuple[int, str, str]:
     A signal is reported as a shell does, as 128 plus its number. Python exits by the signal if it is interrupted while
     executing code from a string, even if the program handled the interrupt.
     """
+    if sys.platform == "win32":
+        kill_process_group(process)
+        pytest.skip("Windows sends Ctrl-C to every process of a console, including the tests")
     os.killpg(process.pid, signal.SIGINT)
     try:
         out, err = process.communicate(timeout=TIMEOUT_SECONDS)
@@ -75,7 +79,13 @@ def interrupt_process(process: subprocess.Popen[bytes]) -> tuple[int, str, str]:
 
 def kill_process_group(process: subprocess.Popen[bytes]) -> None:
     """Kill a process and its children without letting them clean up."""
-    os.killpg(process.pid, signal.SIGKILL)
+    if sys.platform == "win32":
+        parent = psutil.Process(process.pid)
+        for member in (parent, *parent.children(recursive=True)):
+            with suppress(psutil.NoSuchProcess):
+                member.kill()
+    else:
+        os.killpg(process.pid, signal.SIGKILL)
     process.communicate()
 
 

@@ -33,6 +33,8 @@ def start_lock_holder(path: Path, *command_prefix: str) -> subprocess.Popen[str]
 
 @pytest.fixture(params=[True, False], ids=["as on Unix", "as on Windows"])
 def path(request: pytest.FixtureRequest, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
+    if request.param and not locks.REMOVES_OPEN_FILES:
+        pytest.skip("this system cannot delete open files")
     monkeypatch.setattr(locks, "REMOVES_OPEN_FILES", request.param)
     return tmp_path / "new" / ".lock"
 
