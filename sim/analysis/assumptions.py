@@ -1,12 +1,7 @@
-"""Build the `assumptions` table: the sampled parameters on which a scenario's headline result depends most.
-
-Parameters are sampled independently, so the runs of a study are a randomised experiment on all of them at once. Each
-parameter is tested for a trend in the result, and the false discovery rate is controlled across all parameters.
-"""
+"""Build the `assumptions` table: the sampled parameters on which a scenario's headline result depends most."""
 
 from __future__ import annotations
 
-import math
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from functools import partial
@@ -16,9 +11,9 @@ import numpy as np
 import pandas as pd
 from numpy.typing import NDArray
 
-from sim.analysis.correlations import CORRELATION_DECIMALS, centred_unit_length_ranks
 from sim.analysis.results import Row, dataframe_to_dicts
 from sim.analysis.stored_worlds import StoredWorldTrajectories, open_outcome_source
+from sim.analysis.trends import assess_trends, correlate_with_parameter_ranks
 from sim.model.draws import sample_parameter_values
 from sim.policy.base import path_to_parameter_name
 from sim.schema.outcomes import ALL, Array
@@ -27,14 +22,8 @@ from sim.utils.statistics import mean_with_confidence_interval, wilson_interval
 MAX_ASSUMPTIONS = 3
 """Number of parameters listed for each scenario."""
 
-FALSE_DISCOVERY_RATE = 0.01
-"""Stricter than the usual 5%, at which about one comparison in ten with a single real effect names a false second."""
-
 END_GROUPS = 5
 """The low and the high end of a parameter are the first and the last of this many equal groups of runs."""
-
-MIN_RUNS = 25
-"""With fewer runs the normal approximation of the test is unreliable, and no parameter counts as significant."""
 
 MAX_CHUNK_DRAWS = 2**18
 """Number of parameter values held in memory at once (2 MB)."""
@@ -127,13 +116,13 @@ def rank_assumptions(
     """
     if not candidates or not len(values):
         return []
-    correlations = _correlate_with_parameter_ranks(values, candidates, read_draws)
-    # If a parameter has no effect, its correlation is approximately normal with variance 1 / (runs - 1).
-    z_scores = np.abs(correlations) * math.sqrt(len(values) - 1)
-    q_values = adjust_for_false_discovery(np.array([math.erfc(z / math.sqrt(2)) for z in z_scores]))
+    chunk_size = max(1, MAX_CHUNK_DRAWS // len(values))
+    chunks = [candidates[start : start + chunk_size] for start in range(0, len(candidates), chunk_size)]
+    correlations = np.concatenate([correlate_with_parameter_ranks(values, read_draws(chunk)) for chunk in chunks])
+    tests = assess_trends(correlations, len(values))
 
     rows = []
-    for index in np.argsort(-z_scores, kind="stable")[:MAX_ASSUMPTIONS]:
+    for index in np.argsort(-np.abs(correlations), kind="stable")[:MAX_ASSUMPTIONS]:
         candidate = candidates[index]
         (draws,) = read_draws([candidate])
         rows.append(
@@ -141,9 +130,9 @@ def rank_assumptions(
                 "parameter": candidate["path"],
                 "unit": candidate["unit"],
                 "meaning": candidate["meaning"],
-                "significant": bool(len(values) >= MIN_RUNS and q_values[index] <= FALSE_DISCOVERY_RATE),
+                "significant": bool(tests.significant[index]),
                 "correlation": float(correlations[index]),
-                "q_value": float(q_values[index]),
+                "q_value": float(tests.q_values[index]),
                 "result": float(values.mean()),
                 **_measure_ends(values, draws, is_event=is_event),
                 "candidates": len(candidates),
@@ -152,33 +141,6 @@ def rank_assumptions(
         )
     rows.sort(key=lambda row: (not row["significant"], -abs(row["high_result"] - row["low_result"])))
     return [{"rank": rank, **row} for rank, row in enumerate(rows, start=1)]
-
-
-def _correlate_with_parameter_ranks(values: Array, candidates: Sequence[Row], read_draws: DrawReader) -> Array:
-    """Return the correlation of a result with the ranks of each parameter, or 0 where either is constant.
-
-    The result itself is not ranked, because the headline reports its mean.
-    """
-    correlations = np.zeros(len(candidates))
-    if np.ptp(values) == 0:
-        return correlations
-    centred = values - values.mean()
-    standardised = centred / np.linalg.norm(centred)
-    chunk_size = max(1, MAX_CHUNK_DRAWS // len(values))
-    for start in range(0, len(candidates), chunk_size):
-        draws = read_draws(candidates[start : start + chunk_size])
-        varying = np.flatnonzero(np.ptp(draws, axis=1) > 0)
-        correlations[start + varying] = centred_unit_length_ranks(draws[varying]) @ standardised
-    return np.round(correlations, CORRELATION_DECIMALS)
-
-
-def adjust_for_false_discovery(p_values: Array) -> Array:
-    """Return the smallest false discovery rate at which each test is significant (Benjamini and Hochberg 1995)."""
-    order = np.argsort(p_values)
-    scaled = p_values[order] * len(p_values) / np.arange(1, len(p_values) + 1)
-    q_values = np.empty(len(p_values))
-    q_values[order] = np.minimum.accumulate(scaled[::-1])[::-1]
-    return q_values
 
 
 def _measure_ends(values: Array, draws: Array, *, is_event: bool) -> dict[str, float]:

@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+from contextlib import suppress
 from pathlib import Path
 from typing import TYPE_CHECKING
 
+from sim.errors import InputError
 from sim.schema.registry import get_question_table_schemas
 from sim.schema.tables import ANALYSIS_TABLES, PACT_TABLES
 
@@ -19,11 +21,21 @@ MAX_HEATMAP_POINTS = 10_000
 
 
 def load_stored_study_results(study: StoredStudy) -> StudyResults:
-    """Return the results of a finished study from its stored tables, without recomputing anything."""
+    """Return the results of a finished study from its stored tables.
+
+    Only `trends` is computed, for a comparison that was saved without it.
+    """
     from sim.analysis.results import StudyResults
 
     names = dict.fromkeys((*ANALYSIS_TABLES, *_raw_table_names(study.manifest)))
-    return StudyResults(study.manifest, {name: study.table(name) for name in names if study.has_table(name)})
+    tables = {name: study.table(name) for name in names if study.has_table(name)}
+    if "conditional" in tables and "trends" not in tables:
+        from sim.analysis.stored_worlds import StoredWorldTrajectories
+        from sim.analysis.trends import build_disputed_trends_table
+
+        with suppress(InputError):  # the other results remain readable if the tables of the runs are damaged
+            tables["trends"] = build_disputed_trends_table(StoredWorldTrajectories(study))
+    return StudyResults(study.manifest, tables)
 
 
 def analyse_stored_worlds(study: StoredStudy, worlds: StoredWorldTrajectories | None = None) -> StudyResults:

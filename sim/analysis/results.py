@@ -226,6 +226,12 @@ class StudyResults:
         """Return the regional difference in an outcome for the low, middle and high tercile of a parameter."""
         return self._conditional_index.get((outcome, b, parameter), [])
 
+    def trend_rows(self, outcome: str, b: str, measure: str) -> list[Row]:
+        """Return the disputed parameters' tests for a trend in a regional `level` or `difference`, strongest first."""
+        key = (outcome, b, measure)
+        rows: list[Row] = [row for row in self.rows("trends") if (row["outcome"], row["b"], row["measure"]) == key]
+        return sorted(rows, key=lambda row: int(row["rank"]))
+
     def select_headline_outcomes(self, available: Collection[str]) -> list[str]:
         """Return the headline outcomes among `available` in display order, or all of them if none is a headline."""
         names = [name for name in self.outcomes if name in available]

@@ -36,6 +36,7 @@ from sim.analysis.trajectories import (
     build_posture_shares_table,
     build_time_series_table,
 )
+from sim.analysis.trends import build_disputed_trends_table
 from sim.analysis.wars import ScriptedWarStatistics
 from sim.storage.studies import StoredStudy
 from sim.utils.parallel import map_in_threads
@@ -61,6 +62,7 @@ def build_study_analysis_tables(
         tables["drift_indicators"] = build_drift_indicators_table(drift, study.table("countries"))
     if study.has_table("countries") and study.manifest.kind != "explain":
         tables |= build_outcome_tables(worlds)
+        tables["trends"] = build_disputed_trends_table(worlds)
         tables["postures"] = build_posture_shares_table(worlds)
         tables["pact_postures"] = build_pact_posture_shares_table(worlds)
         tables["paths"] = build_time_series_table(worlds)

@@ -6,6 +6,7 @@ A question package declares its own figures in its `QuestionSpec`; see `sim.sche
 from __future__ import annotations
 
 from dataclasses import dataclass
+from pkgutil import resolve_name
 from typing import Literal
 
 
@@ -25,6 +26,8 @@ class FigureSpec:
         table: Table that reports show as the text alternative, if the figure's labels do not provide one.
         selectors: What users can select for the figure. The drawing function takes each as a keyword argument, which
             is passed only if the user chose a value: `countries` is a tuple of codes, and `outcome` is a name.
+        absence: For a figure that is left out when it would show only noise, a reference to a function that takes
+            the study's results and says why there is no figure.
     """
 
     name: str
@@ -35,6 +38,11 @@ class FigureSpec:
     page: str = ""
     table: str = ""
     selectors: tuple[Literal["countries", "outcome"], ...] = ()
+    absence: str = ""
+
+    def explain_absence(self, results: object) -> str:
+        """Say why the figure was left out of a study's results. Empty if the study simply has no data for it."""
+        return str(resolve_name(self.absence)(results)) if self.absence else ""
 
 
 CORE_FIGURES = (
@@ -98,7 +106,8 @@ CORE_FIGURES = (
     FigureSpec(
         "disputed",
         "sim.plotting.figures.disputed:plot_results_by_disputed_parameter",
-        "the main result by the two disputed parameters that matter most",
+        "the main result by the disputed parameters that significantly affect it",
+        absence="sim.plotting.figures.disputed:explain_missing_disputed_figure",
     ),
     FigureSpec(
         "choice",

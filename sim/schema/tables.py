@@ -451,6 +451,23 @@ ANALYSIS_TABLES = _index_by_name(
         WORLDS,
     ),
     define_table(
+        "trends",
+        "the test of a disputed parameter for a trend in an outcome of the region",
+        "a b outcome measure parameter",
+        A,
+        B,
+        OUTCOME,
+        define_text_column("measure", "'level' of the outcome under B, or paired 'difference' from A"),
+        define_text_column("parameter", "full name of the parameter, such as law.heed"),
+        define_integer_column("rank", "1 is the largest correlation by size", 1),
+        define_boolean_column("significant", "statistically significant at a false discovery rate of 1%"),
+        define_float_column(
+            "correlation", "correlation of the measure with the parameter's rank", "signed_share", -1, 1
+        ),
+        define_fraction_column("q_value", "p-value, adjusted for all disputed parameters (Benjamini-Hochberg)"),
+        WORLDS,
+    ),
+    define_table(
         "sensitivity",
         "how the difference in an outcome depends on an uncertain parameter",
         "a b outcome parameter",

@@ -5,8 +5,9 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass
 
-from sim.analysis.assumptions import FALSE_DISCOVERY_RATE, MAX_ASSUMPTIONS, ScenarioHeadlineQuantity
+from sim.analysis.assumptions import MAX_ASSUMPTIONS, ScenarioHeadlineQuantity
 from sim.analysis.results import Row, StudyResults
+from sim.analysis.trends import FALSE_DISCOVERY_RATE
 from sim.policy.base import path_to_parameter_name
 from sim.schema.labels import replace_roles_with_power_names
 from sim.schema.outcomes import ALL

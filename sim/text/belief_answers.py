@@ -5,12 +5,14 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from itertools import combinations, product
+from typing import Any
 
 import numpy as np
 from numpy.typing import NDArray
 
 from sim.analysis.results import Row, StudyResults
 from sim.analysis.stored_worlds import StoredWorldTrajectories, open_outcome_source
+from sim.analysis.trends import rank_trends, read_disputed_draws
 from sim.analysis.wars import ScriptedWarStatistics
 from sim.schema.outcomes import ALL, Outcome
 from sim.text.beliefs import BELIEF_STEPS, DisputedParameterDraws, scenario_involves_pact
@@ -85,12 +87,24 @@ class WorldSubsetAnalyser:
         (final_sides,) = source.read(["side.end"])
         finished = np.asarray(~np.isnan(final_sides.total).any(axis=0))
         self._in_memory = StudyResults(results.manifest, {}, source, finished, results.years)
+        self._source = source
+        self._finished = finished
+        self._draws = read_disputed_draws(worlds, self.replicates)
         self._wars = ScriptedWarStatistics(worlds.panel("countries"), worlds.panel("theatre"))
 
     def select_worlds(self, mask: Flags, tables: Mapping[str, Sequence[Row]]) -> StudyResults:
         """Return the results on the worlds in `mask`, with additional `tables` that were computed for them."""
         wars = self._wars.build_rows(self.replicates[mask])
         return self._in_memory.select_worlds(mask, wars=wars, politics=self.results.rows("politics"), **tables)
+
+    def rank_belief_trends(self, scenario: str, measure: BeliefTableMeasure) -> list[dict[str, Any]]:
+        """Test the disputed parameters for a trend in the level that a scenario's table of answers shows."""
+        (measured,) = self._source.read([measure.outcome])
+        by_scenario = measured.total
+        if measure.scope != ALL:
+            by_scenario = measured.by_unit[:, self._source.units("countries").index(measure.scope)]
+        values = by_scenario[self.results.scenarios.index(scenario)]
+        return rank_trends(np.where(self._finished, values, np.nan), self._draws)
 
 
 # --- The table of answers by belief ----------------------------------------------------------------------------------

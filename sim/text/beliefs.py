@@ -4,8 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
-from itertools import combinations
-from math import exp, hypot
+from math import exp
 
 import numpy as np
 from numpy.typing import NDArray
@@ -13,11 +12,12 @@ from numpy.typing import NDArray
 from sim.analysis.results import Row, StudyResults
 from sim.analysis.stored_worlds import StoredWorldTrajectories
 from sim.analysis.terciles import assign_terciles
+from sim.analysis.trends import read_disputed_draws
 from sim.model.equations import Coefficients, crisis_rate
 from sim.schema.labels import build_power_name_placeholders
 from sim.schema.metadata import StudyReferenceData
-from sim.schema.outcomes import ALL, DISPUTED_PARAMETERS, LEGACY_DISPUTED_PARAMETERS, PACT_ONLY_PARAMETERS
-from sim.utils.formatting import COEFFICIENT_LABELS, format_fixed_decimals, format_percent_without_symbol
+from sim.schema.outcomes import ALL, PACT_ONLY_PARAMETERS
+from sim.utils.formatting import COEFFICIENT_LABELS, format_count, format_fixed_decimals, format_percent_without_symbol
 from sim.utils.messages import Message, translatable
 
 BELIEF_STEPS = 3
@@ -195,8 +195,9 @@ def list_disputed_parameters(
     """List the disputed parameters that vary between worlds. Those about pacts are listed only if there is a pact."""
     any_pact = any(scenario_involves_pact(results, scenario) for scenario in results.scenarios)
     beliefs = []
-    for parameter in sorted((*DISPUTED_PARAMETERS, *LEGACY_DISPUTED_PARAMETERS), key=_get_belief_question_index):
-        values = worlds.parameter_draws(parameter).reindex(replicates).to_numpy(dtype=np.float64)
+    draws = read_disputed_draws(worlds, replicates)
+    for parameter in sorted(draws, key=_get_belief_question_index):
+        values = draws[parameter]
         tercile = assign_terciles(values)
         if (tercile < 0).all() or (parameter in PACT_ONLY_PARAMETERS and not any_pact):
             continue
@@ -222,37 +223,15 @@ def scenario_involves_pact(results: StudyResults, scenario: str) -> bool:
     return bool(ever_in_force and ever_in_force[ALL]["mean"] > 0)
 
 
-_INFLUENCE_OUTCOMES = ("crises.sum", "pact_in_force.ten_years", "side.end", "flashpoint_deterrence.mean")
-"""Outcomes by which the influence of a parameter is judged, unless the scenario starts a war."""
+def list_significant_parameters(trends: Sequence[Row]) -> list[str]:
+    """Return the parameters with a significant trend, in the order of their tests."""
+    return [row["parameter"] for row in trends if row["significant"]]
 
 
-def rank_disputed_parameters_by_influence(results: StudyResults, scenario: str, parameters: Sequence[str]) -> list[str]:
-    """Sort disputed parameters by how much a scenario's effects differ between their terciles, largest first."""
-    return sorted(
-        parameters, key=lambda parameter: -round(_measure_parameter_influence(results, scenario, parameter), 3)
-    )
-
-
-def _measure_parameter_influence(results: StudyResults, scenario: str, parameter: str) -> float:
-    """Return the largest gap between the effects in two terciles of a parameter, or -1 if it does not apply."""
-    if parameter in PACT_ONLY_PARAMETERS and not scenario_involves_pact(results, scenario):
-        return -1.0
-    outcomes = ("conquered.end",) if results.scenario_rows("wars", scenario) else _INFLUENCE_OUTCOMES
-    gaps = [0.0]
-    for outcome in outcomes:
-        rows = results.conditional_rows(outcome, scenario, parameter)
-        scale = 1.0
-        if outcome == "crises.sum":  # a count, so make it comparable with the shares
-            scale = max((row["level_b"] for row in rows), default=0.0) or 1.0
-        gaps += [compute_effect_gap_beyond_noise(first, second) / scale for first, second in combinations(rows, 2)]
-    return max(gaps)
-
-
-_NOISE_PER_INTERVAL_WIDTH = 0.65
-"""About two standard errors, as a fraction of a 90% interval's width. Two are used because many pairs are compared."""
-
-
-def compute_effect_gap_beyond_noise(first: Row, second: Row) -> float:
-    """Return the gap between two differences, minus what Monte Carlo error could explain, and at least 0."""
-    noise = _NOISE_PER_INTERVAL_WIDTH * hypot(first["ci_high"] - first["ci_low"], second["ci_high"] - second["ci_low"])
-    return max(0.0, abs(first["difference"] - second["difference"]) - noise)
+def describe_missing_trend(trends: Sequence[Row], subject: str) -> str:
+    """Say why no disputed parameter is shown for a result, given their tests and the result as a noun phrase."""
+    if not trends:
+        return "the study records no disputed parameter that varies between runs"
+    tested = format_count(len(trends), "disputed parameter")
+    runs = format_count(trends[0]["worlds"], "run")
+    return f"none of {tested} has a significant effect on {subject} in {runs}"

@@ -19,6 +19,7 @@ from sim.schema.registry import get_figure_spec, get_table_schema
 from sim.text.assumptions import tabulate_key_assumptions
 from sim.text.choices import build_choice_explanation, list_explained_choices
 from sim.text.country_tables import tabulate_final_country_alignment, tabulate_final_country_postures
+from sim.text.disputed_table import tabulate_disputed_parameter_effects
 from sim.text.headlines import build_scenario_summary_sentences
 from sim.text.overview.caveats import MIN_RELIABLE_RUNS
 from sim.text.summary_tables import (
@@ -28,7 +29,6 @@ from sim.text.summary_tables import (
     group_headline_differences,
     is_formatted_number_zero,
     tabulate_camps_by_model_and_naive_rule,
-    tabulate_disputed_parameter_effects,
     tabulate_headline_differences,
     tabulate_outcome_mean_and_spread,
     tabulate_scripted_war_results,

@@ -19,7 +19,6 @@ from sim.text.pacts import get_pact_formation_outcome
 from sim.text.phrases import format_country_name
 from sim.text.wars import MIN_ALLY_SHARE, get_published_taiwan_war_estimates, group_war_rows_by_year_and_target
 from sim.utils.formatting import (
-    COEFFICIENT_LABELS,
     MAX_EXTRA_DECIMALS,
     MINUS,
     MISSING_VALUE,
@@ -28,7 +27,6 @@ from sim.utils.formatting import (
     format_count,
     format_fixed_decimals,
     format_interval,
-    format_number,
     format_outcome_difference,
     format_outcome_value,
     format_percent,
@@ -66,9 +64,6 @@ OUTCOME_GROUPS: dict[str, tuple[str, ...]] = {
     "Trust and cost": ("trust.mean", "trade_loss.mean", "effort.mean"),
 }
 """The headline outcomes, in the order in which tables show them."""
-
-SENSITIVITY_OUTCOMES = ("pact_in_force.end", "side.end", "hazard.mean", "flashpoint_deterrence.mean", "trade_loss.mean")
-"""The outcomes whose dependence on uncertain parameters is reported."""
 
 VERDICT_TONES: dict[DifferenceVerdict, RowStyle] = {
     "better": "better",
@@ -294,46 +289,6 @@ def build_flashpoint_table(results: StudyResults, scenario: str) -> TextTable:
     title = f"Flashpoints: from {results.scenario_title(results.scenarios[0])} to {results.scenario_title(scenario)}"
     note = f"Crises and wars are totals over {_format_simulated_years(results)}. Percentages differ in points."
     return TextTable(tuple(headers), rows, title, note)
-
-
-# --- Disputed parameters ---
-
-
-def tabulate_disputed_parameter_effects(results: StudyResults, scenario: str) -> TextTable:
-    """Tabulate the main differences within each tercile of each disputed parameter that was sampled."""
-
-    def has_terciles(outcome: str) -> bool:
-        return any(results.conditional_rows(outcome, scenario, parameter) for parameter in COEFFICIENT_LABELS)
-
-    outcomes = [results.outcomes[name] for name in SENSITIVITY_OUTCOMES if has_terciles(name)]
-    rows = []
-    for parameter, label in COEFFICIENT_LABELS.items():
-        columns = [results.conditional_rows(outcome.name, scenario, parameter) for outcome in outcomes]
-        if columns and len(columns[0]) > 1:
-            label = replace_roles_with_power_names(label, results.manifest.facts)
-            rows += [_format_tercile_row(label, outcomes, tercile) for tercile in zip(*columns, strict=True)]
-
-    title = results.scenario_title(scenario)
-    headers = ("Parameter: tercile (range)", "Runs", *(outcome.label for outcome in outcomes))
-    note = (
-        "Authors disagree most on these parameters; each was drawn from a wide range. The share of runs with a pact "
-        f"is that under {title}; the other columns are differences."
-    )
-    return TextTable(headers, rows, f"Disputed parameters: {title}", note)
-
-
-def _format_tercile_row(label: str, outcomes: Sequence[Outcome], rows: Sequence[Row]) -> list[str]:
-    """Format one tercile of a parameter, given its row of the `conditional` table for each outcome."""
-    tercile = rows[0]
-    name = tercile["group"].split(" ", 1)[-1]  # without the tercile's number
-    span = f"{format_number(tercile['group_low'])} to {format_number(tercile['group_high'])}"
-    cells = [f"{label}: {name} ({span})", str(tercile["worlds"])]
-    for outcome, row in zip(outcomes, rows, strict=True):
-        if outcome.name == "pact_in_force.end":
-            cells.append(format_outcome_value(outcome, row["level_b"]))
-        else:
-            cells.append(OutcomeDifference(outcome, row).cell_text)
-    return cells
 
 
 # --- Pacts ---

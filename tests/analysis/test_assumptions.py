@@ -9,8 +9,9 @@ import numpy as np
 import pytest
 
 from sim.analysis import assumptions
-from sim.analysis.assumptions import adjust_for_false_discovery, rank_assumptions
+from sim.analysis.assumptions import rank_assumptions
 from sim.analysis.results import Row
+from sim.analysis.trends import adjust_for_false_discovery
 from sim.schema.outcomes import Array
 
 CANDIDATES = 350

@@ -23,7 +23,7 @@ from sim.storage.studies import StoredStudy, open_study, write_study
 
 SCENARIOS = ("storm", "calm", "flood")  # not in alphabetical order
 WORLDS, SAVED_WORLDS = 9, 4
-ALL_WORLD_TABLES = ("levels", "comparison", "contributions", "conditional", "beliefs")
+ALL_WORLD_TABLES = ("levels", "comparison", "contributions", "conditional", "beliefs", "trends")
 
 
 def make_random_frames(small: Any) -> dict[str, pd.DataFrame]:

@@ -155,6 +155,7 @@ def test_preview_is_computed_while_the_slider_is_held_and_shown_on_release(explo
 
 
 def test_belief_table_stays_after_a_change_and_selects_runs(explorer: Any) -> None:
+    evaluate(explorer, "(data.significantBeliefs[1] = state.beliefs.slice(), renderBeliefTable())")
     table = explorer.locator("#table")
     stored = table.text_content()
     assert not explorer.locator("#unfiltered").is_visible()
@@ -169,6 +170,19 @@ def test_belief_table_stays_after_a_change_and_selects_runs(explorer: Any) -> No
     wait_until_refined(explorer)
     assert evaluate(explorer, "data.series.runs") == evaluate(explorer, "listBelievedWorlds().length") < RUNS / 3
     assert explorer.evaluate("document.activeElement.ariaPressed") == "true"
+
+
+@pytest.mark.parametrize(("significant", "cells"), [([], 0), ([3], 3), ([3, 4, 5], 9)])
+def test_belief_table_shows_only_significant_beliefs(explorer: Any, significant: list[int], cells: int) -> None:
+    evaluate(explorer, f"(data.significantBeliefs[1] = {significant}, state.beliefs = [0, 1], renderBeliefTable())")
+    assert explorer.locator("#table tbody td").count() == cells
+    assert explorer.locator("#no-trend").is_visible() == (not significant)
+    explorer.locator("[name=belief-0][value='2']").check()
+    assert "may be chance" in explorer.locator("#chance-0").inner_text()
+    if significant:
+        explorer.locator("#table button").first.click()
+        assert {answer["belief"] for answer in evaluate(explorer, "answeredBeliefs()")} == set(significant[:2])
+        assert not explorer.locator("#chance-0").is_visible()
 
 
 def test_beliefs_select_the_same_runs_after_a_change(explorer: Any) -> None:

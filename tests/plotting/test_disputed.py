@@ -1,100 +1,112 @@
-"""The figure of disputed parameters shows the result in each cell, and its range if that is significant."""
+"""The figure and the table of disputed parameters show only parameters with a significant trend in what they show."""
 
 from __future__ import annotations
 
-from itertools import combinations, product
-from types import ModuleType
+import shutil
+from dataclasses import replace
+from pathlib import Path
 
-import pandas as pd
 import pytest
 from legible import RenderedFigure
 
+import sim
+from sim.analysis.loader import load_stored_study_results
 from sim.analysis.results import StudyResults
 from sim.plotting.figures.disputed import plot_results_by_disputed_parameter
 from sim.plotting.style import use_figure_style
+from sim.schema.registry import get_figure_spec
+from sim.storage.studies import open_study
+from sim.text.beliefs import BELIEF_QUESTIONS, list_significant_parameters
+from sim.text.disputed_table import tabulate_disputed_parameter_effects
+from sim.utils.text_table import TextTable
 
-TERCILES = ("1 low", "2 middle", "3 high")
-PARAMETERS = ("law.deterrence", "law.provocation", "law.heed")
-
-
-def make_results(small: ModuleType, slope: float, half_width: float = 0.02, worlds: int = 100) -> StudyResults:
-    """Build a comparison in which crises rise by `slope` per tercile of the first parameter only."""
-
-    def make_row(parameter: str, tercile: str) -> dict[str, object]:
-        difference = 0.5
-        if parameter == PARAMETERS[0]:
-            difference += slope * TERCILES.index(tercile)
-        return {
-            "a": "a",
-            "b": "b",
-            "outcome": "crises.sum",
-            "split": parameter,
-            "group": tercile,
-            "level_a": 9.0,
-            "level_b": 9 + difference,
-            "difference": difference,
-            "ci_low": difference - half_width,
-            "ci_high": difference + half_width,
-        }
-
-    beliefs = [
-        {**make_row(first, tercile), "other_split": second, "other_group": other_tercile, "worlds": worlds}
-        for first, second in combinations(PARAMETERS, 2)
-        for tercile, other_tercile in product(TERCILES, TERCILES)
-    ]
-    regional = {"kind": "all", "scope": "all"}
-    conditional = [{**make_row(*group), **regional} for group in product(PARAMETERS, TERCILES)]
-    postures = [{"scenario": name, "country": "JPN", "year": 2045, "posture": "ally", "share": 1.0} for name in "ab"]
-    levels = [{"scenario": name, "outcome": "crises.sum", **regional, "mean": 9.0, "worlds": 900} for name in "ab"]
-    tables = {
-        "beliefs": beliefs,
-        "conditional": conditional,
-        "postures": postures,
-        "levels": levels,
-        "comparison": [{**conditional[1], "worlds": 900}],
-    }
-    return StudyResults(small.make_manifest(("a", "b")), {name: pd.DataFrame(rows) for name, rows in tables.items()})
+PACT = "pact_in_force.ten_years"
+RELEASED = Path(__file__).parents[1] / "released" / "format_2.tar.xz"
 
 
-def read_texts(results: StudyResults) -> tuple[str, list[str]]:
-    """Draw the figure, check that it is legible, and return its title and its labels."""
+@pytest.fixture(scope="module")
+def results() -> StudyResults:
+    """Compare a pact and a retreat with the status quo, in enough runs to detect their main dependencies."""
+    return sim.compare("status_quo", "asian_nato", "us_retreat", replicates=300, sets={"horizon.end": 2036}).material
+
+
+def keep_significant(results: StudyResults, *parameters: str) -> StudyResults:
+    """Return results in which only the given parameters can have a significant trend."""
+    trends = results.frame("trends")
+    significant = trends["significant"] & trends["parameter"].isin(parameters)
+    return replace(results, tables={**results.tables, "trends": trends.assign(significant=significant)})
+
+
+def read_texts(results: StudyResults, scenario: str) -> tuple[str, list[str]]:
+    """Draw a scenario's figure, check that it is legible, and return its title and its labels."""
     with use_figure_style():
-        (figure,) = plot_results_by_disputed_parameter(results).values()
+        figure = plot_results_by_disputed_parameter(results)[f"disputed-{scenario}"]
         rendered = RenderedFigure(figure)
     assert rendered.cut_off == rendered.covered == []
-    return figure.texts[0].get_text().replace("\n", " "), [text.get_text() for text in figure.axes[0].texts]
+    title, *labels = (text.get_text().replace("\n", " ") for text in (figure.texts[0], *figure.axes[0].texts))
+    return title, labels
 
 
-def test_title_and_cells_give_the_range_of_results(small: ModuleType) -> None:
-    title, labels = read_texts(make_results(small, 1.0))
-    assert "1.5 more crises, or 0.5 to 2.5 more depending on two parameters" in title
-    assert "Does strength\nprevent crises?" in labels
-    assert [labels.count(answer) for answer in ("0.5 more", "1.5 more", "2.5 more")] == [3, 3, 3]
-    assert labels.count("11.5 instead of 9.0") == 3
+def list_questions(labels: list[str]) -> list[str]:
+    return [label for label in labels if label.endswith("?")]
 
 
-def test_title_says_when_parameters_make_no_difference(small: ModuleType) -> None:
-    title, _ = read_texts(make_results(small, 0.0))
-    assert "0.5 more crises; these two parameters make no clear difference" in title
+def test_a_parameter_that_affects_only_another_outcome_is_not_an_axis(results: StudyResults) -> None:
+    assert "law.provocation" in list_significant_parameters(
+        results.trend_rows("hazard.mean", "asian_nato", "difference")
+    )
+    _, labels = read_texts(results, "asian_nato")
+    assert list_questions(labels) == ["Would China punish a pact in trade?"]
+    assert sum(label.startswith("90% CI") for label in labels) == 3
 
 
-def test_range_of_shares_is_that_of_the_cells(small: ModuleType) -> None:
-    """The baseline has a pact too, so the cell with the largest difference need not have the largest share."""
-    results = make_results(small, 0.0)
-    beliefs = results.tables["beliefs"].assign(outcome="pact_in_force.ten_years")
-    beliefs["level_b"] = beliefs["group"].map(dict(zip(TERCILES, (0.1, 0.7, 0.4), strict=True)))
-    beliefs["difference"] = beliefs["group"].map(dict(zip(TERCILES, (0.0, -0.1, 0.1), strict=True)))
-    outcomes = ("pact_in_force.ten_years", "pact_in_force.ever")
-    levels = pd.concat([results.tables["levels"].assign(outcome=outcome, mean=0.4) for outcome in outcomes])
-    title, _ = read_texts(StudyResults(results.manifest, {**results.tables, "beliefs": beliefs, "levels": levels}))
-    assert "in 40% of runs, or 10% to 70%" in title
+def test_title_quotes_the_lowest_and_highest_third_of_the_strongest_parameter(results: StudyResults) -> None:
+    low, _, high = (row["level_b"] for row in results.conditional_rows(PACT, "asian_nato", "law.pact_price"))
+    title, _ = read_texts(results, "asian_nato")
+    assert title.endswith(f"{low:.0%} if the trade cost of pact membership is low, {high:.0%} if it is high")
 
 
-def test_insignificant_cells_are_marked(small: ModuleType) -> None:
-    _, labels = read_texts(make_results(small, 1.0, half_width=1.0))
-    assert labels.count("unclear") == 3
+def test_two_significant_parameters_make_a_grid_whose_extremes_are_not_quoted(results: StudyResults) -> None:
+    title, labels = read_texts(results, "us_retreat")
+    names = ("law.deterrence", "law.provocation")
+    assert set(list_questions(labels)) == {BELIEF_QUESTIONS[name].text for name in names}
+    assert sum(" instead of " in label or " and " in label for label in labels) == 9
+
+    strongest = results.trend_rows("crises.sum", "us_retreat", "difference")[0]["parameter"]
+    low, _, high = (abs(row["difference"]) for row in results.conditional_rows("crises.sum", "us_retreat", strongest))
+    assert f"; {low:.1f} " in title
+    assert f"is low, {high:.1f} " in title
 
 
-@pytest.mark.parametrize(("half_width", "worlds"), [(3.0, 100), (0.02, 5)])
-def test_figure_is_skipped_without_a_significant_result(small: ModuleType, half_width: float, worlds: int) -> None:
-    assert plot_results_by_disputed_parameter(make_results(small, 1.0, half_width, worlds)) == {}
+def test_cells_with_too_few_runs_leave_one_parameter(results: StudyResults) -> None:
+    sparse = replace(results, tables={**results.tables, "beliefs": results.frame("beliefs").assign(worlds=9)})
+    _, labels = read_texts(sparse, "us_retreat")
+    assert len(list_questions(labels)) == 1
+
+
+def test_without_a_significant_trend_there_is_a_reason_instead(results: StudyResults) -> None:
+    noise = keep_significant(results)
+    assert plot_results_by_disputed_parameter(noise) == {}
+    reason = "none of 8 disputed parameters has a significant effect on the main result of any scenario in 300 runs"
+    assert get_figure_spec("disputed").explain_absence(noise) == reason
+    assert tabulate_disputed_parameter_effects(noise, "asian_nato") == [
+        "Asian NATO: none of 8 disputed parameters has a significant effect on the main outcomes in 300 runs.",
+        "",
+    ]
+
+
+def test_summary_gives_numbers_only_where_there_is_a_trend(results: StudyResults) -> None:
+    table = tabulate_disputed_parameter_effects(
+        keep_significant(results, "law.provocation", "law.pact_price"), "asian_nato"
+    )
+    assert isinstance(table, TextTable)
+    pact_shares = [row[table.headers.index("Pact in force, end")] for row in table.rows]
+    assert pact_shares[:3] == ["no clear trend"] * 3
+    assert [share[-1] for share in pact_shares[3:]] == ["%"] * 3
+
+
+def test_trends_of_a_released_study_are_computed_when_it_is_opened(tmp_path: Path) -> None:
+    shutil.unpack_archive(RELEASED, tmp_path, filter="data")
+    study = open_study(next(tmp_path.rglob("conditional.*")).parents[1])
+    assert not study.has_table("trends")
+    assert load_stored_study_results(study).trend_rows("crises.sum", study.scenarios[1], "difference")

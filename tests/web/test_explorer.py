@@ -70,6 +70,15 @@ def test_gallery_page_is_small() -> None:
     assert GALLERY_PAGE.stat().st_size < MAX_PAGE_BYTES
 
 
+@pytest.mark.slow
+def test_table_of_beliefs_offers_only_parameters_with_a_trend_in_its_result(tmp_path: Path) -> None:
+    study = sim.compare("status_quo", "asian_nato", replicates=300, sets={"horizon.end": 2036})
+    data = explored.decode_explorer_page(sim.explore(study, tmp_path / "page.html").read_text(encoding="utf-8")).data
+    (significant,) = data["significantBeliefs"][1]
+    assert data["beliefs"][significant]["name"] == "law.pact_price"
+    assert data["order"][1][0] == significant
+
+
 def test_embedded_arrays_equal_the_study_tables(study: sim.Comparison, page: explored.ExplorerPageData) -> None:
     frame = study.table("countries")
     postures = np.array([entry.name for entry in study.manifest.facts.postures])

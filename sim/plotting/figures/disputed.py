@@ -1,40 +1,36 @@
-"""The `disputed` figure: a scenario's main result for low, middle and high values of two disputed parameters."""
+"""The `disputed` figure: a scenario's main result by the disputed parameters that have a significant trend in it."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from itertools import product
 
 import numpy as np
 from matplotlib.axes import Axes
 from matplotlib.figure import Figure
 
-from sim.analysis.results import Row, StudyResults, dataframe_to_dicts
+from sim.analysis.results import Row, StudyResults
+from sim.analysis.trends import FALSE_DISCOVERY_RATE
 from sim.plotting.charts import FigureLayout, add_text_annotation, draw_labelled_matrix_cell
 from sim.plotting.style import diverging_gain_loss_colour, wrap_label
-from sim.schema.outcomes import ALL, DISPUTED_PARAMETERS, LEGACY_DISPUTED_PARAMETERS
+from sim.schema.labels import replace_roles_with_power_names
+from sim.schema.outcomes import ALL
 from sim.text.belief_answers import MIN_VIEW_WORLDS
 from sim.text.beliefs import (
     BELIEF_STEPS,
-    compute_effect_gap_beyond_noise,
+    describe_missing_trend,
     get_disputed_parameter_question,
-    rank_disputed_parameters_by_influence,
+    list_significant_parameters,
     scenario_involves_pact,
 )
-from sim.text.phrases import (
-    format_country_name,
-    format_first_decade_end,
-    format_run_share,
-    format_share_interval,
-    is_significant_row,
-)
-from sim.utils.formatting import format_fixed_decimals, format_percent
+from sim.text.phrases import format_first_decade_end, format_run_share, format_share_interval, is_significant_row
+from sim.utils.formatting import COEFFICIENT_LABELS, format_count, format_fixed_decimals, format_percent
 from sim.utils.statistics import wilson_interval
 
-# The outcomes that the figure can show.
 _PACT = "pact_in_force.ten_years"
-_CRISES = "crises.sum"
-_CONQUEST = "conquered.end"
+"""The outcome that is shown as a share of runs."""
+
+_COUNTS = {"crises.sum": ("crises", 1), "conquered.end": ("conquests", 2)}
+"""The outcomes that are shown as differences from the baseline, with their nouns and decimals."""
 
 # Lengths in inches.
 _ROW_LABEL_WIDTH = 2.2
@@ -42,70 +38,90 @@ _HEADER_HEIGHT = 0.62
 _ROW_HEIGHT = 0.72
 
 Cells = Mapping[tuple[int, int], Row]
-"""Rows of the `beliefs` table, by tercile (0, 1 or 2) of the first and of the second parameter."""
+"""Results by column and row of the grid. These are the terciles (0, 1 or 2) of the first and the second parameter."""
 
 BoardAxis = tuple[str, Sequence[str]]
 """A question and its possible answers."""
 
 
 def plot_results_by_disputed_parameter(results: StudyResults) -> dict[str, Figure]:
-    """Draw each scenario's main result against the two disputed parameters that affect it most."""
-    if "beliefs" not in results.tables:
-        return {}
-    usable_rows = [row for row in dataframe_to_dicts(results.frame("beliefs")) if row["worlds"] >= MIN_VIEW_WORLDS]
+    """Draw each scenario's main result against at most two disputed parameters that significantly affect it."""
     figures = {}
     for scenario in results.scenarios[1:]:
         outcome = _choose_main_scenario_outcome(results, scenario)
-        rows = [row for row in usable_rows if row["b"] == scenario and row["outcome"] == outcome]
-        # Equally influential parameters keep their declared order, whatever the order of the rows.
-        recorded = {row[column] for row in rows for column in ("split", "other_split")}
-        declared = [name for name in (*DISPUTED_PARAMETERS, *LEGACY_DISPUTED_PARAMETERS) if name in recorded]
-        candidates = list(dict.fromkeys([*declared, *sorted(recorded)]))
-        parameters = rank_disputed_parameters_by_influence(results, scenario, candidates)[:2]
-        cells = _select_parameter_pair_rows(rows, parameters)
-        if any(_is_significant(row) for row in cells.values()):
-            stem = "disputed" if len(results.scenarios) == 2 else f"disputed-{scenario}"
-            figures[stem] = _draw_tercile_grid(results, scenario, outcome, parameters, cells)
+        parameters = list_significant_parameters(_read_trends(results, scenario, outcome))[:2]
+        if not parameters:
+            continue
+        cells = _select_parameter_pair_rows(results, scenario, outcome, parameters)
+        if len(cells) < BELIEF_STEPS**2:
+            parameters = parameters[:1]
+            terciles = results.conditional_rows(outcome, scenario, parameters[0])
+            cells = {(_get_tercile_index(row["group"]), 0): row for row in terciles}
+        stem = "disputed" if len(results.scenarios) == 2 else f"disputed-{scenario}"
+        figures[stem] = _draw_tercile_grid(results, scenario, outcome, parameters, cells)
     return figures
+
+
+def explain_missing_disputed_figure(results: StudyResults) -> str:
+    """Say why no scenario of a comparison has the figure. Empty for other studies."""
+    others = results.scenarios[1:]
+    if not others or "comparison" not in results.tables:
+        return ""
+    outcome = _choose_main_scenario_outcome(results, others[0])
+    if len(others) > 1:
+        subject = "the main result of any scenario"
+    elif outcome == _PACT:
+        subject = f"the chance of a pact by {format_first_decade_end(results)}"
+    else:
+        subject = f"the difference in {_COUNTS[outcome][0]}"
+    return describe_missing_trend(_read_trends(results, others[0], outcome), subject)
 
 
 def _choose_main_scenario_outcome(results: StudyResults, scenario: str) -> str:
     """Choose the outcome that a scenario is mainly about."""
     if results.scenario_rows("wars", scenario):
-        return _CONQUEST
-    return _PACT if scenario_involves_pact(results, scenario) else _CRISES
+        return "conquered.end"
+    return _PACT if scenario_involves_pact(results, scenario) else "crises.sum"
 
 
-def _select_parameter_pair_rows(rows: Sequence[Row], parameters: Sequence[str]) -> Cells:
-    """Select the rows that split the worlds by the two given parameters, in either order."""
+def _read_trends(results: StudyResults, scenario: str, outcome: str) -> list[Row]:
+    """Return the tests for a trend in the quantity that the cells show."""
+    return results.trend_rows(outcome, scenario, "level" if outcome == _PACT else "difference")
+
+
+def _get_tercile_index(group: str) -> int:
+    """Return 0, 1 or 2 for the name of a tercile, which starts with its number counted from 1."""
+    return int(group[0]) - 1
+
+
+def _select_parameter_pair_rows(results: StudyResults, scenario: str, outcome: str, parameters: Sequence[str]) -> Cells:
+    """Select the rows of `beliefs` that split the worlds by the given parameters and have enough worlds."""
     cells = {}
-    for row in rows:
-        # Group names start with the tercile's number, counted from 1.
-        terciles = {row["split"]: int(row["group"][0]) - 1, row["other_split"]: int(row["other_group"][0]) - 1}
-        if set(terciles) == set(parameters):
-            cells[terciles[parameters[0]], terciles[parameters[1]]] = row
+    for row in results.rows("beliefs"):
+        groups = {row["split"]: row["group"], row["other_split"]: row["other_group"]}
+        is_wanted = (row["b"], row["outcome"]) == (scenario, outcome) and set(groups) == set(parameters)
+        if is_wanted and row["worlds"] >= MIN_VIEW_WORLDS:
+            column, line = (_get_tercile_index(groups[parameter]) for parameter in parameters)
+            cells[column, line] = row
     return cells
 
 
 def _draw_tercile_grid(
     results: StudyResults, scenario: str, outcome: str, parameters: Sequence[str], cells: Cells
 ) -> Figure:
-    """Draw a grid with the first parameter's terciles as rows and the second's as columns."""
-    row_question, row_answers = _phrase_parameter_as_question(results, parameters[0])
-    column_question, column_answers = _phrase_parameter_as_question(results, parameters[1])
+    """Draw a grid with the first parameter's terciles as columns and those of the second, if any, as rows."""
+    questions = [_phrase_parameter_as_question(results, parameter) for parameter in parameters]
     figure, axes = create_empty_two_belief_grid(
-        title=_format_tercile_grid_title(results, scenario, outcome, cells),
-        subtitle=_format_subtitle(results, scenario, outcome),
+        title=_format_title(results, scenario, outcome, parameters[0]),
+        subtitle=_format_subtitle(results, scenario, outcome, len(parameters)),
         source=results.format_source_note(),
-        across=(column_question, column_answers),
-        down=(row_question, row_answers),
+        across=questions[0],
+        down=questions[1] if len(questions) > 1 else None,
     )
-    colour_scale = 1.0
-    if outcome == _CRISES:
-        colour_scale = max(abs(row["difference"]) for row in cells.values())
-    for y, x in product(range(BELIEF_STEPS), repeat=2):
-        name = f"{row_question} {row_answers[y]}. {column_question} {column_answers[x]}"
-        _draw_result_grid_cell(axes, (x, y), cells.get((y, x)), colour_scale, name)
+    colour_scale = max(abs(row["difference"]) for row in cells.values())
+    for corner, row in sorted(cells.items()):
+        answers = [f"{question} {steps[index]}" for (question, steps), index in zip(questions, corner, strict=False)]
+        _draw_result_grid_cell(axes, corner, row, colour_scale, ". ".join(answers))
     return figure
 
 
@@ -116,14 +132,17 @@ def _phrase_parameter_as_question(results: StudyResults, parameter: str) -> Boar
 
 
 def create_empty_two_belief_grid(
-    title: str, subtitle: str, source: str, across: BoardAxis, down: BoardAxis
+    title: str, subtitle: str, source: str, across: BoardAxis, down: BoardAxis | None
 ) -> tuple[Figure, Axes]:
-    """Create the frame of a grid whose columns answer the question `across` and whose rows answer `down`."""
+    """Create the frame of a grid whose columns answer the question `across` and whose rows answer `down`.
+
+    Without `down`, the grid has a single row.
+    """
     column_question, column_answers = across
-    row_question, row_answers = down
+    row_question, row_answers = down or ("", [""])
     n_rows = len(row_answers)
     layout = FigureLayout(title, subtitle, source, _HEADER_HEIGHT + n_rows * _ROW_HEIGHT + 0.1)
-    axes = layout.add_axes(_HEADER_HEIGHT, n_rows * _ROW_HEIGHT, _ROW_LABEL_WIDTH)
+    axes = layout.add_axes(_HEADER_HEIGHT, n_rows * _ROW_HEIGHT, _ROW_LABEL_WIDTH if down else 0)
     axes.set(xlim=(0, len(column_answers)), ylim=(n_rows, 0))
     axes.set_axis_off()
 
@@ -139,113 +158,73 @@ def create_empty_two_belief_grid(
     return layout.figure, axes
 
 
-def _draw_result_grid_cell(
-    axes: Axes, corner: tuple[int, int], row: Row | None, colour_scale: float, name: str
-) -> None:
-    """Draw one result. It is coloured by its size if it is significant, and grey otherwise."""
-    if row is None:
-        draw_labelled_matrix_cell(
-            axes, corner, diverging_gain_loss_colour(0.0), ("", "too few runs"), name, significant=False
-        )
-        return
-    significant = _is_significant(row)
-    gain = _get_shown_result(row)["difference"] / colour_scale if significant else 0.0
-    if row["outcome"] != _PACT:
-        gain = -gain  # fewer crises or conquests are a gain
-    draw_labelled_matrix_cell(
-        axes, corner, diverging_gain_loss_colour(gain), _format_cell(row), name, significant=significant
-    )
-
-
-def _is_significant(row: Row) -> bool:
-    """Return whether a result is significant. Any pact counts, because none can form unless it is offered."""
+def _draw_result_grid_cell(axes: Axes, corner: tuple[int, int], row: Row, colour_scale: float, name: str) -> None:
+    """Draw one result, coloured by its size. A difference that is not significant is grey."""
     if row["outcome"] == _PACT:
-        return bool(row["level_b"] > 0)
-    return is_significant_row(row)
+        low, high = wilson_interval(np.array(row["level_b"] * row["worlds"]), int(row["worlds"]))
+        gain = row["level_b"]
+        texts = (format_percent(row["level_b"]), format_share_interval(float(low), float(high)))
+    else:
+        _, decimals = _COUNTS[row["outcome"]]
+        before = format_fixed_decimals(row["level_a"], decimals)
+        after = format_fixed_decimals(row["level_b"], decimals)
+        if is_significant_row(row):
+            gain = -row["difference"] / colour_scale  # fewer crises or conquests are a gain
+            texts = (_format_count_change(row), f"{after} instead of {before}")
+        else:
+            gain = 0.0
+            texts = ("unclear", f"{after} and {before}")
+    draw_labelled_matrix_cell(axes, corner, diverging_gain_loss_colour(gain), texts, name, significant=gain != 0)
 
 
-def _get_shown_result(row: Row) -> Row:
-    """Return the value that a cell shows, as `difference`, with its interval. A share is shown as a level."""
-    if row["outcome"] == _CRISES:
-        return row
-    n_worlds = int(row["worlds"])
-    low, high = wilson_interval(np.array(row["level_b"] * n_worlds), n_worlds)
-    return {**row, "difference": row["level_b"], "ci_low": float(low), "ci_high": float(high)}
-
-
-def _format_cell(row: Row) -> tuple[str, str]:
-    """Return a cell's value and the remark below it."""
-    if row["outcome"] != _CRISES:
-        shown = _get_shown_result(row)
-        return format_percent(row["level_b"]), format_share_interval(shown["ci_low"], shown["ci_high"])
-    before = format_fixed_decimals(row["level_a"], 1)
-    after = format_fixed_decimals(row["level_b"], 1)
-    if _is_significant(row):
-        return _format_crisis_change(row), f"{after} instead of {before}"
-    return "unclear", f"{after} and {before}"
-
-
-def _format_crisis_change(row: Row) -> str:
-    """Format a difference in the number of crises, such as "1.5 fewer"."""
-    size = format_fixed_decimals(abs(row["difference"]), 1)
+def _format_count_change(row: Row) -> str:
+    """Format a difference in the number of crises or conquests, such as "1.5 fewer"."""
+    _, decimals = _COUNTS[row["outcome"]]
+    size = format_fixed_decimals(abs(row["difference"]), decimals)
     if float(size) == 0:
         return "no more"
     return f"{size} {'more' if row['difference'] > 0 else 'fewer'}"
 
 
-def _format_subtitle(results: StudyResults, scenario: str, outcome: str) -> str:
-    """Say what the cells show."""
-    if outcome == _CRISES:
-        shown = f"Crises by {results.last_year}, against {results.scenario_title(results.scenarios[0])}"
-    elif outcome == _PACT:
+def _format_subtitle(results: StudyResults, scenario: str, outcome: str, n_shown: int) -> str:
+    """Say what the cells show, and how the parameters were chosen."""
+    if outcome == _PACT:
         shown = f"Share of runs with a pact in force by {format_first_decade_end(results)}"
     else:
-        country = format_country_name(results, _get_attacked_country(results, scenario))
-        shown = f"Share of runs in which {country} is conquered by {results.last_year}"
-    return f"{shown}, for the lowest, middle and highest third of each of two disputed parameters."
+        noun, _ = _COUNTS[outcome]
+        baseline = results.scenario_title(results.scenarios[0])
+        shown = f"Mean number of {noun} by {results.last_year}, against {baseline}"
+    trends = _read_trends(results, scenario, outcome)
+    n_significant = len(list_significant_parameters(trends))
+    selection = (
+        f"Of {format_count(len(trends), 'disputed parameter')}, {n_significant} "
+        f"{'has' if n_significant == 1 else 'have'} a significant trend in this result "
+        f"(false discovery rate {format_percent(FALSE_DISCOVERY_RATE)})"
+    )
+    if n_significant > n_shown:
+        selection += "; the strongest is shown" if n_shown == 1 else "; the two strongest are shown"
+    return f"{shown}, in the lowest, middle and highest third of a parameter's values. {selection}."
 
 
-def _format_tercile_grid_title(results: StudyResults, scenario: str, outcome: str, cells: Cells) -> str:
-    """State the result over all worlds, and its range over the cells if the extremes differ significantly."""
-    ordered = sorted(map(_get_shown_result, cells.values()), key=lambda row: float(row["difference"]))
-    low = ordered[0]
-    high = ordered[-1]
-    if outcome == _CRISES:
-        overall = results.comparison_rows(_CRISES, scenario)[ALL]
-        change = _format_crisis_change(overall) if is_significant_row(overall) else "no clear change in"
-        finding = f"{results.scenario_title(scenario)}: {change} crises"
-        span = _format_crisis_change_range(low, high)
+def _format_title(results: StudyResults, scenario: str, outcome: str, parameter: str) -> str:
+    """State the result in the lowest and the highest third of the parameter with the strongest trend.
+
+    The extremes of the cells would exaggerate its effect, because they are selected for their noise too.
+    """
+    terciles = results.conditional_rows(outcome, scenario, parameter)
+    low = terciles[0]
+    high = terciles[-1]
+    if outcome == _PACT:
+        overall = format_run_share(results.level_rows(scenario, _PACT)[ALL]["mean"])
+        finding = f"a pact is in force by {format_first_decade_end(results)} in {overall}"
+        if_low, if_high = (format_percent(row["level_b"]) for row in (low, high))
     else:
-        describe = _describe_pact_formation_rate if outcome == _PACT else _describe_conquest_rate
-        finding = describe(results, scenario)
-        span = f"{format_percent(low['level_b'])} to {format_percent(high['level_b'])}"
-    if compute_effect_gap_beyond_noise(low, high) > 0:
-        return f"{finding}, or {span} depending on two parameters"
-    return f"{finding}; these two parameters make no clear difference"
-
-
-def _format_crisis_change_range(low: Row, high: Row) -> str:
-    """Format two differences in crises with the larger effect last, such as "0.5 to 2.5 more"."""
-    weaker, stronger = (low, high) if high["difference"] > -low["difference"] else (high, low)
-    end = _format_crisis_change(stronger)
-    _, _, direction = end.partition(" ")
-    start = _format_crisis_change(weaker).removesuffix(f" {direction}")
-    return f"{start} to {end}"
-
-
-def _describe_conquest_rate(results: StudyResults, scenario: str) -> str:
-    """State how often the country that is attacked in a scenario is conquered."""
-    code = _get_attacked_country(results, scenario)
-    share = format_run_share(results.comparison_rows(_CONQUEST, scenario, "country")[code]["level_b"])
-    return f"{results.scenario_title(scenario)}: {format_country_name(results, code)} is conquered in {share}"
-
-
-def _describe_pact_formation_rate(results: StudyResults, scenario: str) -> str:
-    """State how often a scenario's pact forms in the first ten years, which is what the cells show."""
-    share = format_run_share(results.level_rows(scenario, _PACT)[ALL]["mean"])
-    return f"{results.scenario_title(scenario)}: a pact is in force by {format_first_decade_end(results)} in {share}"
-
-
-def _get_attacked_country(results: StudyResults, scenario: str) -> str:
-    """Return the code of the country that is attacked in a scenario's first war."""
-    return str(results.scenario_rows("wars", scenario)[0]["attacked"])
+        noun, _ = _COUNTS[outcome]
+        row = results.comparison_rows(outcome, scenario)[ALL]
+        finding = f"{_format_count_change(row) if is_significant_row(row) else 'no clear change in'} {noun}"
+        if_low, if_high = (
+            _format_count_change(row) if is_significant_row(row) else "no clear change" for row in (low, high)
+        )
+    label = replace_roles_with_power_names(COEFFICIENT_LABELS[parameter], results.manifest.facts)
+    condition = f"the {label[:1].lower()}{label[1:]} is low"
+    return f"{results.scenario_title(scenario)}: {finding}; {if_low} if {condition}, {if_high} if it is high"

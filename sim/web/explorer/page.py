@@ -87,6 +87,7 @@ def render_dashboard_page(request: AnswerRequest, engine: str, seeds: Path | Non
         "isPreview": response["worlds"] != full_worlds,
         "beliefs": [],
         "order": [[], []],
+        "significantBeliefs": [[], []],
         "titles": ["", ""],
         "views": {"": view},
     }

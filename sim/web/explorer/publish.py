@@ -32,7 +32,7 @@ from sim.text.beliefs import (
     DisputedParameterDraws,
     Ints,
     list_disputed_parameters,
-    rank_disputed_parameters_by_influence,
+    list_significant_parameters,
 )
 from sim.text.headlines import compose_scenario_headlines, find_headline_number_span
 from sim.text.phrases import get_great_power_names
@@ -142,7 +142,7 @@ def write_explorer_page(
         "fullWorlds": len(world_ids),
         "isPreview": False,
         "scenarios": [build_scenario_display_texts(results, name) for name in results.scenarios],
-        **_serialize_belief_questions(results, beliefs),
+        **_serialize_belief_questions(subsets, beliefs),
         "views": _serialize_results_per_view(subsets, views, choices, progress),
     }
     if words is not None:
@@ -184,8 +184,11 @@ def _render_preview_image(results: StudyResults) -> bytes:
     return render_link_preview_image(results, scenario, question, headline, find_headline_number_span(headline))
 
 
-def _serialize_belief_questions(results: StudyResults, beliefs: Sequence[DisputedParameterDraws]) -> dict[str, Any]:
-    """Return the questions on beliefs and, for each scenario, their order and the title of the table of answers."""
+def _serialize_belief_questions(
+    subsets: WorldSubsetAnalyser, beliefs: Sequence[DisputedParameterDraws]
+) -> dict[str, Any]:
+    """Return the questions on beliefs and, for each scenario, the table's title and the beliefs that it may show."""
+    results = subsets.results
     questions = [
         {
             "name": belief.parameter,
@@ -196,14 +199,18 @@ def _serialize_belief_questions(results: StudyResults, beliefs: Sequence[Dispute
         for belief in beliefs
     ]
     parameters = [belief.parameter for belief in beliefs]
-    # The first entry of both lists belongs to the baseline, which has no answer.
+    # The first entry of each list belongs to the baseline, which has no answer.
     orders: list[list[int]] = [[]]
+    significant: list[list[int]] = [[]]
     titles = [""]
     for scenario in results.scenarios[1:]:
-        ranked = rank_disputed_parameters_by_influence(results, scenario, parameters)
-        orders.append([parameters.index(parameter) for parameter in ranked])
-        titles.append(choose_belief_table_outcome(results, scenario).title)
-    return {"beliefs": questions, "order": orders, "titles": titles}
+        measure = choose_belief_table_outcome(results, scenario)
+        names = list_significant_parameters(subsets.rank_belief_trends(scenario, measure))
+        indices = [parameters.index(name) for name in names if name in parameters]
+        significant.append(indices)
+        orders.append(list(dict.fromkeys([*indices, *range(len(parameters))])))
+        titles.append(measure.title)
+    return {"beliefs": questions, "order": orders, "significantBeliefs": significant, "titles": titles}
 
 
 def _serialize_results_per_view(

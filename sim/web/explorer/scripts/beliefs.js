@@ -4,12 +4,17 @@ import { data } from "./data.js";
 import { byId, element, inputsNamed, query, setText } from "./dom.js";
 import { replaceControls } from "./form-controls.js";
 import { message } from "./messages.js";
-import { answeredBeliefs, findStoredView, findView, state } from "./state.js";
+import { answeredBeliefs, BELIEF_SLOTS, beliefKey, findView, state } from "./state.js";
 
-/** @import { TableCell } from "./types.js" */
+/** @import { BeliefAnswer } from "./types.js" */
 
-/** The table is hidden if fewer of its nine cells have enough worlds. */
+/** The table shows one belief instead of two if fewer of the nine cells have enough worlds. */
 const MIN_FILLED_CELLS = 5;
+
+/** Return the index of the stored scenario that the table describes. */
+function tableScenario() {
+  return state.startingScenario ?? state.scenario;
+}
 
 /** Update the belief form from the state. */
 export function renderBeliefForm() {
@@ -25,6 +30,15 @@ export function renderBeliefForm() {
       setText(/** @type {Element} */ (input.nextElementSibling), belief.steps[index]);
     });
     setText(byId(`means-${slot}`), level === null ? "All runs are included." : belief.means[level]);
+
+    const chanceNote = byId(`chance-${slot}`);
+    const isSignificant = data.significantBeliefs[tableScenario()].includes(beliefIndex);
+    chanceNote.hidden = level === null || isSignificant || Boolean(data.live);
+    const title = data.titles[tableScenario()];
+    setText(
+      chanceNote,
+      message("{title}: this belief has no significant effect, so a change may be chance.", { title }),
+    );
   });
   // The page has no room to store charts for each combination of beliefs.
   const note = document.getElementById("unfiltered");
@@ -32,54 +46,88 @@ export function renderBeliefForm() {
 }
 
 /**
- * Create a cell of the table. Its button selects the two beliefs.
- * @param {TableCell | null | undefined} cell
- * @param {number} row
- * @param {number} column
+ * Return the stored cell for some answers, or nothing if too few runs match them.
+ * @param {BeliefAnswer[]} answers
  */
-function answerCell(cell, row, column) {
+function findCell(answers) {
+  return data.storedViews[beliefKey(answers)]?.cells[tableScenario()];
+}
+
+/**
+ * Create a cell of the table. Its button gives the answers.
+ * @param {BeliefAnswer[]} answers
+ */
+function answerCell(answers) {
+  const cell = findCell(answers);
   if (!cell) return element("td", {}, "too few runs");
   const [text, detail, strength] = cell;
   const attributes = {
     type: "button",
-    "data-steps": `${row}${column}`,
-    "aria-pressed": state.levels[0] === row && state.levels[1] === column,
+    "data-answers": JSON.stringify(answers),
+    "aria-pressed": beliefKey(answers) === beliefKey(answeredBeliefs()),
     style: `--strength: ${(35 * strength).toFixed(0)}%`,
   };
   return element("td", {}, element("button", attributes, text, element("small", {}, detail)));
 }
 
-/** Show the stored answer for every combination of the two beliefs in the form. */
+/**
+ * List the three possible answers to a belief.
+ * @param {number} belief
+ */
+function listAnswers(belief) {
+  return data.beliefs[belief].steps.map((_, level) => ({ belief, level }));
+}
+
+/** Choose at most two beliefs with a significant trend, preferring those in the form. */
+function chooseTableBeliefs() {
+  const significant = data.significantBeliefs[tableScenario()];
+  const inForm = state.beliefs.filter((belief) => significant.includes(belief));
+  const chosen = [...new Set([...inForm, ...significant])].slice(0, BELIEF_SLOTS);
+  if (chosen.length < 2) return chosen;
+  const pairs = listAnswers(chosen[0]).flatMap((row) => listAnswers(chosen[1]).map((column) => [row, column]));
+  return pairs.filter(findCell).length < MIN_FILLED_CELLS ? chosen.slice(0, 1) : chosen;
+}
+
+/**
+ * Create the head and body of a table with one belief in its columns and, optionally, another in its rows.
+ * @param {number} columnBelief
+ * @param {number} [rowBelief]
+ */
+function createTableParts(columnBelief, rowBelief) {
+  const { ask, steps } = data.beliefs[columnBelief];
+  const question = element("tr", {}, element("th", { colspan: 3, scope: "colgroup" }, ask));
+  const headings = element("tr", {}, ...steps.map((text) => element("th", { scope: "col" }, text)));
+  const head = element("thead", {}, question, headings);
+  const columns = listAnswers(columnBelief);
+  if (rowBelief === undefined) {
+    return [head, element("tbody", {}, element("tr", {}, ...columns.map((column) => answerCell([column]))))];
+  }
+
+  question.prepend(element("td"));
+  headings.prepend(element("th", { scope: "col" }, data.beliefs[rowBelief].ask));
+  const rows = listAnswers(rowBelief).map((row) => {
+    const label = element("th", { scope: "row" }, data.beliefs[rowBelief].steps[row.level]);
+    return element("tr", {}, label, ...columns.map((column) => answerCell([row, column])));
+  });
+  return [head, element("tbody", {}, ...rows)];
+}
+
+/** Show the stored answers by the beliefs that significantly affect them, or say that none does. */
 export function renderBeliefTable() {
   const table = document.getElementById("table");
   const section = table?.parentElement;
   if (!table || !section) return;
   // A game ignores beliefs.
-  if (state.beliefs.length < 2 || state.seat) {
-    section.hidden = true;
-    return;
-  }
+  section.hidden = Boolean(state.seat);
+  if (section.hidden) return;
 
-  const [rowBelief, columnBelief] = state.beliefs.map((index) => data.beliefs[index]);
-  const scenario = state.startingScenario ?? state.scenario;
-  const cells = rowBelief.steps.map((_, row) =>
-    columnBelief.steps.map((_, column) => findStoredView([row, column])?.cells[scenario]),
-  );
-  section.hidden = cells.flat().filter(Boolean).length < MIN_FILLED_CELLS;
-  const title = data.titles[scenario];
+  const title = data.titles[tableScenario()];
   const heading = data.live ? message("{title}, without your changes:", { title }) : message("{title}:", { title });
   setText(byId("title"), heading);
 
-  const columnHeadings = [rowBelief.ask, ...columnBelief.steps].map((text) => element("th", { scope: "col" }, text));
-  const head = element(
-    "thead",
-    {},
-    element("tr", {}, element("td"), element("th", { colspan: 3, scope: "colgroup" }, columnBelief.ask)),
-    element("tr", {}, ...columnHeadings),
-  );
-  const rows = rowBelief.steps.map((label, row) => {
-    const answers = cells[row].map((cell, column) => answerCell(cell, row, column));
-    return element("tr", {}, element("th", { scope: "row" }, label), ...answers);
-  });
-  replaceControls(table, [head, element("tbody", {}, ...rows)]);
+  const [first, second] = chooseTableBeliefs();
+  table.hidden = first === undefined;
+  byId("no-trend").hidden = !table.hidden;
+  if (table.hidden) replaceControls(table, []);
+  else replaceControls(table, second === undefined ? createTableParts(first) : createTableParts(second, first));
 }

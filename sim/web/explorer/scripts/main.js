@@ -20,7 +20,7 @@ import { renderMap, renderResults } from "./render.js";
 import { readScenarioFromUrl } from "./scenario-url.js";
 import { initSeat, readSeatFromUrl, renderSeat } from "./seat.js";
 import { initSharing } from "./sharing.js";
-import { assignBelief, BELIEF_SLOTS, resetBeliefs, state } from "./state.js";
+import { answerBeliefs, assignBelief, BELIEF_SLOTS, resetBeliefs, state } from "./state.js";
 import { pushUrl, readViewFromUrl } from "./url.js";
 import { selectMatchingWorlds } from "./worlds.js";
 
@@ -70,9 +70,9 @@ function initBeliefControls() {
   }
 
   document.getElementById("table")?.addEventListener("click", ({ target }) => {
-    const levels = /** @type {Element} */ (target).closest("button")?.dataset.steps;
-    if (!levels) return;
-    state.levels = [...levels].map(Number);
+    const answers = /** @type {Element} */ (target).closest("button")?.dataset.answers;
+    if (!answers) return;
+    answerBeliefs(JSON.parse(answers));
     requestResults();
     renderBeliefForm();
     renderBeliefTable();

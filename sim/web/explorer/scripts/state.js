@@ -2,7 +2,7 @@
 
 import { BASELINE, data } from "./data.js";
 
-/** @import { BeliefView, State } from "./types.js" */
+/** @import { BeliefAnswer, BeliefView, State } from "./types.js" */
 
 /** Number of beliefs that the form asks about at a time. */
 export const BELIEF_SLOTS = 2;
@@ -45,32 +45,35 @@ export function assignBelief(slot, belief) {
 }
 
 /**
- * Return the beliefs that have an answer, with their levels, in slot order.
- * @param {(number | null)[]} levels
+ * Answer some beliefs, and clear the other answers.
+ * @param {BeliefAnswer[]} answers At most `BELIEF_SLOTS`.
  */
-export function answeredBeliefs(levels = state.levels) {
+export function answerBeliefs(answers) {
+  state.levels = state.beliefs.map(() => null);
+  answers.forEach(({ belief, level }, slot) => {
+    assignBelief(slot, belief);
+    state.levels[slot] = level;
+  });
+}
+
+/**
+ * Return the beliefs that have an answer, with their levels, in slot order.
+ * @returns {BeliefAnswer[]}
+ */
+export function answeredBeliefs() {
   return state.beliefs.flatMap((belief, slot) => {
-    const level = levels[slot];
+    const level = state.levels[slot];
     return level === null ? [] : [{ belief, level }];
   });
 }
 
 /**
  * Return the key of a combination of beliefs in `data.views`, such as "0:2,3:1".
- * @param {(number | null)[]} levels
+ * @param {BeliefAnswer[]} answers
  */
-function beliefKey(levels) {
-  const answers = answeredBeliefs(levels).sort((a, b) => a.belief - b.belief);
-  return answers.map(({ belief, level }) => `${belief}:${level}`).join(",");
-}
-
-/**
- * Return the stored results for some answers to the belief form, or undefined if too few runs match them.
- * @param {(number | null)[]} levels
- * @returns {BeliefView | undefined}
- */
-export function findStoredView(levels) {
-  return data.storedViews[beliefKey(levels)];
+export function beliefKey(answers) {
+  const sorted = [...answers].sort((a, b) => a.belief - b.belief);
+  return sorted.map(({ belief, level }) => `${belief}:${level}`).join(",");
 }
 
 /**
@@ -79,5 +82,5 @@ export function findStoredView(levels) {
  */
 export function findView() {
   // Live results hold only the runs that match the beliefs with which they were requested.
-  return data.views[data.live ? "" : beliefKey(state.levels)];
+  return data.views[data.live ? "" : beliefKey(answeredBeliefs())];
 }

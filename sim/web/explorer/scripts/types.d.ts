@@ -63,6 +63,12 @@ export interface Belief {
   means: Phrase[];
 }
 
+/** The index of a belief, and the third (0 to 2) that the reader has chosen. */
+export interface BeliefAnswer {
+  belief: number;
+  level: number;
+}
+
 /** The sentences that answer a scenario's question. The first is the headline. */
 export interface Summary {
   lines: Phrase[];
@@ -140,8 +146,10 @@ export interface PageData {
   /** Each scenario as its YAML file would define it. */
   files: Scenario[];
   beliefs: Belief[];
-  /** By scenario: indices of the beliefs, most influential first. */
+  /** By scenario: indices of the beliefs, those with a significant trend first. */
   order: number[][];
+  /** By stored scenario: the beliefs with a significant trend in the table of answers, strongest first. */
+  significantBeliefs: number[][];
   /** By scenario: the title of the table of answers. */
   titles: Phrase[];
   /** By the key that `beliefKey` returns. */

@@ -3,7 +3,7 @@
 import { data, findCountry, lastYear } from "./data.js";
 import { byId, setText } from "./dom.js";
 import { message } from "./messages.js";
-import { answeredBeliefs, assignBelief, BELIEF_SLOTS, resetBeliefs, state } from "./state.js";
+import { answerBeliefs, answeredBeliefs, BELIEF_SLOTS, resetBeliefs, state } from "./state.js";
 
 /** The format of links. Increase it when an earlier page would misread a link. A link without a number has format 1. */
 const LINK_FORMAT = 1;
@@ -84,10 +84,7 @@ function parseBeliefs(params) {
 function readBeliefs(params) {
   resetBeliefs();
   const known = parseBeliefs(params).filter(({ belief, level }) => belief >= 0 && level >= 0);
-  known.slice(0, BELIEF_SLOTS).forEach(({ belief, level }, slot) => {
-    assignBelief(slot, belief);
-    state.levels[slot] = level;
-  });
+  answerBeliefs(known.slice(0, BELIEF_SLOTS));
 }
 
 /** Set the display options from the URL. Missing or invalid values get their defaults. */
