@@ -7,11 +7,11 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from sim.schema.manifest import TableFormat
-from sim.storage.layout import MANIFEST_FILE
 from sim.storage.output_files import convert_write_errors, create_results_folder
+from sim.storage.publishing import publish_study
 from sim.storage.staging import temporary_folder
-from sim.storage.studies import StoredStudy, write_study_via_temp_folder
-from sim.storage.tables import TABLES_FOLDER, copy_table_file
+from sim.storage.studies import StoredStudy, record_generated_files, stage_study
+from sim.storage.tables import copy_table_file
 
 if TYPE_CHECKING:
     import pyarrow as pa
@@ -26,16 +26,18 @@ def copy_study(study: StoredStudy, results_dir: Path, *, figures: bool, table_fo
     with convert_write_errors(results_dir, "the study"), temporary_folder(results_dir, "written") as scratch_dir:
         scratch_dir.mkdir()
         tables = {table: _convert_table_format(study, table, table_format, scratch_dir) for table in study.table_names}
-        with write_study_via_temp_folder(results_dir, name, study.manifest, tables, table_format) as folder:
+        with stage_study(results_dir, name, study.manifest, tables, table_format) as folder:
+            rebuild_figures_and_summary(folder, figures=figures)
+            record_generated_files(folder)
+            # These may be the user's own files, so they are not recorded as generated.
             for path in sorted(study.path.iterdir()):
-                if path.name in (MANIFEST_FILE, TABLES_FOLDER, FIGURE_FOLDER) or path.name.startswith("."):
+                if path.name == FIGURE_FOLDER or path.name.startswith(".") or (folder / path.name).exists():
                     continue
                 if path.is_dir():
                     shutil.copytree(path, folder / path.name)
                 else:
                     shutil.copyfile(path, folder / path.name)
-            rebuild_figures_and_summary(folder, figures=figures)
-    return results_dir / name
+            return publish_study(folder)
 
 
 def _convert_table_format(

@@ -7,8 +7,9 @@ from typing import TYPE_CHECKING
 
 from sim.api.options import to_optional_path
 from sim.api.reporter import LoggingProgressReporter
+from sim.pipeline.options import DEFAULT_RESULTS_DIR
 from sim.storage.output_files import check_output_file
-from sim.storage.studies import StoredStudy, open_study
+from sim.storage.studies import StoredStudy, find_study_folder, open_study
 
 if TYPE_CHECKING:
     from sim.api.studies import Study
@@ -19,7 +20,7 @@ def brief(study: Study | str | Path, path: str | Path | None = None) -> Comparis
     """Summarise a comparison on one page, in fewer than 450 words.
 
     Args:
-        study: The result of `sim.compare`, or the folder of a comparison.
+        study: The result of `sim.compare`, or the folder, name or ID of a comparison, or "latest".
         path: A file to write. If it ends in .md, it is Markdown with the chart in a separate file; otherwise HTML.
 
     Returns:
@@ -56,7 +57,7 @@ def explore(
     """Write an interactive HTML page for a comparison.
 
     Args:
-        study: The result of `sim.compare`, or the folder of a comparison.
+        study: The result of `sim.compare`, or the folder, name or ID of a comparison, or "latest".
         path: The HTML file to write.
         address: The page's public URL. If given, an image for link previews is written next to the page.
         runtime: URL of the folder from which browsers load Python when a reader edits a scenario. By default,
@@ -91,7 +92,7 @@ def explore(
 
 
 def _get_stored_study(study: Study | str | Path) -> StoredStudy:
-    """Return the stored form of a study that is given as an object or as a path."""
+    """Return the stored form of a study that is given as an object, a path or a name."""
     if isinstance(study, str | Path):
-        return open_study(Path(study))
+        return open_study(find_study_folder(Path(study), DEFAULT_RESULTS_DIR, "compare"))
     return study.store

@@ -35,6 +35,7 @@ from sim.scenario.error_messages import validate_yaml_node
 from sim.scenario.files import looks_like_file_path
 from sim.schema.manifest import MODEL_VERSION
 from sim.storage.output_files import convert_write_errors, write_atomically
+from sim.utils.hashing import normalize_newlines
 from sim.version import program_version
 
 FILE_HEADER = """\
@@ -156,16 +157,29 @@ def initialize_classroom_game(path: Path, game: SaveFileGameSection) -> Restored
     return RestoredClassroomGame(game, deck, [RoundSnapshot(state, deck)])
 
 
-def write_game_save_file(path: Path, game: SaveFileGameSection, snapshot: RoundSnapshot) -> None:
-    """Write the save file of a game atomically."""
+def render_game_save_file(path: Path, game: SaveFileGameSection, snapshot: RoundSnapshot) -> bytes:
+    """Return the content of a game's save file."""
     text = (
         FILE_HEADER.format(name=path.name)
         + VERSION_LINE.format(version=program_version())
         + snapshot.scenario
         + _dump_yaml({"game": game.model_dump(mode="json", exclude_none=True)})
     )
+    return text.encode()
+
+
+def write_game_save_file(
+    path: Path, game: SaveFileGameSection, snapshot: RoundSnapshot, previous_content: bytes = b""
+) -> bytes:
+    """Write the save file of a game atomically, and return its content.
+
+    An existing file that does not hold `previous_content` has been edited, and is kept under another name.
+    """
+    content = render_game_save_file(path, game, snapshot)
     with convert_write_errors(path, "the game"):
-        write_atomically(path, text.encode())
+        is_edited = path.is_file() and normalize_newlines(path.read_bytes()) != previous_content
+        write_atomically(path, content, keep_copy=is_edited)
+    return content
 
 
 def load_saved_game(path: Path) -> RestoredClassroomGame:

@@ -19,6 +19,7 @@ from sim.classroom.save_file import (
     RoundSnapshot,
     generate_access_key,
     list_saved_game_replay_warnings,
+    render_game_save_file,
     write_game_save_file,
 )
 from sim.utils.formatting import add_article_to_country_name, join_words
@@ -76,6 +77,7 @@ class ClassroomGameSession:
     def __init__(self, path: Path, loaded: RestoredClassroomGame, minutes: float | None = None) -> None:
         self.path = path
         self.game, self.deck, self.snapshots = loaded
+        self._saved_content = render_game_save_file(path, self.game, self.snapshots[-1])
         self.notices = list_saved_game_replay_warnings(loaded)
         chosen = _select_playable_cards(self.game.chosen, self.snapshots[-1])
         self.game = self.game.model_copy(update={"chosen": chosen, "minutes": minutes or self.game.minutes})
@@ -98,7 +100,7 @@ class ClassroomGameSession:
         """Save changes to the game record, then apply them. If saving fails, the session is unchanged."""
         snapshots = snapshots or self.snapshots
         game = self.game.model_copy(update=changes)
-        write_game_save_file(self.path, game, snapshots[-1])
+        self._saved_content = write_game_save_file(self.path, game, snapshots[-1], self._saved_content)
         self.snapshots = snapshots
         self.game = game
         self.notify_pages()

@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+import logging
 import sys
 from collections.abc import Sequence
+from contextlib import suppress
 from importlib import import_module
 from pathlib import Path
 from pkgutil import resolve_name
@@ -14,7 +16,7 @@ from typer.core import TyperGroup
 
 from sim.cli.overview import format_top_level_help
 from sim.cli.synonyms import COMMAND_SUGGESTIONS, add_run_count_synonyms, suggest_option, suggest_plot_for_figure_format
-from sim.cli.terminal import print_errors, run_with_error_handling
+from sim.cli.terminal import print_errors, print_warnings, run_with_error_handling
 from sim.errors import EXIT_BAD_INPUT, EXIT_OK, InputError, PactsimError, suggest_similar_name
 from sim.pipeline.completion import COMPLETION_VARIABLE, is_shell_completion_request
 from sim.schema.commands import COMMANDS, QUESTION_COMMANDS, RETIRED_COMMANDS
@@ -88,7 +90,21 @@ def load_cli_command(name: str) -> Any:
 
 def run_cli_app(args: Sequence[str]) -> int:
     """Run the application with the given command-line arguments and return its exit code."""
-    return run_with_error_handling(lambda: _parse_args_and_run_command(list(args)))
+    logger = logging.getLogger("pactsim")
+    handler = _WarningPrinter()
+    logger.addHandler(handler)
+    try:
+        return run_with_error_handling(lambda: _parse_args_and_run_command(list(args)))
+    finally:
+        logger.removeHandler(handler)
+
+
+class _WarningPrinter(logging.Handler):
+    """Prints the warnings that the library logs like the command's own notes."""
+
+    def emit(self, record: logging.LogRecord) -> None:
+        with suppress(BrokenPipeError):  # a closed pipe must not stop files from being saved
+            print_warnings([record.getMessage()])
 
 
 def _parse_args_and_run_command(args: list[str]) -> int:

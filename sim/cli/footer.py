@@ -98,16 +98,10 @@ def _refer_to_study(manifest: Manifest, folder: Path) -> str:
 
 
 def _describe_study_folder(folder: Path) -> str:
-    """Return a study's path. If it is too long, the middle of its name becomes `*`, which a shell expands."""
+    """Return a study's path in full, followed by its contents if they fit on the line."""
     path = display_path(folder)
     with_contents = f"{path} (summary.md, tables)"
-    if len(with_contents) <= _MAX_TEXT_WIDTH:
-        return with_contents
-    name, _, study_id = folder.name.rpartition("-")
-    n_kept = len(name) - (len(path) - _MAX_TEXT_WIDTH) - 1
-    if len(path) <= _MAX_TEXT_WIDTH or n_kept < 1:
-        return path
-    return f"{path.removesuffix(folder.name)}{name[:n_kept]}*-{study_id}"
+    return with_contents if len(with_contents) <= _MAX_TEXT_WIDTH else path
 
 
 def _list_figures(manifest: Manifest, folder: Path) -> str:

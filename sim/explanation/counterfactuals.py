@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import shlex
 from collections.abc import Iterable, Iterator, Sequence
 from typing import TYPE_CHECKING, Any
 
@@ -35,7 +36,6 @@ from sim.simulation.factory import ModelFactory, WorldIds
 from sim.simulation.output import AccumulatedRunResults
 from sim.simulation.request import RunRequest
 from sim.simulation.runner import ProgressCallback, run_worlds
-from sim.utils.quoting import format_shell_command
 from sim.utils.statistics import mean_with_confidence_interval
 
 if TYPE_CHECKING:
@@ -286,7 +286,7 @@ def _measure_intervention_effect(
         "ci_low": float(low),
         "ci_high": float(high),
         "worlds": len(before),
-        "sets": format_shell_command(arguments),
+        "sets": shlex.join(arguments),  # the same on all platforms
     }
 
 

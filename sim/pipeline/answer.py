@@ -14,11 +14,28 @@ if TYPE_CHECKING:
     from sim.analysis.in_memory import InMemoryOutcomes
     from sim.evidence.loader import Evidence
     from sim.scenario.models import Scenario
+    from sim.storage.studies import StoredStudy
     from sim.storage.tables import TableData
 
 
-DeferredTables = Sequence[Callable[[], Mapping[str, "TableData"]]]
-"""Functions that each compute some slow tables and return them by name."""
+@dataclass(frozen=True)
+class DeferredTableStep:
+    """A slow step that follows a simulation. Call it to get its tables by name.
+
+    Attributes:
+        names: Names of the tables that the study lacks without this step.
+        compute: The function that computes them.
+    """
+
+    names: tuple[str, ...]
+    compute: Callable[[], Mapping[str, TableData]]
+
+    def __call__(self) -> Mapping[str, TableData]:
+        """Compute the tables."""
+        return self.compute()
+
+
+DeferredTables = Sequence[DeferredTableStep]
 
 
 @dataclass(frozen=True)
@@ -38,6 +55,7 @@ class AnswerBasis:
         name_parts: Words for the study's name. By default, the names of the scenarios and files.
         workers: Number of processes or threads used.
         command: Command that repeats the study, if it differs from the one that the user typed.
+        file_names: What the manifest records in place of the paths in `files`, such as the name of a built-in file.
     """
 
     scenario: Scenario | None = None
@@ -52,16 +70,19 @@ class AnswerBasis:
     name_parts: Sequence[str] | None = None
     workers: int = 1
     command: Sequence[str] = ()
+    file_names: Mapping[str, str] = field(default_factory=dict)
 
 
 @dataclass(frozen=True)
 class TargetStudy:
     """An existing study to which an answer is added instead of getting its own folder.
 
+    The files of an earlier answer with different tables are kept under other names.
+
     Attributes:
         study: The study's folder.
-        tables: Names of all tables that the question can add. Those from an earlier answer are replaced.
-        figures: Names of all figures that the question can add. Those from an earlier answer are replaced.
+        tables: Names of all tables that the question can add.
+        figures: Names of all figures that the question can add.
     """
 
     study: Path
@@ -86,7 +107,7 @@ class Answer:
         add_to: The existing study to add the answer to, if any.
         notes: Warnings to show last, without a full stop.
         manifest: Manifest of a simulation or sweep. If given, the pipeline analyses the tables and writes the summary.
-        repeated_manifest: Manifest of the study that this one repeats, if any.
+        repeated_study: The study that this one repeats, if any.
         results_dir: Folder to save the study in, if not the session's `output_dir`.
         deferred_tables: Functions that compute slow tables. They are called after the first results are shown.
         kept_worlds: The worlds of the yearly tables, which the analysis then need not read back from disk.
@@ -105,7 +126,7 @@ class Answer:
     add_to: TargetStudy | None = None
     notes: Sequence[str] = ()
     manifest: Manifest | None = None
-    repeated_manifest: Manifest | None = None
+    repeated_study: StoredStudy | None = None
     results_dir: Path | None = None
     deferred_tables: DeferredTables = ()
     kept_worlds: InMemoryOutcomes | None = None

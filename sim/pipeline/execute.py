@@ -12,11 +12,13 @@ from typing import TYPE_CHECKING, Any
 
 from sim.errors import InputError
 from sim.pipeline.question import Answer, QuestionCommand, QuestionSession
-from sim.pipeline.save import save_answer_as_study
+from sim.pipeline.save import FIGURE_FOLDER, save_answer_as_study
 from sim.plotting.renderer import ParallelFigureRenderer
 from sim.schema.registry import default_figure_names
+from sim.storage.listing import describe_missing_tables
 from sim.storage.output_files import check_output_folder
 from sim.storage.staging import temporary_folder
+from sim.storage.studies import read_manifest
 
 if TYPE_CHECKING:
     from sim.schema.manifest import TableFormat
@@ -102,9 +104,24 @@ def run_question_and_save(
                 reporter=reporter,
             )
 
-        if renderer.stopped:
-            return SavedQuestionRun(answer, folder, "interrupted: the study was saved without figures")
-        return SavedQuestionRun(answer, folder, answer.interrupted)
+        return SavedQuestionRun(answer, folder, _describe_interruption(answer, folder, renderer.stopped))
+
+
+def _describe_interruption(answer: Answer, folder: Path, is_late: bool) -> str:
+    """Say what the study in `folder` lacks after Ctrl-C, which `is_late` if it came after the simulation."""
+    if not (is_late or answer.interrupted):
+        return ""
+    manifest = read_manifest(folder)
+    missing = [describe_missing_tables(manifest)] if manifest.missing_tables else []
+    if not is_late:
+        return "; the study lacks ".join([answer.interrupted, *missing])
+    if not any((folder / FIGURE_FOLDER).glob("*")):
+        missing.insert(0, "figures")
+    if not missing:
+        return "interrupted: the study had been saved before, and is complete"
+    return (
+        f"interrupted: the study was saved without {' and without '.join(missing)}; repeat the command to complete it"
+    )
 
 
 def _call_question_function(
@@ -131,8 +148,8 @@ def _choose_table_format(session: QuestionSession, answer: Answer) -> TableForma
     """Return the format that the user chose, else that of the study being repeated, else Parquet."""
     if session.table_format is not None:
         return session.table_format
-    if answer.repeated_manifest is not None:
-        return answer.repeated_manifest.format
+    if answer.repeated_study is not None:
+        return answer.repeated_study.manifest.format
     return "parquet"
 
 

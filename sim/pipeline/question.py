@@ -254,7 +254,10 @@ def build_answer_manifest(kind: str, basis: AnswerBasis, seconds: float) -> Mani
     for role, path in basis.files.items():
         content = path.read_bytes()
         normalized_hashes[role] = hash_file_content(content)
-        file_records[role] = {"file": str(path), "sha256": hashlib.sha256(content).hexdigest()}
+        file_records[role] = {
+            "file": basis.file_names.get(role, str(path)),
+            "sha256": hashlib.sha256(content).hexdigest(),
+        }
 
     inputs = {
         "scenarios": resolved,

@@ -13,8 +13,17 @@ from sim.plotting.renderer import ParallelFigureRenderer
 from sim.schema.override_notes import describe_overrides
 from sim.schema.registry import all_figure_names, default_figure_names, get_figure_spec
 from sim.schema.tables import ANALYSIS_TABLES
-from sim.storage.output_files import convert_write_errors
-from sim.storage.studies import StoredStudy, add_tables_to_study, open_study, write_study_via_temp_folder
+from sim.storage.staging import stage_output_files
+from sim.storage.studies import (
+    StoredStudy,
+    add_tables_to_study,
+    extend_study,
+    open_study,
+    read_manifest,
+    record_generated_files,
+    stage_study,
+    write_text_files,
+)
 from sim.utils.interrupts import clear_interrupt
 from sim.version import program_version
 
@@ -61,6 +70,8 @@ def save_answer_as_study(
         reporter: Receives the results of a simulation before its figures are finished.
     """
     from sim.pipeline.question import build_answer_manifest
+    from sim.storage.publishing import publish_study
+    from sim.storage.table_comparison import describe_reproduction
 
     if answer.add_to is not None:
         _add_answer_to_study(answer, answer.add_to, renderer, progress)
@@ -75,7 +86,7 @@ def save_answer_as_study(
     if not manifest.command:
         manifest = manifest.model_copy(update={"command": tuple(command)})
 
-    with write_study_via_temp_folder(root, manifest.study, manifest, answer.tables, table_format, pages) as folder:
+    with stage_study(root, manifest.study, manifest, answer.tables, table_format, pages) as folder:
         if answer.needs_analysis:
             answer.release_tables()  # the analysis needs the memory
             analyse_and_report_simulation(
@@ -87,8 +98,13 @@ def save_answer_as_study(
                 kept_worlds=answer.kept_worlds,
             )
         else:
-            _draw_figures(folder, renderer, progress)
-    return root / manifest.study
+            _draw_figures(open_study(folder), folder, renderer, progress)
+        record_generated_files(folder)
+
+        is_interrupted = bool(answer.interrupted) or renderer.stopped
+        if answer.repeated_study is not None and reporter is not None and not is_interrupted:
+            reporter.warn(describe_reproduction(answer.repeated_study, open_study(folder)))
+        return publish_study(folder, keep_existing=is_interrupted or answer.repeated_study is not None)
 
 
 def analyse_and_report_simulation(
@@ -188,6 +204,8 @@ def redraw_study_figures(
 ) -> dict[str, list[Path]]:
     """Redraw figures of a study, and return the files written for each figure.
 
+    Existing files that differ from the new ones are kept under other names.
+
     Args:
         study_dir: The study's folder.
         progress: Called before each figure.
@@ -201,7 +219,8 @@ def redraw_study_figures(
     study = open_study(study_dir)
     names = names or all_figure_names(study.manifest.kind)
     files: dict[str, list[Path]] = {name: [] for name in names}
-    with convert_write_errors(folder or study_dir, "figures"), ParallelFigureRenderer(names, workers) as renderer:
+    folder = folder or study_dir / FIGURE_FOLDER
+    with stage_output_files(folder, "figures") as staging_dir, ParallelFigureRenderer(names, workers) as renderer:
         # The analysis is slow, so repeat it only if the stored tables may lack something that the figures need.
         is_current = study.manifest.version == program_version() and study.has_table("paths")
         results = load_stored_study_results(study) if is_current else analyse_stored_worlds(study)
@@ -214,9 +233,9 @@ def redraw_study_figures(
             resolved_variants.append(replace(options, outcome=outcome))
 
         for options in dict.fromkeys(resolved_variants):
-            renderer.start(results, folder or study_dir / FIGURE_FOLDER, options)
+            renderer.start(results, staging_dir, options)
             for name, paths in renderer.finish_by_figure(progress).items():
-                files[name] += [path for path in paths if path not in files[name]]
+                files[name] += [folder / path.name for path in paths if folder / path.name not in files[name]]
     return files
 
 
@@ -232,24 +251,32 @@ def format_figure_list(figure_files: Sequence[Path]) -> str:
 def _add_answer_to_study(
     answer: Answer, addition: TargetStudy, renderer: ParallelFigureRenderer, progress: StageCallback | None
 ) -> None:
-    """Add an answer's tables, pages and figures to an existing study, replacing those of an earlier answer."""
+    """Add an answer's tables, pages and figures to an existing study, in place of those of an earlier answer."""
     folder = addition.study
-    add_tables_to_study(folder, answer.tables, instead_of=addition.tables, texts=answer.pages)
-    for figure_name in addition.figures:
-        for path in (folder / FIGURE_FOLDER).glob(f"{figure_name}*.*"):
-            path.unlink()
+    earlier_figures = _find_saved_figures(folder, addition.figures)
+    earlier_files = [*answer.pages, *(path.relative_to(folder).as_posix() for path in earlier_figures)]
+    with extend_study(folder, answer.tables, instead_of=addition.tables, earlier_files=earlier_files) as extension:
+        figure_files = _draw_figures(extension.study, extension.staging_dir, renderer, progress)
+        if extension.is_repeat and not figure_files:
+            figure_files = earlier_figures
+        figure_list = format_figure_list(figure_files)
+        write_text_files(extension.staging_dir, {name: text + figure_list for name, text in answer.pages.items()})
 
-    figure_files = _draw_figures(folder, renderer, progress)
-    for page in answer.pages:
-        with (folder / page).open("a", encoding="utf-8") as file:
-            file.write(format_figure_list(figure_files))
+
+def _find_saved_figures(study_dir: Path, names: Sequence[str]) -> list[Path]:
+    """Return the files of the named figures in all formats, but not the user's own files with similar names."""
+    generated_stems = [Path(file).stem for file in read_manifest(study_dir).generated_files]
+    stems = {*names, *(stem for stem in generated_stems if stem.startswith(tuple(names)))}
+    return sorted(path for path in (study_dir / FIGURE_FOLDER).glob("*.*") if path.stem in stems)
 
 
-def _draw_figures(study_dir: Path, renderer: ParallelFigureRenderer, progress: StageCallback | None) -> list[Path]:
-    """Draw the renderer's figures for a study and return the files written."""
+def _draw_figures(
+    study: StoredStudy, staging_dir: Path, renderer: ParallelFigureRenderer, progress: StageCallback | None
+) -> list[Path]:
+    """Draw the renderer's figures for a study into a temporary folder, and return the files written."""
     if not renderer.names:
         return []
-    renderer.start(analyse_stored_worlds(open_study(study_dir)), study_dir / FIGURE_FOLDER)
+    renderer.start(analyse_stored_worlds(study), staging_dir / FIGURE_FOLDER)
     return renderer.finish(progress)
 
 
@@ -280,4 +307,4 @@ def _write_summary_markdown(study_dir: Path, results: StudyResults, figure_files
         text = render_sweep_summary(results) + format_figure_list(figure_files)
     else:
         text = format_study_summary_markdown(results, figure_files)
-    (study_dir / SUMMARY_FILE).write_text(text, encoding="utf-8")
+    write_text_files(study_dir, {SUMMARY_FILE: text})

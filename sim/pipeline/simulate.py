@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Mapping
 from contextlib import ExitStack
 from dataclasses import dataclass, replace
 from functools import partial
@@ -23,7 +23,7 @@ from sim.explanation.pact_terms import iter_pact_tables, scenario_offers_pact
 from sim.explanation.reruns import RecordedWorlds, make_rerun_factory
 from sim.explanation.utility_breakdown import validate_and_fill_explain_request
 from sim.model.custom_rules import describe_rule_for_manifest, get_custom_rule_columns
-from sim.pipeline.answer import Answer, AnswerBasis, DeferredTables
+from sim.pipeline.answer import Answer, AnswerBasis, DeferredTables, DeferredTableStep
 from sim.pipeline.question import QuestionSession
 from sim.scenario.calibration_mode import describe_calibration_modes, group_changes_by_calibration_mode
 from sim.scenario.loader import build_override_records
@@ -123,7 +123,10 @@ def simulate_and_build_answer(
         study = simulate_study(
             request, session.evidence, session.scratch_dir, bar.advance, session.table_format or "parquet"
         )
-    study = replace(study, manifest=study.manifest.model_copy(update={"varies": varies}))
+    # A table counts as missing until it is added to the study.
+    missing_tables = tuple(sorted(name for step in study.deferred_tables for name in step.names))
+    entries = {"varies": varies, "missing_tables": missing_tables}
+    study = replace(study, manifest=study.manifest.model_copy(update=entries))
 
     preview = study.preview_results()
     if preview is not None:
@@ -228,14 +231,17 @@ def _run_scenarios(
         rerun_factory = make_rerun_factory(factory)
         has_pact_offer = any(map(scenario_offers_pact, request.scenarios))
         recorded = RecordedWorlds(factory, output.merge_batches()) if has_pact_offer else None
-        pact_tables, compute_slow_pact_tables = _defer_slow_tables(iter_pact_tables(rerun_factory, world_ids, recorded))
-        refusal_tables, compute_slow_refusal_tables = _defer_slow_tables(
-            iter_pact_refusal_tables(rerun_factory, world_ids)
-        )
-        extra_tables |= {**pact_tables, **refusal_tables}
+        # Each generator yields its quick tables first and its slow tables second.
+        pact_stages = iter_pact_tables(rerun_factory, world_ids, recorded)
+        refusal_stages = iter_pact_refusal_tables(rerun_factory, world_ids)
+        extra_tables |= {**next(pact_stages), **next(refusal_stages)}
         if shift_rows := list(iter_choice_shift_rows(rerun_factory, world_ids)):
             extra_tables["choice_shifts"] = shift_rows
-        deferred_tables = (compute_slow_pact_tables, compute_slow_refusal_tables)
+        has_votes = bool(extra_tables["pact_votes"])
+        deferred_tables = (
+            DeferredTableStep(("pact_changes", "pact_effects") if has_votes else (), partial(next, pact_stages)),
+            DeferredTableStep(("flips",) if has_votes else (), partial(next, refusal_stages)),
+        )
 
         _check_any_world_finished(output)
         if writer is not None and output.n_finished > output.n_kept:
@@ -253,22 +259,6 @@ def _write_yearly_tables(
     with convert_write_errors(folder.parent, "the runs"):
         records = write_study_tables(folder, build_yearly_tables(factory, kept), table_format, replaced_columns)
     files.update({name: folder / record.file for name, record in records.items()})
-
-
-def _defer_slow_tables(
-    stages: Iterator[Mapping[str, TableData]],
-) -> tuple[Mapping[str, TableData], Callable[[], Mapping[str, TableData]]]:
-    """Compute the quick tables now, and return them with a function that computes the slow tables later.
-
-    Args:
-        stages: A generator that yields its quick tables first and its slow tables second.
-    """
-    quick_tables = next(stages)
-
-    def compute_slow_tables() -> Mapping[str, TableData]:
-        return next(stages)
-
-    return quick_tables, compute_slow_tables
 
 
 def _check_any_world_finished(output: AccumulatedRunResults) -> None:

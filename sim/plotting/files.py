@@ -2,9 +2,7 @@
 
 from __future__ import annotations
 
-import struct
 import warnings
-import zlib
 from collections.abc import Mapping
 from io import BytesIO
 from pathlib import Path
@@ -14,15 +12,14 @@ import numpy as np
 from matplotlib.backends.backend_svg import FigureCanvasSVG
 from matplotlib.figure import Figure
 from numpy.typing import NDArray
-from PIL.PngImagePlugin import PngInfo, putchunk
+from PIL import Image
+from PIL.PngImagePlugin import PngInfo
 
 from sim.plotting.options import DEFAULT_OPTIONS, FigureOptions
 from sim.plotting.raster import rasterise_figure
 from sim.schema.manifest import Manifest
 
 _COMPRESSION_LEVEL = 3  # higher levels take 50% longer and save only 10%
-_PNG_SIGNATURE = b"\x89PNG\r\n\x1a\n"
-_METRES_PER_INCH = 0.0254
 
 
 def save_study_figure(
@@ -39,7 +36,10 @@ def save_study_figure(
 def save_figure(
     figure: Figure, folder: Path, stem: str, version: str, description: str, options: FigureOptions = DEFAULT_OPTIONS
 ) -> list[Path]:
-    """Save a figure as `STEM.FORMAT` in each format, without a timestamp, and return the paths."""
+    """Save a figure as `STEM.FORMAT` in each format, without a timestamp, and return the paths.
+
+    The files are written in place, so `folder` must be a temporary one, such as that of `stage_output_files`.
+    """
     paths = {file_format: folder / f"{stem}.{file_format}" for file_format in options.formats}
     software = f"pactsim {version}"
     with warnings.catch_warnings():
@@ -53,13 +53,16 @@ def save_figure(
             paths["png"].write_bytes(encode_png(rgb, options.dpi, {"Description": description, "Software": software}))
         if "svg" in paths:
             svg_canvas: Any = FigureCanvasSVG(figure)
-            svg_canvas.print_svg(paths["svg"], metadata={"Date": None, "Creator": software, "Description": description})
+            with paths["svg"].open("w", encoding="utf-8", newline="\n") as file:
+                svg_canvas.print_svg(file, metadata={"Date": None, "Creator": software, "Description": description})
         if "pdf" in paths:
             from matplotlib.backends.backend_pdf import FigureCanvasPdf  # slow to import
 
             pdf_canvas: Any = FigureCanvasPdf(figure)
             metadata = {"CreationDate": None, "Creator": software, "Subject": description}
-            pdf_canvas.print_pdf(paths["pdf"], metadata=metadata)
+            buffer = BytesIO()  # Matplotlib obscures the error if the disk fills up while it writes a PDF file
+            pdf_canvas.print_pdf(buffer, metadata=metadata)
+            paths["pdf"].write_bytes(buffer.getvalue())
     return list(paths.values())
 
 
@@ -72,32 +75,16 @@ def _pin_empty_axis_labels(figure: Figure) -> None:
 
 
 def encode_png(pixels: NDArray[np.uint8], dpi: float, metadata: Mapping[str, str]) -> bytes:
-    """Encode an image as PNG.
-
-    Pillow's encoder tries several filters on every row. Charts have flat colours and compress as well without filters,
-    in a quarter of the time.
+    """Return the content of a PNG file, written by Pillow.
 
     Args:
         pixels: RGB values, shape (height, width, 3).
         dpi: Pixels per inch.
         metadata: Text to embed in the file, by keyword.
     """
-    height, width, _ = pixels.shape
-    rows = np.zeros((height, 1 + 3 * width), dtype=np.uint8)  # each row starts with its filter type, here 0 for none
-    for channel in range(3):
-        rows[:, 1 + channel :: 3] = pixels[:, :, channel]
-    pixels_per_metre = round(dpi / _METRES_PER_INCH)
-
     info = PngInfo()
-    info.add(b"IHDR", struct.pack(">IIBBBBB", width, height, 8, 2, 0, 0, 0))  # 8-bit RGB, not interlaced
-    info.add(b"pHYs", struct.pack(">IIB", pixels_per_metre, pixels_per_metre, 1))
     for keyword, text in metadata.items():
         info.add_text(keyword, text)
-    info.add(b"IDAT", zlib.compress(rows.data, _COMPRESSION_LEVEL))
-    info.add(b"IEND", b"")
-
     buffer = BytesIO()
-    buffer.write(_PNG_SIGNATURE)
-    for chunk_type, content, *_ in info.chunks:
-        putchunk(buffer, chunk_type, content)
+    Image.fromarray(pixels).save(buffer, "PNG", dpi=(dpi, dpi), pnginfo=info, compress_level=_COMPRESSION_LEVEL)
     return buffer.getvalue()

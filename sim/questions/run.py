@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from contextlib import suppress
 from dataclasses import replace
 from pathlib import Path
 from typing import Annotated
@@ -14,8 +15,7 @@ from sim.pipeline.completion import complete_scenario_names
 from sim.pipeline.options import make_cli_value_option
 from sim.pipeline.question import Answer, QuestionSession, question
 from sim.schema.manifest import ParentStudyLink
-from sim.storage.layout import MANIFEST_FILE
-from sim.storage.studies import read_manifest
+from sim.storage.studies import find_study_folder, open_study
 
 
 @question(
@@ -23,7 +23,7 @@ from sim.storage.studies import read_manifest
     "pactsim run us_retreat",
     "pactsim run asian_nato --set policies.pact.quorum=2 --replicates 50",
     "pactsim run my_idea.yaml --levers my_levers.py",
-    "pactsim run --from results/run-us_retreat-1a2b3c4d/manifest.json",
+    "pactsim run --from latest",
     "pactsim run --from colleague/manifest.json --set parameters.pact_anger=0.8",
     has_details=True,
 )
@@ -39,7 +39,7 @@ def run_or_repeat_scenario(
         ),
     ] = None,
     source: Annotated[
-        Path | None, make_cli_value_option("--from", "MANIFEST", "Repeat or vary the study with this manifest.json.")
+        Path | None, make_cli_value_option("--from", "STUDY", "Repeat or vary this study, or its manifest.json.")
     ] = None,
     replicates: options.ReplicatesOption = None,
     keep: options.KeepOption = None,
@@ -51,8 +51,8 @@ def run_or_repeat_scenario(
     contain the first 1,000, or the number given by --keep.
 
     --from repeats a study made by run, compare or explain, as recorded in its
-    manifest. The tables are identical unless the program or the evidence has
-    changed, in which case a warning is shown.
+    manifest, and reports whether the tables agree within 1e-9. They do unless the
+    program or the evidence has changed. The original is kept.
 
     Combined with --set, --until, --replicates, --seed or --keep, --from creates a
     new study that records the original and the changes. --set changes all of its
@@ -72,14 +72,12 @@ def run_or_repeat_scenario(
 def _repeat_study_from_manifest(
     session: QuestionSession, source: Path, replicates: int | None, keep: int | None
 ) -> Answer:
-    """Repeat the study whose manifest or folder is `source`, applying any overrides from the options."""
+    """Repeat the study that `source` names, applying any overrides from the options."""
     from sim.pipeline.rerun import apply_cli_overrides_to_request, build_rerun_request
     from sim.pipeline.simulate import simulate_and_build_answer
 
-    if not source.exists():
-        raise InputError.at(source, "file not found")
-    folder = source.parent if source.name == MANIFEST_FILE else source
-    original = read_manifest(folder)
+    study = open_study(_find_study_to_repeat(session, source))
+    folder, original = study.path, study.manifest
     request, warnings = build_rerun_request(folder, session.evidence)
     session.warn(warnings)
     request, changes = apply_cli_overrides_to_request(session, request, replicates, keep)
@@ -99,8 +97,20 @@ def _repeat_study_from_manifest(
     if changes:
         return answer
 
-    # An exact repeat keeps the original's history and replaces it, unless the user chose another folder.
+    # An exact repeat keeps the original's history and is saved with it, unless the user chose another folder.
     assert answer.manifest is not None
     manifest = answer.manifest.model_copy(update={"command": original.command})
     results_dir = None if session.output_dir_is_explicit else folder.parent
-    return replace(answer, manifest=manifest, repeated_manifest=original, results_dir=results_dir)
+    return replace(answer, manifest=manifest, repeated_study=study, results_dir=results_dir)
+
+
+def _find_study_to_repeat(session: QuestionSession, source: Path) -> Path:
+    """Find a study in the results folder or, because `--results` may name a new one, in the default folder."""
+    from sim.pipeline.rerun import REPEATABLE_KINDS
+
+    try:
+        return find_study_folder(source, session.lookup_dir, *REPEATABLE_KINDS)
+    except InputError:
+        with suppress(InputError):
+            return find_study_folder(source, options.DEFAULT_RESULTS_DIR, *REPEATABLE_KINDS)
+        raise

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import math
 from collections.abc import Iterable, Iterator, Sequence
+from contextlib import contextmanager
 from dataclasses import astuple
 from datetime import datetime
 from pathlib import Path
@@ -22,7 +23,7 @@ def write_excel_workbook(
     """Write a workbook with the codebook on the first sheet, followed by one sheet for each table."""
     from xlsxwriter import Workbook
 
-    with Workbook(str(path), {"constant_memory": True, "tmpdir": str(path.parent)}) as workbook:
+    with _unwrap_os_error(), Workbook(str(path), {"constant_memory": True, "tmpdir": str(path.parent)}) as workbook:
         workbook.set_properties({"title": path.stem, "created": created})
         bold = workbook.add_format({"bold": True})
 
@@ -38,6 +39,17 @@ def write_excel_workbook(
         add_sheet("codebook", CODEBOOK_COLUMNS, map(astuple, entries))
         for reader in readers:
             add_sheet(reader.name, reader.schema.names, _iter_rows(reader))
+
+
+@contextmanager
+def _unwrap_os_error() -> Iterator[None]:
+    """Raise the `OSError` of a failed write instead of the exception in which XlsxWriter wraps it."""
+    from xlsxwriter.exceptions import FileCreateError
+
+    try:
+        yield
+    except FileCreateError as error:
+        raise error.args[0] from None
 
 
 def _iter_rows(reader: StudyTableExportReader) -> Iterator[tuple[Any, ...]]:

@@ -14,13 +14,12 @@ import pyarrow.parquet as pq
 from sim.errors import InputError, InputProblem, SourceLocation, suggest_similar_name
 from sim.storage.codebook import CODEBOOK_COLUMNS, CodebookEntry, build_codebook, format_codebook_markdown
 from sim.storage.excel import write_excel_workbook
-from sim.storage.output_files import convert_write_errors
-from sim.storage.staging import temporary_folder
+from sim.storage.output_files import check_output_folder
+from sim.storage.staging import stage_output_files
 from sim.storage.stata import make_stata_variable_names, write_stata_file
-from sim.storage.studies import StoredStudy
+from sim.storage.studies import StoredStudy, write_text_files
 from sim.storage.table_reader import StudyTableExportReader
 from sim.utils.csv_writer import add_bom_if_needed, write_csv_frame, write_csv_rows
-from sim.utils.retry import replace_file
 
 ExportFormat = Literal["csv", "parquet", "stata", "excel"]
 Progress = Callable[[str, int, int], None]
@@ -50,7 +49,8 @@ def export_study(
 ) -> list[Path]:
     """Export the tables of a study, together with `codebook.csv` and `codebook.md`.
 
-    The same study always gives the same bytes. Existing files are replaced only when all new files are ready.
+    The same study always gives the same bytes. Existing files are replaced only when all new files are ready, and
+    those that differ are kept under other names.
 
     Args:
         study: The study.
@@ -62,7 +62,8 @@ def export_study(
     Returns:
         The paths of the written files.
     """
-    _check_export_arguments(study, folder, file_format, tables)
+    _check_export_arguments(study, file_format, tables)
+    check_output_folder(folder, "tables")
     readers = [StudyTableExportReader(study, name) for name in tables or study.table_names]
     if not tables:
         readers = [reader for reader in readers if reader.row_count]
@@ -73,13 +74,12 @@ def export_study(
         exported_names = {reader.name: make_stata_variable_names(reader.schema.names) for reader in readers}
     entries = build_codebook(study, {reader.name: reader.schema for reader in readers}, exported_names)
 
-    with convert_write_errors(folder, "the tables"), temporary_folder(folder, "export") as staging:
-        staging.mkdir(parents=True, exist_ok=True)
+    with stage_output_files(folder, "the tables") as staging:
         files = _write_table_files(study, staging, file_format, _iter_tables_with_progress(readers, progress), entries)
         write_csv_rows(staging / "codebook.csv", CODEBOOK_COLUMNS, map(astuple, entries))
         markdown = format_codebook_markdown(study, entries, EXPORT_FORMATS[file_format])
-        (staging / "codebook.md").write_text(markdown, encoding="utf-8")
-        return [replace_file(staging / name, folder / name) for name in (*files, "codebook.csv", "codebook.md")]
+        write_text_files(staging, {"codebook.md": markdown})
+    return [folder / name for name in (*files, "codebook.csv", "codebook.md")]
 
 
 def write_table_csv(path: Path, reader: StudyTableExportReader) -> None:
@@ -141,24 +141,22 @@ def _iter_tables_with_progress(
         yield reader
 
 
-def _check_export_arguments(study: StoredStudy, folder: Path, file_format: str, tables: Sequence[str]) -> None:
-    """Raise an `InputError` for an unknown format or table, or an output folder that is below a file."""
+def _check_export_arguments(study: StoredStudy, file_format: str, tables: Sequence[str]) -> None:
+    """Raise an `InputError` for an unknown format or table."""
     problems = []
     if file_format not in EXPORT_FORMATS:
         message = f"unknown format '{file_format}'; choose from {', '.join(EXPORT_FORMATS)}"
         problems.append(
             InputProblem(SourceLocation("format"), "", message, suggest_similar_name(file_format, EXPORT_FORMATS))
         )
+    known_names = list(study.table_names)
+    if (study.has_table("worlds") or study.has_table("draws")) and not study.has_table("tidy"):
+        known_names.append("tidy")  # it is derived from the runs when it is asked for
     for name in tables:
         if name not in study.table_names:
-            message = f"the study has no table '{name}'"
-            problems.append(
-                InputProblem(SourceLocation("tables"), "", message, suggest_similar_name(name, study.table_names))
-            )
-    nearest_existing = next(path for path in (folder, *folder.absolute().parents) if path.exists())
-    if not nearest_existing.is_dir():
-        message = f"cannot write tables: {nearest_existing} is not a directory"
-        problems.append(InputProblem(SourceLocation(str(folder)), "", message))
+            others = [known for known in known_names if known != name]
+            message = f"the study has no table '{name}'; it has {', '.join(others)}"
+            problems.append(InputProblem(SourceLocation("tables"), "", message, suggest_similar_name(name, others)))
     if problems:
         raise InputError(problems)
 

@@ -2,12 +2,18 @@
 
 from __future__ import annotations
 
+import os
 import re
 from collections.abc import Sequence
+from pathlib import Path
 
 MANIFEST_FILE = "manifest.json"
 UNFINISHED_FILE = "unfinished.json"
 """File that takes the place of the manifest while a sweep is incomplete."""
+CHECKPOINT_POINTS_FILE = "points.parquet"
+"""File with the points of an incomplete sweep."""
+CHECKPOINT_PARTS_FOLDER = "parts"
+"""Folder with the finished units of an incomplete sweep."""
 SCORECARD_FILE = "scorecard.json"
 """File in which `pactsim validate` saves its scores."""
 
@@ -26,6 +32,12 @@ def make_study_name(kind: str, scenarios: Sequence[str], fingerprint: str) -> st
 def is_valid_study_name(name: str) -> bool:
     """Return whether a name is allowed for a study folder or another file in the results folder."""
     return _VALID_STUDY_NAME.fullmatch(name) is not None
+
+
+def is_study_folder(folder: Path) -> bool:
+    """Return whether a folder holds a finished or unfinished study."""
+    # `Path.is_file` raises if the folder cannot be read, as `lost+found` cannot.
+    return any(os.path.isfile(folder / file) for file in (MANIFEST_FILE, UNFINISHED_FILE))  # noqa: PTH113
 
 
 LATEST_STUDY = "latest"

@@ -13,10 +13,11 @@ from sim.errors import InputError
 from sim.schema.manifest import Manifest, ManifestTableEntry, is_manifest_edited
 from sim.schema.migrations import NewerFormatError, read_and_migrate_study_json
 from sim.schema.override_notes import describe_overrides
-from sim.storage.layout import MANIFEST_FILE, UNFINISHED_FILE
+from sim.storage.layout import CHECKPOINT_PARTS_FOLDER, MANIFEST_FILE, UNFINISHED_FILE
 from sim.storage.studies import is_sweep_from_other_model_version, is_sweep_running, read_manifest
+from sim.utils.formatting import join_words
 
-StudyStatus = Literal["finished", "unfinished", "broken", "newer"]
+StudyStatus = Literal["finished", "incomplete", "unfinished", "broken", "newer"]
 
 _MAX_LISTED_SETTINGS = 3
 """Number of settings shown to distinguish studies that look alike."""
@@ -31,7 +32,8 @@ class StudyFolderSummary:
         kind: Command that made the study. Empty if the study cannot be read.
         scenarios: Scenario names.
         worlds: Total number of worlds requested, over all scenarios and sweep points.
-        state: Status. `newer` means that a later version of the program stored the study.
+        state: Status. `incomplete` means that an interruption left the study without some tables, and `newer` that a
+            later version of the program stored it.
         about: Details of the status, such as the progress of a sweep or the name of a damaged file.
         size: Size on disk in bytes.
         date: Creation time in UTC, in ISO 8601 format.
@@ -67,6 +69,12 @@ def list_studies(root: Path) -> tuple[StudyFolderSummary, ...]:
     return tuple(sorted(listings, key=lambda listing: (listing.date, listing.study), reverse=True))
 
 
+def describe_missing_tables(manifest: Manifest) -> str:
+    """Name the tables that an interrupted study lacks, as in "the tables flips and pact_effects"."""
+    noun = "table" if len(manifest.missing_tables) == 1 else "tables"
+    return f"the {noun} {join_words(manifest.missing_tables)}"
+
+
 def folder_size(folder: Path) -> int:
     """Return the total size in bytes of all files in a folder and its subfolders."""
     return sum(path.stat().st_size for path in folder.rglob("*") if path.is_file())
@@ -84,8 +92,11 @@ def _summarise_finished_study(folder: Path) -> StudyFolderSummary:
         return _summarise_unreadable_study(folder, MANIFEST_FILE, about)
 
     faults = [fault for record in manifest.tables.values() if (fault := _check_table_file(folder, record))]
+    state: StudyStatus = "finished"
     if faults:
-        about = faults[0]
+        state, about = "broken", faults[0]
+    elif manifest.missing_tables:
+        state, about = "incomplete", f"interrupted before {describe_missing_tables(manifest)}"
     elif is_manifest_edited((folder / MANIFEST_FILE).read_text(encoding="utf-8")):
         about = f"{MANIFEST_FILE} was edited"
     else:
@@ -95,7 +106,7 @@ def _summarise_finished_study(folder: Path) -> StudyFolderSummary:
         kind=manifest.kind,
         scenarios=manifest.names,
         worlds=_count_worlds(manifest),
-        state="broken" if faults else "finished",
+        state=state,
         about=about,
         size=folder_size(folder),
         date=manifest.created,
@@ -125,7 +136,7 @@ def _summarise_unfinished_sweep(folder: Path) -> StudyFolderSummary:
     except (OSError, InputError, ValueError, KeyError, TypeError):
         return _summarise_unreadable_study(folder, UNFINISHED_FILE, f"{UNFINISHED_FILE} cannot be read")
 
-    finished_parts = len(list((folder / "parts").glob("[0-9]*.parquet")))
+    finished_parts = len(list((folder / CHECKPOINT_PARTS_FOLDER).glob("[0-9]*.parquet")))
     total_parts = (world_count + worlds_per_part - 1) // worlds_per_part
     about = f"{finished_parts:,} of {total_parts:,} parts"
     if is_sweep_running(folder):

@@ -1,8 +1,8 @@
-"""Temporary folders and locks that let a study appear in the results folder completely or not at all.
+"""Temporary folders and locks that let a study or a set of files appear completely or not at all.
 
-A study is written to `.partial-NAME-ID` and then renamed to `NAME`. A study that it replaces is first moved to
-`.old-NAME-ID`. The writing process holds the lock `.NAME-ID.pactsim-lock` throughout, so other processes can tell
-folders in use from those that a killed process left behind.
+A study is written to `.partial-NAME-ID`, from where `sim.storage.publishing` moves it. The writing process holds the
+lock `.NAME-ID.pactsim-lock` throughout, so other processes can tell folders in use from those that a killed process
+left behind. Version 0.4.1 and earlier could also leave a study that they were replacing in `.old-NAME-ID`.
 """
 
 from __future__ import annotations
@@ -19,11 +19,14 @@ from functools import partial
 from pathlib import Path
 from typing import Literal
 
-from sim.errors import RunFailed
-from sim.storage.layout import MANIFEST_FILE, UNFINISHED_FILE
-from sim.storage.output_files import describe_os_error
+from sim.errors import RunFailed, log_warning
+from sim.parsing.files import display_path
+from sim.storage.kept_copies import move_folder_aside
+from sim.storage.layout import MANIFEST_FILE, UNFINISHED_FILE, is_study_folder
+from sim.storage.output_files import convert_write_errors, describe_os_error, move_output_files
+from sim.utils.interrupts import stop_if_interrupted
 from sim.utils.locks import file_lock
-from sim.utils.retry import rename_folder, retry_while_file_locked
+from sim.utils.retry import retry_while_file_locked
 
 SHORT_WAIT_SECONDS = 1.0
 """How long to wait for a process that is only checking whether a lock is free."""
@@ -83,11 +86,48 @@ def temporary_folder(root: Path, name: str) -> Iterator[Path]:
                 folder.rmdir()
 
 
-def move_study_into_place(staging_dir: Path, target: Path) -> None:
-    """Move a finished study into place, or keep it in its temporary folder and raise `StudyNotMovedError`."""
+@contextmanager
+def stage_output_files(folder: Path, what: str) -> Iterator[Path]:
+    """Yield an empty temporary folder, and move the files that the block writes there into `folder`.
+
+    If the block raises, `folder` is unchanged. Existing files that differ from the new ones are kept under other names.
+
+    Args:
+        folder: The destination, which is created if necessary.
+        what: The files' contents, for the error message.
+
+    Raises:
+        RunFailed: A file could not be written.
+    """
+    with convert_write_errors(folder, what), temporary_folder(folder, "files") as staging_dir:
+        staging_dir.mkdir(parents=True)
+        yield staging_dir
+        stop_if_interrupted()
+        sync_files_to_disk(staging_dir)
+        move_output_files(staging_dir, folder, list_files(staging_dir))
+
+
+def list_files(folder: Path) -> list[str]:
+    """Return the relative paths of all files below a folder, sorted and with forward slashes."""
+    return sorted(path.relative_to(folder).as_posix() for path in folder.rglob("*") if path.is_file())
+
+
+def sync_files_to_disk(folder: Path) -> None:
+    """Wait until the content of all files below a folder is on the disk."""
+    for name in list_files(folder):
+        with retry_while_file_locked(partial((folder / name).open, "r+b")) as file:
+            os.fsync(file.fileno())
+
+
+@contextmanager
+def keep_finished_study(staging_dir: Path, target: Path) -> Iterator[None]:
+    """Keep a study in its temporary folder, and raise `StudyNotMovedError`, if the block fails to move it."""
+    files = list_files(staging_dir)
     try:
-        _replace_folder(staging_dir, target)
+        yield
     except (OSError, RunFailed) as error:
+        if list_files(staging_dir) != files:  # the move has begun
+            raise
         (staging_dir / _FINISHED_MARKER).touch()
         reason = describe_os_error(error) if isinstance(error, OSError) else str(error)
         raise StudyNotMovedError(
@@ -95,33 +135,23 @@ def move_study_into_place(staging_dir: Path, target: Path) -> None:
             f"its files open. The results are kept in {staging_dir}; use that folder, or rename it"
         ) from error
 
-    # Copies of this study that were kept after an earlier failure are now out of date.
+
+def rescue_finished_studies(target: Path) -> None:
+    """Give visible names to copies of a study that could not be moved earlier. The user may have worked in them."""
     for path in target.parent.glob(".partial-*"):
         match = _TEMPORARY_FOLDER.match(path.name)
         if match and match["target"] == target.name and _contains_finished_study(path):
-            shutil.rmtree(path, ignore_errors=True)
+            _restore_study(path, target)
 
 
-def _replace_folder(staging_dir: Path, target: Path) -> None:
-    """Rename a temporary folder to `target`. An existing target is deleted only once the new one is on the disk."""
-    for path in staging_dir.rglob("*"):
-        if path.is_file():
-            with retry_while_file_locked(partial(path.open, "r+b")) as file:
-                os.fsync(file.fileno())
-
-    with study_write_lock(target):
-        if not target.exists():
-            rename_folder(staging_dir, target)
-            return
-        backup = staging_dir.with_name(staging_dir.name.replace(".partial-", ".old-", 1))
-        rename_folder(target, backup)
-        try:
-            rename_folder(staging_dir, target)
-        except BaseException:
-            with suppress(OSError):  # if this fails too, `clean_up_abandoned_temp_folders` restores it later
-                rename_folder(backup, target)
-            raise
-        shutil.rmtree(backup, ignore_errors=True)
+def _restore_study(path: Path, target: Path) -> None:
+    """Move a study from a temporary folder to `target` or, if that is taken, next to it."""
+    if target.exists():
+        folder = move_folder_aside(path, like=target)
+        log_warning(f"an earlier copy of {display_path(target)} is kept as {folder.name}")
+    else:
+        folder = path.rename(target)
+    (folder / _FINISHED_MARKER).unlink(missing_ok=True)
 
 
 def clean_up_abandoned_temp_folders(root: Path) -> None:
@@ -161,14 +191,14 @@ def _restore_or_delete_temp_folder(path: Path, target: Path, role: str, owner_ha
     """
     if not owner_has_ended and not _looks_like_pactsim_folder(path):
         return
-    if role == "old" and not target.exists():
-        with suppress(OSError):
-            path.rename(target)
-    elif role == "partial" and _contains_finished_study(path):
+    if role == "old":
+        if is_study_folder(path):
+            with suppress(OSError):
+                _restore_study(path, target)
+    elif _contains_finished_study(path):
         if not target.exists():
             with suppress(OSError):
-                path.rename(target)
-                (target / _FINISHED_MARKER).unlink()
+                _restore_study(path, target)
     elif owner_has_ended or _is_folder_abandoned(path):
         shutil.rmtree(path, ignore_errors=True)
 

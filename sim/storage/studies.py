@@ -6,6 +6,7 @@ import os
 import shutil
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
+from dataclasses import dataclass
 from pathlib import Path
 from types import MappingProxyType
 from typing import TYPE_CHECKING, Any
@@ -14,29 +15,31 @@ from sim.errors import InputError, InputProblem, SourceLocation, suggest_similar
 from sim.schema import migrations
 from sim.schema.columns import ExtraColumnInfo
 from sim.schema.environment import collect_environment_info
-from sim.schema.manifest import MODEL_VERSION, SEAL_KEY, Manifest, TableFormat, hash_json
+from sim.schema.manifest import MODEL_VERSION, SEAL_KEY, Manifest, TableFormat, hash_json, is_manifest_edited
 from sim.schema.replaceable import find_columns_replaced_by_rule
+from sim.storage.kept_copies import have_same_content, keep_copies
 from sim.storage.layout import (
     LATEST_STUDY,
     MANIFEST_FILE,
     MAX_NAME_LENGTH,
     UNFINISHED_FILE,
+    is_study_folder,
     is_valid_study_name,
     make_study_name,
 )
 from sim.storage.output_files import (
     convert_write_errors,
     create_results_folder,
-    write_and_fsync,
+    write_atomically,
 )
 from sim.storage.staging import (
     SHORT_WAIT_SECONDS,
     get_lock_path,
-    move_study_into_place,
+    list_files,
     study_write_lock,
     temporary_folder,
 )
-from sim.utils.interrupts import stop_if_interrupted
+from sim.utils.hashing import hash_file_content
 from sim.utils.locks import file_lock
 from sim.utils.quoting import format_shell_command
 from sim.utils.retry import rename_folder, replace_file
@@ -82,7 +85,7 @@ def create_manifest(
 
 
 @contextmanager
-def write_study_via_temp_folder(
+def stage_study(
     root: Path,
     name: str,
     manifest: Manifest,
@@ -90,10 +93,10 @@ def write_study_via_temp_folder(
     table_format: TableFormat = "parquet",
     texts: Mapping[str, str] = MappingProxyType({}),
 ) -> Iterator[Path]:
-    """Write a study to a temporary folder, yield that folder, and move it to `root / name` on exit.
+    """Write a study to a temporary folder in `root`, and yield that folder.
 
-    The block can add tables, figures and pages. If it raises, nothing is left behind and an existing study of the same
-    name is unchanged. Otherwise that study is replaced.
+    The block can add tables, figures and pages, and ends by calling `sim.storage.publishing.publish_study`. If it
+    raises before that, nothing is left behind and an existing study of the same name is unchanged.
 
     Args:
         root: The results folder.
@@ -106,7 +109,6 @@ def write_study_via_temp_folder(
     Raises:
         InputError: The name is invalid, or the target exists and is not a study.
         RunFailed: A file could not be written.
-        StudyNotMovedError: Only the final rename failed. The message says where the finished study is.
     """
     from sim.storage.tables import write_study_tables
 
@@ -114,18 +116,16 @@ def write_study_via_temp_folder(
         raise InputError.at(root, f"'{name[:MAX_NAME_LENGTH]}' is not a valid folder name")
     create_results_folder(root)
     target = root / name
-    if target.exists() and not _is_study_folder(target):
+    if target.exists() and not is_study_folder(target):
         raise InputError.at(target, "exists and is not a Pactsim study, so it was not replaced")
 
     with convert_write_errors(root, "the study"), temporary_folder(root, name) as staging_dir:
         staging_dir.mkdir()
         records = write_study_tables(staging_dir, tables, table_format, find_columns_replaced_by_rule(manifest.options))
-        manifest = manifest.model_copy(update={"study": name, "format": table_format, "tables": records})
-        _write_manifest(staging_dir, manifest)
-        _write_text_files(staging_dir, texts)
+        entries = {"study": name, "format": table_format, "tables": records, "generated_files": {}}
+        write_manifest(staging_dir, manifest.model_copy(update=entries))
+        write_text_files(staging_dir, texts)
         yield staging_dir
-        stop_if_interrupted()
-        move_study_into_place(staging_dir, target)
 
 
 def write_study(
@@ -135,78 +135,171 @@ def write_study(
     tables: Mapping[str, TableData],
     table_format: TableFormat = "parquet",
 ) -> Path:
-    """Write a study that consists of a manifest and tables only, and return its folder.
+    """Write a study that consists of a manifest and tables only, and return its folder. See `stage_study`."""
+    from sim.storage.publishing import publish_study
 
-    See `write_study_via_temp_folder`.
+    with stage_study(root, name, manifest, tables, table_format) as staging_dir:
+        return publish_study(staging_dir)
+
+
+@dataclass(frozen=True)
+class StudyExtension:
+    """Tables that are being added to a study.
+
+    Attributes:
+        study: The study as it will be with the new tables.
+        staging_dir: Temporary folder for pages and figures, which are added together with the tables.
+        is_repeat: Whether the study already has the same tables.
     """
-    with write_study_via_temp_folder(root, name, manifest, tables, table_format):
-        pass
-    return root / name
+
+    study: StoredStudy
+    staging_dir: Path
+    is_repeat: bool
 
 
-def add_tables_to_study(
-    folder: Path,
-    tables: Mapping[str, TableData],
-    *,
-    instead_of: Iterable[str] = (),
-    texts: Mapping[str, str] = MappingProxyType({}),
-) -> None:
-    """Add tables to an existing study and record them in its manifest. If writing fails, the study is unchanged.
+@contextmanager
+def extend_study(
+    folder: Path, tables: Mapping[str, TableData], *, instead_of: Iterable[str] = (), earlier_files: Iterable[str] = ()
+) -> Iterator[StudyExtension]:
+    """Add tables to a study, together with the files that the block writes. If it raises, the study is unchanged.
+
+    If the study has an earlier answer with different tables, its tables and files are kept under other names.
 
     Args:
         folder: The study's folder.
         tables: New or replacement tables, by name.
-        instead_of: Names of tables to delete unless they are in `tables`.
-        texts: Contents of text files to add, by file name.
+        instead_of: Names of further tables that an earlier answer may have.
+        earlier_files: Relative paths of the pages and figures that an earlier answer may have.
     """
+    from sim.storage.table_comparison import do_tables_agree
     from sim.storage.tables import write_study_tables
 
-    obsolete_names = set(instead_of) - set(tables)
-    with convert_write_errors(folder, "tables"), study_write_lock(folder):
-        _move_pending_files_into_place(folder)
+    answer_names = {*instead_of, *tables}
+    resolved = folder.resolve()
+    with (
+        convert_write_errors(folder, "tables"),
+        study_write_lock(folder),
+        temporary_folder(resolved.parent, resolved.name) as staging_dir,
+    ):
+        move_pending_files_into_place(folder)
         manifest = read_manifest(folder)
-        obsolete_files = [record.file for name, record in manifest.tables.items() if name in obsolete_names]
-        records = {name: record for name, record in manifest.tables.items() if name not in obsolete_names}
+        earlier = {name: record for name, record in manifest.tables.items() if name in answer_names}
+        others = {name: record for name, record in manifest.tables.items() if name not in answer_names}
+        replaced_columns = find_columns_replaced_by_rule(manifest.options)
+        added = write_study_tables(staging_dir, tables, manifest.format, replaced_columns)
 
-        resolved = folder.resolve()
-        with temporary_folder(resolved.parent, resolved.name) as staging_dir:
-            replaced_columns = find_columns_replaced_by_rule(manifest.options)
-            records.update(write_study_tables(staging_dir, tables, manifest.format, replaced_columns))
-            _write_text_files(staging_dir, texts)
-            _write_manifest(staging_dir, manifest.model_copy(update={"tables": records}))
-            # After this rename the change is committed: if the process is killed, the next reader completes it.
-            rename_folder(staging_dir, folder / _PENDING_FOLDER)
+        # Absolute paths let the new tables be read before they are moved.
+        staged = {
+            name: entry.model_copy(update={"file": str(staging_dir / entry.file)}) for name, entry in added.items()
+        }
+        extended = StoredStudy(folder, manifest.model_copy(update={"tables": others | staged}))
+        is_repeat = earlier.keys() == added.keys() and do_tables_agree(StoredStudy(folder, manifest), extended)
+        yield StudyExtension(extended, staging_dir, is_repeat)
 
-        _move_pending_files_into_place(folder)
+        outdated_files = set() if is_repeat else {*earlier_files, *(record.file for record in earlier.values())}
+        hashes = {file: sha256 for file, sha256 in manifest.generated_files.items() if file not in outdated_files}
+        entries = {
+            "tables": others | added,
+            "missing_tables": tuple(name for name in manifest.missing_tables if name not in tables),
+            "generated_files": hashes | _hash_non_table_files(staging_dir),
+        }
+        write_manifest(staging_dir, manifest.model_copy(update=entries))
+        obsolete_files = outdated_files.difference(list_files(staging_dir))
+        commit_files_to_study(staging_dir, folder, outdated_files)
         for file in obsolete_files:
-            (folder / file).unlink(missing_ok=True)
+            if (folder / file).is_file():
+                (folder / file).unlink()
 
 
-def _move_pending_files_into_place(folder: Path) -> None:
+def add_tables_to_study(folder: Path, tables: Mapping[str, TableData]) -> None:
+    """Add tables to an existing study and record them in its manifest. If writing fails, the study is unchanged."""
+    with extend_study(folder, tables):
+        pass
+
+
+def commit_files_to_study(staging_dir: Path, folder: Path, outdated_files: Iterable[str] = ()) -> None:
+    """Move a manifest and other files from a temporary folder into a study. The caller holds the study's lock.
+
+    Args:
+        staging_dir: The temporary folder.
+        folder: The study's folder.
+        outdated_files: Relative paths of files to keep under other names even if they are unedited.
+    """
+    kept_files = {*outdated_files, *_find_edited_targets(staging_dir, folder)}
+    keep_copies(folder / file for file in kept_files)
+    # After this rename the change is committed: if the process is killed, the next reader completes it.
+    rename_folder(staging_dir, folder / _PENDING_FOLDER)
+    _empty_pending_folder(folder)
+
+
+def move_pending_files_into_place(folder: Path) -> None:
+    """Complete a change to a study that a killed process has begun. The caller holds the study's lock."""
+    if (folder / _PENDING_FOLDER).is_dir():
+        keep_copies(folder / file for file in _find_edited_targets(folder / _PENDING_FOLDER, folder))
+        _empty_pending_folder(folder)
+
+
+def _empty_pending_folder(folder: Path) -> None:
     """Move a study's pending files into place, with the manifest last."""
     pending_dir = folder / _PENDING_FOLDER
-    for path in sorted(pending_dir.rglob("*"), key=lambda path: path.name == MANIFEST_FILE):
-        if path.is_file():
-            target = folder / path.relative_to(pending_dir)
-            target.parent.mkdir(exist_ok=True)
-            replace_file(path, target)
+    for file in sorted(list_files(pending_dir), key=lambda file: file == MANIFEST_FILE):
+        # An equal file stays, because it may be open. The manifest's date decides which study is the `latest`.
+        if file == MANIFEST_FILE or not have_same_content(pending_dir / file, folder / file):
+            (folder / file).parent.mkdir(parents=True, exist_ok=True)
+            replace_file(pending_dir / file, folder / file)
     shutil.rmtree(pending_dir, ignore_errors=True)
 
 
-def _write_manifest(folder: Path, manifest: Manifest) -> None:
+def _find_edited_targets(source_dir: Path, folder: Path) -> list[str]:
+    """Return the files of a study that those in `source_dir` would change, unless its manifest shows them unedited."""
+    from sim.storage.tables import matches_checksum
+
+    files = [file for file in list_files(source_dir) if (folder / file).is_file()]
+    files = [file for file in files if not have_same_content(source_dir / file, folder / file)]
+    try:
+        manifest = _parse_manifest(folder)
+    except InputError:
+        return files
+    records = {record.file: record for record in manifest.tables.values()}
+
+    def is_edited(file: str) -> bool:
+        path = folder / file
+        if file == MANIFEST_FILE:
+            return is_manifest_edited(path.read_text(encoding="utf-8"))
+        if file in records:
+            return not matches_checksum(path, records[file])
+        return hash_file_content(path.read_bytes()) != manifest.generated_files.get(file)
+
+    return list(filter(is_edited, files))
+
+
+def record_generated_files(staging_dir: Path) -> None:
+    """Record the checksums of a new study's pages and figures in its manifest, so that edits can be recognised."""
+    manifest = read_manifest(staging_dir)
+    write_manifest(staging_dir, manifest.model_copy(update={"generated_files": _hash_non_table_files(staging_dir)}))
+
+
+def list_non_table_files(staging_dir: Path) -> list[str]:
+    """Return the relative paths of the files in a temporary folder, apart from the manifest and the tables."""
+    from sim.storage.tables import TABLES_FOLDER
+
+    return [file for file in list_files(staging_dir) if file.partition("/")[0] not in (MANIFEST_FILE, TABLES_FOLDER)]
+
+
+def _hash_non_table_files(staging_dir: Path) -> dict[str, str]:
+    """Return the checksums of the pages and figures in a temporary folder, by relative path."""
+    return {file: hash_file_content((staging_dir / file).read_bytes()) for file in list_non_table_files(staging_dir)}
+
+
+def write_manifest(staging_dir: Path, manifest: Manifest) -> None:
     """Write the manifest into a temporary folder."""
-    write_and_fsync(folder / MANIFEST_FILE, manifest.to_json().encode())
+    write_atomically(staging_dir / MANIFEST_FILE, manifest.to_json().encode())
 
 
-def _write_text_files(folder: Path, texts: Mapping[str, str]) -> None:
-    """Write text files, given by name, into a temporary folder."""
+def write_text_files(staging_dir: Path, texts: Mapping[str, str]) -> None:
+    """Write text files, given by name, into a temporary folder. Lines end in LF on all platforms."""
     for name, text in texts.items():
-        (folder / name).write_text(text, encoding="utf-8")
-
-
-def _is_study_folder(folder: Path) -> bool:
-    """Return whether a folder holds a finished or unfinished study."""
-    return (folder / MANIFEST_FILE).is_file() or (folder / UNFINISHED_FILE).is_file()
+        (staging_dir / name).write_bytes(text.encode())
 
 
 # --- Reading ----------------------------------------------------------------------------------------------------------
@@ -270,35 +363,42 @@ class StoredStudy:
         return self._frames[name]
 
 
-def find_study_folder(study: Path, results: Path, kind: str = "") -> Path:
+def find_study_folder(study: Path, results: Path, *kinds: str) -> Path:
     """Return a study's folder, given its path, the path of its manifest, or its name in the folder `results`.
 
     The eight-character ID at the end of a name is enough, and `latest` stands for the study that was saved last.
-    If `kind` is given, `latest` considers only studies of that kind.
+    If `kinds` are given, `latest` considers only studies of those kinds. A file or folder that is not a study hides
+    none of these names.
     """
-    for path in (study, results / study):
-        if path.exists():
-            return path.parent if path.name == MANIFEST_FILE else path
-    if study == Path(LATEST_STUDY):
-        return _find_latest_study_folder(results, kind)
+    name = study.parent if study.name == MANIFEST_FILE else study
+    for folder in (name, results / name):
+        if is_study_folder(folder):
+            return folder
+    if name == Path(LATEST_STUDY):
+        return _find_latest_study_folder(results, kinds)
 
     known_names = []
     if results.is_dir():
-        known_names = [path.name for path in results.iterdir() if path.is_dir()]
-    names_with_id = [name for name in known_names if name[-9:] == f"-{study}"]
+        known_names = [path.name for path in results.iterdir() if is_study_folder(path)]
+    names_with_id = [known for known in known_names if known[-9:] == f"-{name}"]
     if len(names_with_id) == 1:
         return results / names_with_id[0]
-    completions = names_with_id or [name for name in known_names if name.startswith(study.name)]
-    suggestion = min(completions) if completions else suggest_similar_name(study.name, known_names)
+    for path in (study, results / study):
+        if path.exists():
+            return path  # opening it tells the user why it is not a study
+    completions = names_with_id or [known for known in known_names if known.startswith(name.name)]
+    suggestion = min(completions) if completions else suggest_similar_name(name.name, known_names)
     raise InputError.at(study, f"study not found here or in {results}/", suggestion)
 
 
-def _find_latest_study_folder(results: Path, kind: str) -> Path:
+def _find_latest_study_folder(results: Path, kinds: Sequence[str]) -> Path:
     """Return the folder of the study or unfinished sweep in `results` that was written last."""
-    folders = f"{kind}-*" if kind else "[!.]*"
-    marker_files = [*results.glob(f"{folders}/{MANIFEST_FILE}"), *results.glob(f"{folders}/{UNFINISHED_FILE}")]
+    marker_files = []
+    for folders in [f"{kind}-*" for kind in kinds] or ["[!.]*"]:
+        marker_files += [*results.glob(f"{folders}/{MANIFEST_FILE}"), *results.glob(f"{folders}/{UNFINISHED_FILE}")]
     if not marker_files:
-        message = f"no study has been saved in {results}/ yet; create one with 'pactsim {kind or 'compare'}'"
+        command = kinds[0] if kinds else "compare"
+        message = f"no study has been saved in {results}/ yet; create one with 'pactsim {command}'"
         raise InputError.at(LATEST_STUDY, message)
     return max(marker_files, key=lambda path: (path.stat().st_mtime_ns, path)).parent
 
@@ -319,11 +419,15 @@ def open_study(path: Path) -> StoredStudy:
 
 def read_manifest(folder: Path) -> Manifest:
     """Read and validate a study's manifest. Raise `InputError` listing every problem if it is missing or invalid."""
-    from pydantic import ValidationError
-
     if (folder / _PENDING_FOLDER).exists():
         with suppress(OSError), study_write_lock(folder):
-            _move_pending_files_into_place(folder)
+            move_pending_files_into_place(folder)
+    return _parse_manifest(folder)
+
+
+def _parse_manifest(folder: Path) -> Manifest:
+    """Read and validate a study's manifest as it is, without completing a pending change."""
+    from pydantic import ValidationError
 
     path = folder / MANIFEST_FILE
     try:

@@ -23,7 +23,8 @@ Item = TypeVar("Item")
 Result = TypeVar("Result")
 
 WORKER_KILLED_MESSAGE = (
-    "a worker process was killed, possibly because it ran out of memory; use workers=1 to run in a single process"
+    "a worker process was killed, possibly because it ran out of memory; to run in a single process, use "
+    "--workers 1, or workers=1 in Python"
 )
 MISSING_MAIN_GUARD_MESSAGE = (
     "running on one core, because each worker process would run the whole script again; to use all cores, put the "

@@ -17,6 +17,11 @@ def format_shell_command(arguments: Iterable[str | os.PathLike[str]]) -> str:
     return " ".join(quote(os.fspath(argument)) for argument in arguments)
 
 
+def requote_for_this_shell(arguments: str) -> str:
+    """Convert stored arguments, which are quoted for a POSIX shell on all platforms, for the shell of this system."""
+    return format_shell_command(shlex.split(arguments))
+
+
 def _quote_for_windows(argument: str) -> str:
     """Quote with double quotes, because cmd.exe passes single quotes on to the program.
 

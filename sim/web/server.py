@@ -258,8 +258,7 @@ def bind_server_to_port(host: str, port: int | None, create_server: Callable[[st
         try:
             return create_server(host, candidate)
         except OSError as error:
-            # Errors from name resolution have negative numbers, which strerror does not know.
-            reason = os.strerror(error.errno) if error.errno and error.errno > 0 else str(error)
+            reason = error.strerror or str(error)
     raise InputError.at("--host" if port is None else "--port", f"{host}: {reason}")
 
 

@@ -64,11 +64,10 @@ def test_suggested_commands_work_as_printed(inside: Call) -> None:
     assert inside(*shlex.split(tweak)[1:], *QUICK).code == 0
 
 
-def test_long_study_name_is_abbreviated_to_a_glob(inside: Call) -> None:
+def test_long_study_name_is_printed_in_full(inside: Call) -> None:
     names = ("status_quo", "internationalist_return", "alternating_administrations", "america_first_for_good")
     saved = read_footer(inside("compare", *names, "--until", "2030", *QUICK).out)["Saved"]
-    assert "*" in saved
-    assert list(Path().glob(saved)) == list(Path("results").iterdir())
+    assert [Path(saved)] == list(Path("results").iterdir())
 
 
 @pytest.mark.end_to_end

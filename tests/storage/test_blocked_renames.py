@@ -65,7 +65,7 @@ def test_every_rename_is_retried(small, tmp_path: Path) -> None:
 
 
 def test_finished_study_is_kept_and_moved_into_place_later(small, tmp_path: Path) -> None:
-    with block_renames(lambda source, attempt: True):
+    with block_renames(lambda source, attempt: source.parent == tmp_path):
         with pytest.raises(StudyNotMovedError) as caught:
             save_study(small, tmp_path)
         clean_up_abandoned_temp_folders(tmp_path)
@@ -78,18 +78,18 @@ def test_finished_study_is_kept_and_moved_into_place_later(small, tmp_path: Path
     assert {path.name for path in (tmp_path / "study").iterdir()} == {"manifest.json", "tables"}
 
 
-@pytest.mark.parametrize("blocked", [("study",), (".partial-",), (".partial-", ".old-")])
+@pytest.mark.parametrize("blocked", [("study",), (".partial-",), (".partial-", "study_old")])
 def test_both_studies_survive_a_failed_replacement(small, tmp_path: Path, blocked: tuple[str, ...]) -> None:
-    folder = save_study(small, tmp_path)
-    with block_renames(lambda source, attempt: source.name.startswith(blocked)), pytest.raises(StudyNotMovedError):
-        save_study(small, tmp_path, replicates=2)
-    clean_up_abandoned_temp_folders(tmp_path)
-    (kept,) = tmp_path.glob(".partial-*")
-    assert count_replicates(folder) == 4
-    assert count_replicates(kept) == 2
+    save_study(small, tmp_path)
+    with block_renames(lambda source, attempt: source.parent == tmp_path and source.name.startswith(blocked)):
+        with pytest.raises(StudyNotMovedError):
+            save_study(small, tmp_path, replicates=2)
+        clean_up_abandoned_temp_folders(tmp_path)
+    assert sorted(map(count_replicates, tmp_path.iterdir())) == [2, 4]
 
-    save_study(small, tmp_path, replicates=3)
-    assert list(tmp_path.iterdir()) == [folder]
+    assert count_replicates(save_study(small, tmp_path, replicates=3)) == 3
+    assert sorted(path.name for path in tmp_path.iterdir()) == ["study", "study_old1", "study_old2"]
+    assert sorted(map(count_replicates, tmp_path.iterdir())) == [2, 3, 4]
 
 
 def test_other_errors_are_not_retried(tmp_path: Path) -> None:

@@ -16,7 +16,14 @@ from hypothesis import strategies as st
 from sim.errors import InputError, RunFailed
 from sim.storage.listing import list_studies
 from sim.storage.staging import clean_up_abandoned_temp_folders, temporary_folder
-from sim.storage.studies import add_tables_to_study, open_study, write_study, write_study_via_temp_folder
+from sim.storage.studies import (
+    add_tables_to_study,
+    extend_study,
+    open_study,
+    stage_study,
+    write_study,
+    write_text_files,
+)
 
 
 def contents(folder: Path) -> dict[str, bytes]:
@@ -73,21 +80,12 @@ def test_csv_keeps_every_bit(small, tmp_path, values) -> None:
     assert study.table("draws")["value"].tolist() == values
 
 
-def test_a_study_of_the_same_name_is_replaced(small, tmp_path) -> None:
-    small.write_small_study(tmp_path, small.make_frames())
-    (tmp_path / "small" / "old.txt").write_text("old")
-    study = small.write_small_study(tmp_path, small.make_frames(replicates=2))
-    assert study.table("theatre")["replicate"].max() == 1
-    assert [path.name for path in tmp_path.iterdir()] == ["small"]
-    assert not (study.path / "old.txt").exists()
-
-
 @pytest.mark.parametrize("error", [ValueError("no"), KeyboardInterrupt()])
 def test_a_failure_leaves_the_old_study_and_nothing_else(small, tmp_path, error) -> None:
     old = contents(small.write_small_study(tmp_path, small.make_frames()).path)
 
     tables = small.to_arrow_tables(small.make_frames(replicates=2))
-    with pytest.raises(type(error)), write_study_via_temp_folder(tmp_path, "small", small.make_manifest(), tables):
+    with pytest.raises(type(error)), stage_study(tmp_path, "small", small.make_manifest(), tables):
         raise error
     assert [path.name for path in tmp_path.iterdir()] == ["small"]
     assert contents(tmp_path / "small") == old
@@ -96,7 +94,7 @@ def test_a_failure_leaves_the_old_study_and_nothing_else(small, tmp_path, error)
 def test_full_disk_gives_a_one_line_error(small, tmp_path) -> None:
     with (
         pytest.raises(RunFailed, match="could not be written: No space left on device"),
-        write_study_via_temp_folder(tmp_path, "s", small.make_manifest(), small.to_arrow_tables(small.make_frames())),
+        stage_study(tmp_path, "s", small.make_manifest(), small.to_arrow_tables(small.make_frames())),
     ):
         raise OSError(28, "No space left on device")
     assert list(tmp_path.iterdir()) == []
@@ -167,7 +165,10 @@ def test_added_tables_replace_obsolete_ones(small, tmp_path, monkeypatch) -> Non
     add_tables_to_study(Path(), small.to_arrow_tables({"draws": small.make_draws_table({"law.a": [1.0]})}))
     gone = study.path / open_study(study.path).manifest.tables["draws"].file
     theatre = small.to_arrow_tables({"theatre": small.make_frames()["theatre"]})
-    add_tables_to_study(study.path, theatre, instead_of=["draws", "theatre", "boxes"], texts={"page.md": "# New"})
+    content = gone.read_bytes()
+    with extend_study(study.path, theatre, instead_of=["draws", "theatre", "boxes"]) as extension:
+        write_text_files(extension.staging_dir, {"page.md": "# New"})
+    assert gone.with_stem("draws_old1").read_bytes() == content
     assert not gone.exists()
     assert open_study(study.path).manifest.tables == study.manifest.tables
     assert (study.path / "page.md").read_text() == "# New"
@@ -188,7 +189,7 @@ def test_failure_to_add_tables_keeps_the_existing_ones(small, tmp_path, monkeypa
         {"draws": small.make_draws_table({"law.a": [1.0]}), "theatre": small.make_frames()["theatre"]}
     )
     with pytest.raises(RunFailed, match="small: tables could not be written: No space left on device"):
-        add_tables_to_study(study.path, fresh, instead_of=["countries"], texts={"page.md": "# New"})
+        add_tables_to_study(study.path, fresh)
     assert {path: path.read_bytes() for path in study.path.rglob("*") if path.is_file()} == before
 
 

@@ -15,7 +15,8 @@ from sim.errors import InputError
 from sim.pipeline.save import analyse_and_report_simulation, redraw_study_figures
 from sim.plotting.renderer import ParallelFigureRenderer
 from sim.schema.registry import default_figure_names
-from sim.storage.studies import open_study, write_study_via_temp_folder
+from sim.storage.publishing import publish_study
+from sim.storage.studies import open_study, stage_study
 from sim.text.choices import describe_posture_choice, format_change_to_flip_choice
 from sim.text.summary import format_study_summary_markdown
 from sim.text.summary_tables import group_headline_differences, tabulate_camps_by_model_and_naive_rule
@@ -56,11 +57,10 @@ def test_finish_runs_before_the_folder_appears(small, worlds, tmp_path) -> None:
     study = worlds.write_random_study(tmp_path / "source")
     content = {name: study.table(name) for name in study.manifest.tables}
     path = tmp_path / "target" / "s"
-    with write_study_via_temp_folder(
-        path.parent, path.name, study.manifest, small.to_arrow_tables(content), "csv"
-    ) as folder:
+    with stage_study(path.parent, path.name, study.manifest, small.to_arrow_tables(content), "csv") as folder:
         analyse_and_report_simulation(folder, renderer=ParallelFigureRenderer(["network"], workers=1))
         assert not path.exists()
+        publish_study(folder)
     for name in ("summary.md", "tables/comparison.csv", "figures/network.svg"):
         assert (path / name).is_file()
 

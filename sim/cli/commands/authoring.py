@@ -36,7 +36,7 @@ def create_scenario_file(
     copy: Annotated[
         str | None, typer.Option("--copy", metavar="NAME", help="Scenario or sweep to copy, with its comments.")
     ] = None,
-    force: Annotated[bool, typer.Option("--force", help="Overwrite the file if it exists.")] = False,
+    force: Annotated[bool, typer.Option("--force", help="Replace an existing file, and keep a copy.")] = False,
     seeds: SeedsOption = None,
 ) -> int:
     """Create a scenario file from a template or another scenario.

@@ -141,15 +141,23 @@ def _copy_evidence_folder(seeds: Path | None, target: Path) -> tuple[dict[str, A
     """Copy the evidence folder, and return the JSON output and a confirmation."""
     from sim.evidence.paths import find_evidence_folder
     from sim.parsing.files import display_path
+    from sim.storage.output_files import describe_os_error
+    from sim.storage.staging import list_files, temporary_folder
+    from sim.utils.retry import rename_folder
 
+    source = find_evidence_folder(seeds)
     if target.exists():
         raise InputError.at(target, "already exists; choose a new folder")
     if not target.absolute().parent.is_dir():
         raise InputError.at(target, f"folder '{target.parent}' does not exist")
     try:
-        shutil.copytree(find_evidence_folder(seeds), target)
+        with temporary_folder(target.absolute().parent, "evidence") as staging_dir:
+            for file in list_files(source):
+                (staging_dir / file).parent.mkdir(parents=True, exist_ok=True)
+                shutil.copyfile(source / file, staging_dir / file)
+            rename_folder(staging_dir, target)
     except OSError as error:
-        raise InputError.at(target, f"cannot be written: {error.strerror or error}") from None
+        raise InputError.at(target, f"cannot be written: {describe_os_error(error)}") from None
     shown_path = display_path(target)
     message = f"Created {shown_path}. Edit it, then run: pactsim --seeds {shown_path} run status_quo"
     return {"ok": True, "folder": str(target)}, message

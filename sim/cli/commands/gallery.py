@@ -59,7 +59,8 @@ def regenerate_example_gallery(
     The gallery contains the comparison of the status quo with an Asian NATO, an
     interactive page with five scenarios, the scoreboard of the essays' claims, the
     map of a debate, the validation scorecard and the calibration. Each part is
-    made with an ordinary pactsim command. Existing files are replaced.
+    made with an ordinary pactsim command. Existing files that differ from the new
+    ones are kept under other names.
 
     --check compares the text files with those in the folder instead. The exit code
     is 1 if a file differs and 2 if one is missing. Figures are not compared,
@@ -153,11 +154,11 @@ def _run_pactsim_subprocess(args: Sequence[str], cwd: Path) -> None:
 
 def _copy_file(source: Path, target: Path) -> None:
     """Copy a file into the gallery, creating folders as needed."""
-    try:
+    from sim.storage.output_files import convert_write_errors, write_atomically
+
+    with convert_write_errors(target, "the file"):
         target.parent.mkdir(parents=True, exist_ok=True)
-        target.write_bytes(source.read_bytes())
-    except OSError as error:
-        raise RunFailed(f"{target}: cannot be written: {error.strerror or error}") from error
+        write_atomically(target, source.read_bytes(), keep_copy=True)
 
 
 def _diff_text_files(existing: Path, regenerated: Path) -> list[str]:

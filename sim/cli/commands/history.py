@@ -280,22 +280,22 @@ def _explain_posture_coding(coding: ObservedPosture, evidence: Evidence) -> Bloc
 def _save_figure_and_table(record: AlignmentHistory, codes: Sequence[str], results_dir: Path) -> list[Path]:
     """Save a figure and a CSV table of the given countries' postures, and return the files."""
     from sim.evidence.history import classify_all_historical_postures
+    from sim.storage.staging import stage_output_files
     from sim.utils.csv_writer import write_csv_rows
 
     all_codings = classify_all_historical_postures(record)
     codings = {code: all_codings[code] for code in codes}
     folder = results_dir / f"history-{record.evidence.fingerprint[:8]}"
-    folder.mkdir(parents=True, exist_ok=True)
     stem = f"history-{codes[0]}" if len(codes) == 1 else "history"
-    figure_files = _save_posture_timeline_figure(record, codings, folder, stem)
-
-    table_file = folder / f"{stem}.csv"
     rows = [
         (coding.country, coding.year, coding.posture, coding.rule.id, coding.is_robust)
         for coding in chain.from_iterable(codings.values())
     ]
-    write_csv_rows(table_file, ("country", "year", "posture", "rule", "firm"), rows)
-    return [*figure_files, table_file]
+    with stage_output_files(folder, "the history") as staging_dir:
+        figure_files = _save_posture_timeline_figure(record, codings, staging_dir, stem)
+        table_file = staging_dir / f"{stem}.csv"
+        write_csv_rows(table_file, ("country", "year", "posture", "rule", "firm"), rows)
+    return [folder / path.name for path in (*figure_files, table_file)]
 
 
 def _save_posture_timeline_figure(

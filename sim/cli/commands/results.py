@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Annotated
 
 import typer
 
-from sim.cli.terminal import print_json, print_study_page, print_unwrapped_lines, stdout_console
+from sim.cli.terminal import print_json, print_study_page, print_unwrapped_lines, print_warnings, stdout_console
 from sim.errors import EXIT_OK
 from sim.pipeline.options import DEFAULT_RESULTS_DIR, DEFAULT_STUDY, DetailsOption, JsonOption, ResultsOption
 
@@ -20,7 +20,7 @@ if TYPE_CHECKING:
 EXAMPLES = {
     "results": ("pactsim results", "pactsim results latest --details", "pactsim results --results elsewhere --json")
 }
-_STATE_COLOURS = {"finished": "", "unfinished": "yellow", "broken": "red", "newer": "yellow"}
+_STATE_COLOURS = {"finished": "", "incomplete": "yellow", "unfinished": "yellow", "broken": "red", "newer": "yellow"}
 _MAX_LISTED_SCENARIOS = 4
 
 
@@ -56,11 +56,14 @@ def _show_study(name: Path, results_dir: Path, *, details: bool, as_json: bool) 
     from sim.cli.footer import format_overview_footer
     from sim.parsing.files import display_path
     from sim.pipeline.save import SUMMARY_FILE
+    from sim.storage.listing import describe_missing_tables
     from sim.storage.studies import find_study_folder, open_study
     from sim.text.overview.page import has_overview
     from sim.text.terminal import list_terminal_parts, render_study_for_terminal, study_to_dict
 
     study = open_study(find_study_folder(name, results_dir))
+    if study.manifest.missing_tables:
+        print_warnings([f"the study was interrupted before {describe_missing_tables(study.manifest)}"])
     results = load_stored_study_results(study)
     if as_json:
         print_json({"path": str(study.path), **study_to_dict(results)})

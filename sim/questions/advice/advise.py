@@ -137,6 +137,7 @@ def recommend_policy_settings(
         baseline,
         baseline.evidence,
         files={"levers": space.path},
+        file_names={"levers": lever_file},
         options=recorded_options,
         seed=baseline.seed,
         worlds=replicates,
