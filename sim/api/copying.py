@@ -10,7 +10,8 @@ from sim.schema.manifest import TableFormat
 from sim.storage.output_files import convert_write_errors, create_results_folder
 from sim.storage.publishing import publish_study
 from sim.storage.staging import temporary_folder
-from sim.storage.studies import StoredStudy, record_generated_files, stage_study
+from sim.storage.studies import StoredStudy
+from sim.storage.study_writer import record_generated_files, stage_study
 from sim.storage.tables import copy_table_file
 
 if TYPE_CHECKING:

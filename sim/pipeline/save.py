@@ -14,12 +14,10 @@ from sim.schema.override_notes import describe_overrides
 from sim.schema.registry import all_figure_names, default_figure_names, get_figure_spec
 from sim.schema.tables import ANALYSIS_TABLES
 from sim.storage.staging import stage_output_files
-from sim.storage.studies import (
-    StoredStudy,
+from sim.storage.studies import StoredStudy, open_study, read_manifest
+from sim.storage.study_writer import (
     add_tables_to_study,
     extend_study,
-    open_study,
-    read_manifest,
     record_generated_files,
     stage_study,
     write_text_files,

@@ -17,7 +17,8 @@ from sim.storage.excel import write_excel_workbook
 from sim.storage.output_files import check_output_folder
 from sim.storage.staging import stage_output_files
 from sim.storage.stata import make_stata_variable_names, write_stata_file
-from sim.storage.studies import StoredStudy, write_text_files
+from sim.storage.studies import StoredStudy
+from sim.storage.study_writer import write_text_files
 from sim.storage.table_reader import StudyTableExportReader
 from sim.utils.csv_writer import add_bom_if_needed, write_csv_frame, write_csv_rows
 

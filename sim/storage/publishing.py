@@ -8,12 +8,14 @@ from __future__ import annotations
 
 import os
 import re
+from collections.abc import Mapping
 from contextlib import suppress
 from itertools import count
 from pathlib import Path
 
 from sim.errors import InputError, RunFailed, log_warning
 from sim.parsing.files import display_path
+from sim.schema.manifest import Manifest, TableFormat
 from sim.storage.kept_copies import move_folder_aside
 from sim.storage.layout import CHECKPOINT_PARTS_FOLDER, CHECKPOINT_POINTS_FILE, MANIFEST_FILE, UNFINISHED_FILE
 from sim.storage.output_files import move_output_files
@@ -22,17 +24,29 @@ from sim.storage.studies import (
     StoredStudy,
     commit_files_to_study,
     is_unfinished_sweep,
-    list_non_table_files,
     move_pending_files_into_place,
     open_study,
-    write_manifest,
 )
+from sim.storage.study_writer import list_non_table_files, stage_study, write_manifest
 from sim.storage.table_comparison import do_tables_agree
+from sim.storage.tables import TableData
 from sim.utils.interrupts import stop_if_interrupted
 from sim.utils.retry import rename_folder
 
 _CHECKPOINT_PART = re.compile(r"\d{6,}\.parquet|\.\d{6,}\.parquet-[0-9a-f]+")
 """Name of a finished unit of a sweep, or of one that a killed process was writing."""
+
+
+def write_study(
+    root: Path,
+    name: str,
+    manifest: Manifest,
+    tables: Mapping[str, TableData],
+    table_format: TableFormat = "parquet",
+) -> Path:
+    """Write a study that consists of a manifest and tables only, and return its folder. See `stage_study`."""
+    with stage_study(root, name, manifest, tables, table_format) as staging_dir:
+        return publish_study(staging_dir)
 
 
 def publish_study(staging_dir: Path, *, keep_existing: bool = False) -> Path:

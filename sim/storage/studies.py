@@ -1,4 +1,4 @@
-"""Write, extend, find and open study folders."""
+"""Create manifests, commit files to study folders, and find and open studies."""
 
 from __future__ import annotations
 
@@ -6,7 +6,6 @@ import os
 import shutil
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
-from dataclasses import dataclass
 from pathlib import Path
 from types import MappingProxyType
 from typing import TYPE_CHECKING, Any
@@ -15,29 +14,21 @@ from sim.errors import InputError, InputProblem, SourceLocation, suggest_similar
 from sim.schema import migrations
 from sim.schema.columns import ExtraColumnInfo
 from sim.schema.environment import collect_environment_info
-from sim.schema.manifest import MODEL_VERSION, SEAL_KEY, Manifest, TableFormat, hash_json, is_manifest_edited
+from sim.schema.manifest import MODEL_VERSION, SEAL_KEY, Manifest, hash_json, is_manifest_edited
 from sim.schema.replaceable import find_columns_replaced_by_rule
 from sim.storage.kept_copies import have_same_content, keep_copies
 from sim.storage.layout import (
     LATEST_STUDY,
     MANIFEST_FILE,
-    MAX_NAME_LENGTH,
     UNFINISHED_FILE,
     is_study_folder,
-    is_valid_study_name,
     make_study_name,
-)
-from sim.storage.output_files import (
-    convert_write_errors,
-    create_results_folder,
-    write_atomically,
 )
 from sim.storage.staging import (
     SHORT_WAIT_SECONDS,
     get_lock_path,
     list_files,
     study_write_lock,
-    temporary_folder,
 )
 from sim.utils.hashing import hash_file_content
 from sim.utils.locks import file_lock
@@ -49,7 +40,6 @@ if TYPE_CHECKING:
     import pandas as pd
     from pydantic_core import ErrorDetails
 
-    from sim.storage.tables import TableData
 
 _PENDING_FOLDER = ".added"
 """Subfolder of a study that holds a complete set of added files until they have been moved into place."""
@@ -82,139 +72,6 @@ def create_manifest(
         inputs_fingerprint=fingerprint,
         **entries,
     )
-
-
-@contextmanager
-def stage_study(
-    root: Path,
-    name: str,
-    manifest: Manifest,
-    tables: Mapping[str, TableData],
-    table_format: TableFormat = "parquet",
-    texts: Mapping[str, str] = MappingProxyType({}),
-) -> Iterator[Path]:
-    """Write a study to a temporary folder in `root`, and yield that folder.
-
-    The block can add tables, figures and pages, and ends by calling `sim.storage.publishing.publish_study`. If it
-    raises before that, nothing is left behind and an existing study of the same name is unchanged.
-
-    Args:
-        root: The results folder.
-        name: Name of the study's folder.
-        manifest: The manifest. Its name, format and table records are filled in here.
-        tables: Tables by name.
-        table_format: File format of the tables.
-        texts: Contents of text files, by file name.
-
-    Raises:
-        InputError: The name is invalid, or the target exists and is not a study.
-        RunFailed: A file could not be written.
-    """
-    from sim.storage.tables import write_study_tables
-
-    if not is_valid_study_name(name):
-        raise InputError.at(root, f"'{name[:MAX_NAME_LENGTH]}' is not a valid folder name")
-    create_results_folder(root)
-    target = root / name
-    if target.exists() and not is_study_folder(target):
-        raise InputError.at(target, "exists and is not a Pactsim study, so it was not replaced")
-
-    with convert_write_errors(root, "the study"), temporary_folder(root, name) as staging_dir:
-        staging_dir.mkdir()
-        records = write_study_tables(staging_dir, tables, table_format, find_columns_replaced_by_rule(manifest.options))
-        entries = {"study": name, "format": table_format, "tables": records, "generated_files": {}}
-        write_manifest(staging_dir, manifest.model_copy(update=entries))
-        write_text_files(staging_dir, texts)
-        yield staging_dir
-
-
-def write_study(
-    root: Path,
-    name: str,
-    manifest: Manifest,
-    tables: Mapping[str, TableData],
-    table_format: TableFormat = "parquet",
-) -> Path:
-    """Write a study that consists of a manifest and tables only, and return its folder. See `stage_study`."""
-    from sim.storage.publishing import publish_study
-
-    with stage_study(root, name, manifest, tables, table_format) as staging_dir:
-        return publish_study(staging_dir)
-
-
-@dataclass(frozen=True)
-class StudyExtension:
-    """Tables that are being added to a study.
-
-    Attributes:
-        study: The study as it will be with the new tables.
-        staging_dir: Temporary folder for pages and figures, which are added together with the tables.
-        is_repeat: Whether the study already has the same tables.
-    """
-
-    study: StoredStudy
-    staging_dir: Path
-    is_repeat: bool
-
-
-@contextmanager
-def extend_study(
-    folder: Path, tables: Mapping[str, TableData], *, instead_of: Iterable[str] = (), earlier_files: Iterable[str] = ()
-) -> Iterator[StudyExtension]:
-    """Add tables to a study, together with the files that the block writes. If it raises, the study is unchanged.
-
-    If the study has an earlier answer with different tables, its tables and files are kept under other names.
-
-    Args:
-        folder: The study's folder.
-        tables: New or replacement tables, by name.
-        instead_of: Names of further tables that an earlier answer may have.
-        earlier_files: Relative paths of the pages and figures that an earlier answer may have.
-    """
-    from sim.storage.table_comparison import do_tables_agree
-    from sim.storage.tables import write_study_tables
-
-    answer_names = {*instead_of, *tables}
-    resolved = folder.resolve()
-    with (
-        convert_write_errors(folder, "tables"),
-        study_write_lock(folder),
-        temporary_folder(resolved.parent, resolved.name) as staging_dir,
-    ):
-        move_pending_files_into_place(folder)
-        manifest = read_manifest(folder)
-        earlier = {name: record for name, record in manifest.tables.items() if name in answer_names}
-        others = {name: record for name, record in manifest.tables.items() if name not in answer_names}
-        replaced_columns = find_columns_replaced_by_rule(manifest.options)
-        added = write_study_tables(staging_dir, tables, manifest.format, replaced_columns)
-
-        # Absolute paths let the new tables be read before they are moved.
-        staged = {
-            name: entry.model_copy(update={"file": str(staging_dir / entry.file)}) for name, entry in added.items()
-        }
-        extended = StoredStudy(folder, manifest.model_copy(update={"tables": others | staged}))
-        is_repeat = earlier.keys() == added.keys() and do_tables_agree(StoredStudy(folder, manifest), extended)
-        yield StudyExtension(extended, staging_dir, is_repeat)
-
-        outdated_files = set() if is_repeat else {*earlier_files, *(record.file for record in earlier.values())}
-        hashes = {file: sha256 for file, sha256 in manifest.generated_files.items() if file not in outdated_files}
-        entries = {
-            "tables": others | added,
-            "missing_tables": tuple(name for name in manifest.missing_tables if name not in tables),
-            "generated_files": hashes | _hash_non_table_files(staging_dir),
-        }
-        write_manifest(staging_dir, manifest.model_copy(update=entries))
-        obsolete_files = outdated_files.difference(list_files(staging_dir))
-        commit_files_to_study(staging_dir, folder, outdated_files)
-        for file in obsolete_files:
-            if (folder / file).is_file():
-                (folder / file).unlink()
-
-
-def add_tables_to_study(folder: Path, tables: Mapping[str, TableData]) -> None:
-    """Add tables to an existing study and record them in its manifest. If writing fails, the study is unchanged."""
-    with extend_study(folder, tables):
-        pass
 
 
 def commit_files_to_study(staging_dir: Path, folder: Path, outdated_files: Iterable[str] = ()) -> None:
@@ -271,35 +128,6 @@ def _find_edited_targets(source_dir: Path, folder: Path) -> list[str]:
         return hash_file_content(path.read_bytes()) != manifest.generated_files.get(file)
 
     return list(filter(is_edited, files))
-
-
-def record_generated_files(staging_dir: Path) -> None:
-    """Record the checksums of a new study's pages and figures in its manifest, so that edits can be recognised."""
-    manifest = read_manifest(staging_dir)
-    write_manifest(staging_dir, manifest.model_copy(update={"generated_files": _hash_non_table_files(staging_dir)}))
-
-
-def list_non_table_files(staging_dir: Path) -> list[str]:
-    """Return the relative paths of the files in a temporary folder, apart from the manifest and the tables."""
-    from sim.storage.tables import TABLES_FOLDER
-
-    return [file for file in list_files(staging_dir) if file.partition("/")[0] not in (MANIFEST_FILE, TABLES_FOLDER)]
-
-
-def _hash_non_table_files(staging_dir: Path) -> dict[str, str]:
-    """Return the checksums of the pages and figures in a temporary folder, by relative path."""
-    return {file: hash_file_content((staging_dir / file).read_bytes()) for file in list_non_table_files(staging_dir)}
-
-
-def write_manifest(staging_dir: Path, manifest: Manifest) -> None:
-    """Write the manifest into a temporary folder."""
-    write_atomically(staging_dir / MANIFEST_FILE, manifest.to_json().encode())
-
-
-def write_text_files(staging_dir: Path, texts: Mapping[str, str]) -> None:
-    """Write text files, given by name, into a temporary folder. Lines end in LF on all platforms."""
-    for name, text in texts.items():
-        (staging_dir / name).write_bytes(text.encode())
 
 
 # --- Reading ----------------------------------------------------------------------------------------------------------

@@ -19,7 +19,8 @@ from sim.schema.outcome_columns import measure_outcome_columns
 from sim.schema.outcomes import DISPUTED_PARAMETERS, UNIT_COLUMNS
 from sim.schema.tables import RUN_TABLES
 from sim.storage.outcome_writer import OutcomeWriter
-from sim.storage.studies import StoredStudy, open_study, write_study
+from sim.storage.publishing import write_study
+from sim.storage.studies import StoredStudy, open_study
 
 SCENARIOS = ("storm", "calm", "flood")  # not in alphabetical order
 WORLDS, SAVED_WORLDS = 9, 4

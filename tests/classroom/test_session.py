@@ -45,6 +45,19 @@ def test_game_resumes_from_save_file(
     assert [scene.scenario for scene in other.snapshots] == [scene.scenario for scene in game.snapshots]
 
 
+def test_save_file_is_copied_only_if_it_was_edited(
+    game: ClassroomGameSession, file: Path, restart_session: Callable[[], ClassroomGameSession]
+) -> None:
+    close_round(game)
+    restart_session().update_game()
+    assert not list(file.parent.glob("*_old*"))
+
+    edited = file.read_bytes() + b"# Japan argued well.\n"
+    file.write_bytes(edited)
+    restart_session().advance(["result", 1])
+    assert [path.read_bytes() for path in file.parent.glob("*_old*")] == [edited]
+
+
 def test_cards_are_saved_before_responding(
     game: ClassroomGameSession, file: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -52,7 +65,7 @@ def test_cards_are_saved_before_responding(
     assert load_saved_game(file).game.chosen == {"JPN": "sign"}
     before = file.read_bytes()
 
-    def full(*_: object) -> None:
+    def full(*_: object, **__: object) -> None:
         raise OSError(28, "No space left on device")
 
     monkeypatch.setattr(save_file, "write_atomically", full)

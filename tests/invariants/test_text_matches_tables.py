@@ -41,7 +41,8 @@ from sim.scenario.catalogue import list_scenarios, list_sweeps
 from sim.scenario.models import Scenario
 from sim.simulation.request import RunRequest, check_scenarios_comparable
 from sim.simulation.tables import build_draws_and_failures_tables, build_yearly_tables
-from sim.storage.studies import open_study, write_study
+from sim.storage.publishing import write_study
+from sim.storage.studies import open_study
 from sim.text import summary, summary_tables
 from sim.text.compact_layout import ARROW, SCREEN_WIDTH
 from sim.text.country_tables import tabulate_final_country_postures

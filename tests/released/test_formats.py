@@ -13,7 +13,8 @@ import sim
 from sim.cli import main
 from sim.schema.migrations import FORMAT_VERSION, MIGRATIONS
 from sim.storage.listing import list_studies
-from sim.storage.studies import add_tables_to_study, open_study, read_manifest
+from sim.storage.studies import open_study, read_manifest
+from sim.storage.study_writer import add_tables_to_study
 
 FORMATS = range(1, FORMAT_VERSION + 1)
 

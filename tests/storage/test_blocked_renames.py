@@ -13,8 +13,10 @@ import pytest
 
 import sim
 from sim.storage.output_files import write_atomically
+from sim.storage.publishing import write_study
 from sim.storage.staging import StudyNotMovedError, clean_up_abandoned_temp_folders
-from sim.storage.studies import add_tables_to_study, open_study, write_study
+from sim.storage.studies import open_study
+from sim.storage.study_writer import add_tables_to_study
 from sim.utils import retry
 
 

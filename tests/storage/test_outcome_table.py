@@ -22,7 +22,8 @@ from sim.schema.tables import RUN_TABLES
 from sim.storage import outcome_writer
 from sim.storage.outcome_table import StoredOutcomeReader
 from sim.storage.outcome_writer import OutcomeWriter
-from sim.storage.studies import StoredStudy, open_study, write_study
+from sim.storage.publishing import write_study
+from sim.storage.studies import StoredStudy, open_study
 
 SCENARIOS = ("storm", "calm")  # not in alphabetical order
 COUNTRIES, FLASHPOINTS = ("BBB", "AAA"), ("strait", "cape")

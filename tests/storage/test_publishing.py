@@ -14,13 +14,8 @@ from sim.storage import table_reader
 from sim.storage.output_files import check_output_folder, describe_os_error, write_output_file
 from sim.storage.publishing import publish_study
 from sim.storage.staging import clean_up_abandoned_temp_folders, stage_output_files
-from sim.storage.studies import (
-    add_tables_to_study,
-    find_study_folder,
-    open_study,
-    record_generated_files,
-    stage_study,
-)
+from sim.storage.studies import find_study_folder, open_study
+from sim.storage.study_writer import add_tables_to_study, record_generated_files, stage_study
 from sim.storage.table_comparison import compare_tables, describe_reproduction
 
 

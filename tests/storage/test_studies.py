@@ -15,15 +15,10 @@ from hypothesis import strategies as st
 
 from sim.errors import InputError, RunFailed
 from sim.storage.listing import list_studies
+from sim.storage.publishing import write_study
 from sim.storage.staging import clean_up_abandoned_temp_folders, temporary_folder
-from sim.storage.studies import (
-    add_tables_to_study,
-    extend_study,
-    open_study,
-    stage_study,
-    write_study,
-    write_text_files,
-)
+from sim.storage.studies import open_study
+from sim.storage.study_writer import add_tables_to_study, extend_study, stage_study, write_text_files
 
 
 def contents(folder: Path) -> dict[str, bytes]:

@@ -6,7 +6,7 @@ from pathlib import Path
 from typing import Any
 
 from sim.evidence.loader import Evidence
-from sim.storage.studies import write_study
+from sim.storage.publishing import write_study
 from sim.sweeps.job import SweepJob, execute_sweep
 
 

@@ -16,7 +16,8 @@ from sim.pipeline.save import analyse_and_report_simulation, redraw_study_figure
 from sim.plotting.renderer import ParallelFigureRenderer
 from sim.schema.registry import default_figure_names
 from sim.storage.publishing import publish_study
-from sim.storage.studies import open_study, stage_study
+from sim.storage.studies import open_study
+from sim.storage.study_writer import stage_study
 from sim.text.choices import describe_posture_choice, format_change_to_flip_choice
 from sim.text.summary import format_study_summary_markdown
 from sim.text.summary_tables import group_headline_differences, tabulate_camps_by_model_and_naive_rule

@@ -17,7 +17,8 @@ from sim.evidence.paths import find_evidence_folder
 from sim.scenario.files import find_scenario_files
 from sim.schema.environment import hash_source_code
 from sim.storage.listing import list_studies
-from sim.storage.studies import open_study, write_study
+from sim.storage.publishing import write_study
+from sim.storage.studies import open_study
 from sim.utils.hashing import hash_file_content
 
 

@@ -98,3 +98,4 @@ def test_interrupted_search_is_verified_and_saved(
     assert f"stopped after {2 * POPULATION_SIZE} of 20,000" in " ".join(capsys.readouterr().err.split())
     (folder,) = Path("results").iterdir()
     assert "stopped after" in (folder / "summary.md").read_text(encoding="utf-8")
+    assert "us.yaml" not in (folder / "manifest.json").read_text(encoding="utf-8")  # only its name, not its path

@@ -25,7 +25,8 @@ from sim.questions.sensitivity.findings import collect_outcome_sensitivities, fi
 from sim.questions.sensitivity.indices import PawnSensitivityEstimator, estimate_monte_carlo_noise_share
 from sim.questions.sensitivity.report import format_sensitivity_markdown
 from sim.schema.manifest import Manifest
-from sim.storage.studies import StoredStudy, open_study, write_study
+from sim.storage.publishing import write_study
+from sim.storage.studies import StoredStudy, open_study
 from sim.sweeps.design import SweepDesign, SweepDimension, generate_design_points
 
 OUTCOME = "hazard.mean"

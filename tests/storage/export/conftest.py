@@ -13,7 +13,8 @@ from sim.schema.columns import ColumnSpec, TableSpec
 from sim.schema.manifest import Manifest
 from sim.schema.registry import get_question_table_schemas
 from sim.schema.tables import CORE_TABLES
-from sim.storage.studies import StoredStudy, open_study, write_study
+from sim.storage.publishing import write_study
+from sim.storage.studies import StoredStudy, open_study
 from sim.storage.validation import arrow_type
 
 TABLES = {**CORE_TABLES, **get_question_table_schemas()}
