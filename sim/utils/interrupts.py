@@ -74,7 +74,7 @@ def shield_from_interrupts() -> Iterator[None]:
 @contextmanager
 def _block_sigint() -> Iterator[None]:
     """Block SIGINT in this thread and in everything it starts, on systems with signal masks."""
-    if not hasattr(signal, "pthread_sigmask"):
+    if sys.platform == "win32" or not hasattr(signal, "pthread_sigmask"):
         yield
         return
     from multiprocessing import resource_tracker
