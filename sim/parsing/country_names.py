@@ -46,6 +46,8 @@ def find_country_codes(text: str) -> tuple[str, ...]:
     key = _make_name_lookup_key(text)
     if re.fullmatch(r"[\W\d_]*", key):  # numeric codes differ between ISO and other country lists
         return ()
+    if is_commented_out(key):  # punctuation is ignored below
+        return ()
     for look_up in (
         _look_up_country_name,
         _look_up_formal_country_name,
@@ -55,6 +57,11 @@ def find_country_codes(text: str) -> tuple[str, ...]:
         if codes := look_up(key):
             return codes
     return ()
+
+
+def is_commented_out(text: str) -> bool:
+    """Return whether a name starts with the comment mark of some language, as in `// Japan`."""
+    return text.startswith(("#", "//", "/*", "--", "%", ";", "!"))
 
 
 def find_unique_country_code(text: str) -> str | None:

@@ -12,6 +12,7 @@ from typing import NoReturn
 
 from sim.errors import InputError, InputProblem, SourceLocation, suggest_similar_name
 from sim.parsing.files import display_path, read_bytes
+from sim.parsing.repeated_problems import group_repeated_problems
 from sim.parsing.scalars import coerce_scalar
 from sim.parsing.table_formats import MAX_TABLE_BYTES, SAVE_AS_CSV_ADVICE, TableFormatError, convert_input_file_to_csv
 from sim.parsing.table_layout import (
@@ -22,8 +23,9 @@ from sim.parsing.table_layout import (
     find_header_index,
     iter_csv_rows,
     split_eurostat_key_columns,
+    split_off_comment_rows,
 )
-from sim.parsing.table_numbers import CellNumberParser, is_infinity_or_nan_text
+from sim.parsing.table_numbers import CellNumberParser, has_plus_sign, is_infinity_or_nan_text
 
 _INVALID_BYTE = re.compile("[\udc80-\udcff]")  # how Python escapes a byte that is not UTF-8
 
@@ -31,8 +33,9 @@ _INVALID_BYTE = re.compile("[\udc80-\udcff]")  # how Python escapes a byte that 
 class InputTable:
     """A table with a header, from any format that `sim.parsing.table_formats` supports.
 
-    Titles above the header, remarks below the table and empty columns at its edges are dropped. Column names are not
-    case-sensitive. The `report` methods collect problems, and `raise_if_invalid` raises them together.
+    Titles above the header, rows that start with `#`, remarks below the table and empty columns at its edges are
+    dropped. Column names are not case-sensitive.
+    The `report` methods collect problems, and `raise_if_invalid` raises them together.
 
     Attributes:
         name: The name of the file, for messages.
@@ -76,9 +79,11 @@ class InputTable:
         self.first_column = 0
 
         has_invalid_bytes = False
+        self._is_file = rows is None
         if rows is None:
             rows, has_invalid_bytes = self._read_rows(path, keep_empty)
         used_columns = {name.casefold() for name in (*columns, *optional_columns)}
+        self._all_rows = rows
         self._extract_table(rows, used_columns)
         self._drop_empty_columns(rows)
         if has_invalid_bytes:
@@ -154,6 +159,9 @@ class InputTable:
             except ValueError as error:
                 self.report_cell(row, column, str(error))
                 texts.append(cells[index])
+        signed = next((cells[index] for _, cells in self.rows if has_plus_sign(cells[index])), None)
+        if signed and not column.endswith(".change"):
+            self.notes.append(f"{self.name}: {signed} under {column} is the new value, not an increase")
         return texts
 
     def _normalize_cell(self, text: str, column: str, unit: str) -> str:
@@ -208,14 +216,23 @@ class InputTable:
     def raise_if_invalid(self) -> None:
         """Raise `InputError` if any problems have been recorded."""
         if self.problems:
-            raise InputError(self.problems)
+            raise InputError(group_repeated_problems(self.problems, lambda problem: problem.path))
 
     def locate_in_sheet(self, row: TableRow, index: int) -> SourceLocation:
         """Return the row and column of a cell as a spreadsheet counts them. A cell may span several lines of a file."""
         line, _ = row
-        rows_above = [self.header, *(cells for start, cells in self.rows if start < line)]
-        line_breaks = sum(cell.count("\n") for cells in rows_above for cell in cells) if line > self.header_line else 0
-        return SourceLocation(self.name, line - line_breaks, self.first_column + index + 1)
+        return SourceLocation(self.name, self._sheet_rows[line], self.first_column + index + 1)
+
+    @cached_property
+    def _sheet_rows(self) -> dict[int, int]:
+        """The number of each row in a spreadsheet, by the line on which it begins."""
+        numbers = {}
+        line_breaks = 0
+        for line, cells in self._all_rows:
+            numbers[line] = line - line_breaks
+            if self._is_file:
+                line_breaks += sum(cell.count("\n") for cell in cells)
+        return numbers
 
     def _locate_cell(self, cells: list[str], index: int) -> int:
         """Return the character position of a cell in its line, counted from 1 and ignoring quotes."""
@@ -241,16 +258,27 @@ class InputTable:
         return split_eurostat_key_columns(rows), table.has_invalid_bytes
 
     def _extract_table(self, rows: Sequence[TableRow], used_columns: Collection[str]) -> None:
-        """Set the header and the rows, leaving out titles and remarks."""
+        """Set the header and the rows, leaving out titles, comments and remarks."""
         header_index = find_header_index(rows, used_columns)
         if len(rows) - header_index < 2:
             self.raise_error("has no data rows")
         self._note_skipped_rows(rows[:header_index], "above the header")
         self.header_line, self.header = rows[header_index]
         body = list(rows[header_index + 1 :])
+        if self._is_file:
+            body, comments = split_off_comment_rows(body)
+            self._note_comments(comments)
+        if not body:
+            self.raise_error("has no data rows, only comments that start with #")
         end = len(body) - count_remark_rows_below_table(body)
         self._note_skipped_rows(body[end:], "below the table")
         self.rows = body[:end]
+
+    def _note_comments(self, rows: Sequence[TableRow]) -> None:
+        if len(rows) == 1:
+            self.notes.append(f"{self.name}: left out line {rows[0][0]}, which starts with #")
+        elif rows:
+            self.notes.append(f"{self.name}: left out {len(rows):,} lines that start with #, from line {rows[0][0]}")
 
     def _note_skipped_rows(self, rows: Sequence[TableRow], where: str) -> None:
         if not rows:

@@ -5,11 +5,12 @@ from __future__ import annotations
 import csv
 import gzip
 import io
-import re
 import struct
 import zipfile
 import zlib
 from typing import NamedTuple
+
+from sim.parsing.table_layout import DOCUMENTATION_NAME
 
 MAX_TABLE_BYTES = 1 << 28
 """The size of the largest table that is read, after decompression."""
@@ -34,7 +35,6 @@ _UNSUPPORTED_FORMATS = {
     b"{": "a JSON file",
     b"[{": "a JSON file",
 }
-_DOCUMENTATION_FILE = re.compile(r"metadata|codebook|readme", re.IGNORECASE)
 
 
 class TableFormatError(ValueError):
@@ -129,7 +129,7 @@ def _choose_data_file_in_archive(members: list[zipfile.ZipInfo]) -> zipfile.ZipI
     """Pick the data file from an archive that may also contain documentation."""
     files = [member for member in members if not member.filename.startswith("__MACOSX/")]
     tables = _filter_by_suffix(files, ".csv", ".dta") or _filter_by_suffix(files, ".tsv", ".txt")
-    if data_files := [table for table in tables if not _DOCUMENTATION_FILE.search(table.filename)]:
+    if data_files := [table for table in tables if not DOCUMENTATION_NAME.search(table.filename)]:
         tables = data_files
     if len(tables) != 1:
         names = ", ".join(member.filename for member in tables or members) or "nothing"

@@ -8,6 +8,7 @@ import re
 from collections import Counter
 from collections.abc import Collection, Iterator, Sequence
 from itertools import islice
+from statistics import median
 from string import ascii_uppercase
 
 from sim.errors import SourceLocation
@@ -17,6 +18,11 @@ from sim.utils.csv_writer import unescape_spreadsheet_formula
 TableRow = tuple[int, list[str]]
 """The line on which a row begins, and its cells."""
 
+DOCUMENTATION_NAME = re.compile(r"metadata|codebook|readme", re.IGNORECASE)
+"""Matches the name of a file or sheet that documents the data next to it."""
+
+_ERROR_VALUE = re.compile(r"#(?:N/A|NV|[A-Z/0_]+[!?])")  # such as #REF!
+_RANK = re.compile(r"#\d+")
 _SEPARATORS = "\t;,"  # the comma is last, because it also occurs in text and numbers
 _SEPARATOR_DIRECTIVE = re.compile(r"sep=(.)(?=[\r\n])")  # a first line that Excel reads and writes
 _EUROSTAT_FLAGS = re.compile(r"(?<=[\d:])\s+[a-z]{1,3}$")
@@ -33,7 +39,7 @@ def detect_csv_separator(text: str) -> str:
     for separator in _SEPARATORS:
         rows = islice(csv.reader(io.StringIO(text, newline=""), delimiter=separator), _SAMPLE_ROWS)
         try:
-            widths = Counter(len(row) for row in rows if len(row) > 1 and any(row))
+            widths = Counter(len(row) for row in rows if len(row) > 1 and any(row) and not is_comment_row(row))
         except csv.Error:
             continue  # reported when the file is read
         count = max(widths.values(), default=0)
@@ -81,22 +87,50 @@ def split_eurostat_key_columns(rows: list[TableRow]) -> list[TableRow]:
     return expanded
 
 
-def find_header_index(rows: Sequence[TableRow], column_names: Collection[str]) -> int:
-    """Return the index of the first row with the most expected column names, or else of the first with two cells.
+def is_comment_row(cells: Sequence[str]) -> bool:
+    """Return whether the first filled cell of a row starts with `#` and is not an error value."""
+    first = next(filter(None, cells), "").lstrip()
+    return first.startswith(("#", "\N{FULLWIDTH NUMBER SIGN}")) and not _ERROR_VALUE.fullmatch(first)
 
-    `column_names` must be case-folded.
+
+def split_off_comment_rows(rows: Sequence[TableRow]) -> tuple[list[TableRow], list[TableRow]]:
+    """Return the rows with data and the comments. If all rows start with `#`, numbers such as `#1` are labels."""
+    data = [row for row in rows if not is_comment_row(row[1])]
+    data = data or [row for row in rows if _RANK.fullmatch(row[1][0])]
+    data_lines = {line for line, _ in data}
+    return data, [row for row in rows if row[0] not in data_lines]
+
+
+def find_header_index(rows: Sequence[TableRow], column_names: Collection[str]) -> int:
+    """Return the index of the first row with the most expected column names.
+
+    Among equals, a row that is no comment is preferred, and then one that is about as wide as the table.
     """
-    candidates = []
-    for _, cells in rows[:_MAX_HEADER_ROW]:
-        candidates.append([cell.casefold() for cell in cells if cell])
-    scores = [_count_expected_column_names(cells, column_names) for cells in candidates]
-    if any(scores):
-        return scores.index(max(scores))
-    return next((index for index, cells in enumerate(candidates) if len(cells) > 1), 0)
+    expected = {_normalise_column_name(name) for name in column_names}
+    uncommented = (index for index, (_, cells) in enumerate(rows) if not is_comment_row(cells))
+    sample = list(islice(uncommented, _SAMPLE_ROWS))
+    if not sample:
+        return 0
+    usual_width = median(len(rows[index][1]) - rows[index][1].count("") for index in sample)
+
+    def rank(index: int) -> tuple[int, bool, bool]:
+        filled = [cell for cell in rows[index][1] if cell]
+        is_wide = len(filled) > max(usual_width / 2, 1)
+        return (
+            _count_expected_column_names(filled, expected),
+            filled[:1] == ["#"] or not is_comment_row(filled),
+            is_wide,
+        )
+
+    return max(range(sample[:_MAX_HEADER_ROW][-1] + 1), key=rank)
+
+
+def _normalise_column_name(name: str) -> str:
+    return re.sub(r"[\s_-]+", "_", name.casefold())
 
 
 def _count_expected_column_names(cells: list[str], column_names: Collection[str]) -> int:
-    matches = list(set(cells).intersection(column_names))
+    matches = list(set(map(_normalise_column_name, cells)).intersection(column_names))
     if len(matches) == 1 and len(matches[0]) == 1:
         return 0  # a single letter may well be a coincidence
     return len(matches)

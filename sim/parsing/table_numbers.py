@@ -23,6 +23,7 @@ _AMBIGUOUS = re.compile(r"[+-]?[1-9]\d{0,2}[.,]\d{3}")  # the mark is a decimal 
 _ENDS_IN_DIGIT = re.compile(r"[+-]?[\d.,]*\d(e[+-]?\d+)?", re.IGNORECASE)
 _PLAIN_NUMBER = re.compile(r"[+-]?[\d.,]*\d[\d.,]*(e[+-]?\d+)?", re.IGNORECASE)
 _DECORATED_NUMBER = re.compile(r"'?[(+-]?[\d.,]*\d[\d.,]*(e[+-]?\d+)?\s*%?\)?", re.IGNORECASE)
+_FORMULA = re.compile(r"=[^=]")
 _SCALES = {"thousand": 1e3, "million": 1e6, "billion": 1e9, "trillion": 1e12, "bn": 1e9, "mio.": 1e6, "mrd.": 1e9}
 _SCALED_NUMBER = re.compile(rf"(.*\d)\s*({'|'.join(map(re.escape, _SCALES))})", re.IGNORECASE)
 
@@ -57,8 +58,11 @@ class CellNumberParser:
         """Return the number in a cell, or None if it is not a finite number.
 
         Raises:
-            ValueError: The text has two possible meanings. The message says how to write each.
+            ValueError: The text has two possible meanings. The message says how to write each. Or it is a formula.
         """
+        if _FORMULA.match(text):
+            advice = "enter its result, or recalculate the workbook in a spreadsheet and save it"
+            raise ValueError(f"'{text}' is a formula that has not been calculated; {advice}")
         if text.isdecimal():
             return float(text)
         digits = _strip_number_formatting(text)
@@ -106,6 +110,11 @@ def looks_like_number(text: str) -> bool:
     if scaled := _SCALED_NUMBER.fullmatch(digits):
         digits = scaled[1]
     return _DECORATED_NUMBER.fullmatch(digits) is not None
+
+
+def has_plus_sign(text: str) -> bool:
+    """Return whether a number is written like an increase, as `+5` is."""
+    return re.match(r"\+\s*[\d.,]", _strip_number_formatting(text)) is not None
 
 
 def is_infinity_or_nan_text(text: str) -> bool:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import io
 from typing import TYPE_CHECKING, NamedTuple
 
+from sim.parsing.table_layout import DOCUMENTATION_NAME
 from sim.parsing.workbook_formats import FORMAT_ERRORS, CellRange, ImportedSheetFormatting, read_cell_formats
 
 if TYPE_CHECKING:
@@ -67,6 +68,8 @@ def _choose_sheet(book: CalamineWorkbook) -> tuple[str, list[list[object]], list
     # Prefer a table of several columns to a single column, which may be a sheet of remarks.
     for sheets, min_rows, min_columns in ((visible, 2, 2), (visible, 2, 1), (hidden, 2, 2), (visible, 1, 1)):
         names = [name for name, rows in sheets.items() if _count_filled_rows(rows, min_columns) >= min_rows]
+        data_sheets = [name for name in names if not DOCUMENTATION_NAME.search(name)]
+        names = data_sheets or names
         if len(names) > 1:
             listed = ", ".join(names)
             raise WorkbookError(f"is a workbook with several tables ({listed}); save one as a separate file")

@@ -14,7 +14,7 @@ import zipfile
 import zlib
 from collections.abc import Iterator
 from dataclasses import dataclass, field
-from itertools import product
+from itertools import islice, product
 from xml.etree import ElementTree
 from xml.etree.ElementTree import Element
 
@@ -29,6 +29,12 @@ FORMAT_ERRORS = (zipfile.BadZipFile, zlib.error, struct.error, ElementTree.Parse
 _BUILT_IN_PERCENT_FORMATS = {"9": "0%", "10": "0.00%"}
 _LITERAL_TEXT = re.compile(r'"[^"]*"|[\\_*].|\[[^\]]*\]')
 _CELL_REFERENCE = re.compile(r"([A-Z]+)(\d+)")
+_CALCULATION_PENDING = re.compile(
+    rb"""[cC]alcPr\s[^>]*(?:fullCalcOnLoad=["'](?:1|true)|(?:calcOnSave|calcCompleted)=["'](?:0|false))"""
+)
+_MAX_ARRAY_CELLS = 100_000
+_XLWT_SIGNATURE = b"\x5c\x00\x70\x00None "
+"""The author record of xlwt, which stores an empty text as the result of every formula."""
 
 
 @dataclass
@@ -76,15 +82,43 @@ def _get_xml_attribute(element: Element, name: str, default: str = "") -> str:
 def _read_xlsx_cell_formats(archive: zipfile.ZipFile, sheet_name: str) -> ImportedSheetFormatting:
     formats = ImportedSheetFormatting()
     percent_styles = _find_percent_styles(archive)
-    for position, cell in _iter_xlsx_cells(archive, _find_sheet_xml_path(archive, sheet_name)):
+    sheet_path = _find_sheet_xml_path(archive, sheet_name)
+    has_placeholders = _awaits_calculation(archive, sheet_path)
+    for position, cell in _iter_xlsx_cells(archive, sheet_path):
         if cell.get("s", "0") in percent_styles:
             formats.percentages.add(position)
-        children = {_strip_xml_namespace(child.tag): child.text or "" for child in cell}
+        formula = cell.find("{*}f")
         if cell.get("t") == "e":
-            formats.errors[position] = children.get("v") or "#VALUE!"
-        elif "f" in children and not children.get("v") and cell.get("t", "n") == "n":
-            formats.errors[position] = f"={children['f']}"
+            formats.errors[position] = cell.findtext("{*}v") or "#VALUE!"
+        elif formula is not None and _lacks_result(cell, has_placeholders):
+            covered = _list_cells_in_range(formula.get("ref", "")) if formula.get("t") == "array" else []
+            formats.errors |= dict.fromkeys([position, *covered], f"={formula.text or '...'}")
     return formats
+
+
+def _awaits_calculation(archive: zipfile.ZipFile, sheet_path: str) -> bool:
+    """Return whether a workbook says that its formulas were not calculated. Spreadsheets clear this when they save."""
+    return any(_CALCULATION_PENDING.search(archive.read(path)) for path in ("xl/workbook.xml", sheet_path))
+
+
+def _lacks_result(cell: Element, has_placeholders: bool) -> bool:
+    """Return whether a cell with a formula stores no result, or the zero that libraries write in place of one."""
+    result = cell.findtext("{*}v")
+    if has_placeholders and result in ("", "0", "0.0"):
+        return True
+    if cell.get("t") == "str":
+        return result is None  # an empty text is a valid result
+    return not result and cell.get("t", "n") == "n"
+
+
+def _list_cells_in_range(reference: str) -> list[Cell]:
+    """Return the cells of a range such as `B2:B4`, up to `_MAX_ARRAY_CELLS`."""
+    corners = [(int(row) - 1, _column_letters_to_index(column)) for column, row in _CELL_REFERENCE.findall(reference)]
+    if len(corners) != 2:
+        return []
+    (top, left), (bottom, right) = corners
+    cells = ((row, column) for row in range(top, bottom + 1) for column in range(left, right + 1))
+    return list(islice(cells, _MAX_ARRAY_CELLS))
 
 
 def _find_percent_styles(archive: zipfile.ZipFile) -> set[str]:
@@ -165,11 +199,18 @@ def _record_ods_cell_format(formats: ImportedSheetFormatting, cell: Element, row
     if "error" in value_types:
         text = cell.findtext("{*}p") or "#VALUE!"
         formats.errors.update(dict.fromkeys(product(rows, columns), text))
+    elif (formula := _get_xml_attribute(cell, "formula")) and _lacks_ods_result(cell):
+        formats.errors.update(dict.fromkeys(product(rows, columns), f"={formula.split('=', 1)[-1]}"))
     height = int(_get_xml_attribute(cell, "number-rows-spanned", "1"))
     width = int(_get_xml_attribute(cell, "number-columns-spanned", "1"))
     if height > 1 or width > 1:
         for top, left in product(rows, columns):
             formats.merged.append(((top, left), (top + height - 1, left + width - 1)))
+
+
+def _lacks_ods_result(cell: Element) -> bool:
+    """Return whether a cell with a formula has no result. A spreadsheet stores both the value and its text."""
+    return cell.find("{*}p") is None and _get_xml_attribute(cell, "value") in ("", "0", "0.0")
 
 
 # --- .xls -------------------------------------------------------------------------------------------------------------
@@ -182,10 +223,13 @@ def _read_xls_cell_formats(content: bytes, sheet_name: str) -> ImportedSheetForm
     except (xlrd.XLRDError, xlrd.compdoc.CompDocError, AssertionError):  # xlrd is stricter than python-calamine
         return None
     formats = ImportedSheetFormatting()
+    has_placeholders = _XLWT_SIGNATURE in content
     for row, column in product(range(sheet.nrows), range(sheet.ncols)):
         cell = sheet.cell(row, column)
         if cell.ctype == xlrd.XL_CELL_ERROR:
             formats.errors[row, column] = xlrd.error_text_from_code.get(cell.value, "#VALUE!")
+        elif cell.ctype == xlrd.XL_CELL_TEXT and not cell.value and has_placeholders:
+            formats.errors[row, column] = "=..."
         elif cell.ctype == xlrd.XL_CELL_NUMBER:
             number_format = book.format_map[book.xf_list[cell.xf_index].format_key]
             if _is_percent_format(number_format.format_str or ""):

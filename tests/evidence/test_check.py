@@ -68,7 +68,7 @@ def test_minimal_evidence_is_valid(minimal_seeds: Path) -> None:
         ("law/trust.yaml", ", meaning: speed", "", "1:1: recovery", "'meaning'"),
         ("law/trust.yaml", "low: 0, high: 0.2", "low: 0.1, high: 0.1, assumption: true",
          "1:1: recovery", "low equals high: add a note"),
-        ("law/trust.yaml", "meaning: speed", "meaning: speed, draw: normal", "1:97: recovery.draw", "triangular, uniform"),
+        ("law/trust.yaml", "meaning: speed", "meaning: speed, draw: normal", "1:97: recovery.draw", "one of even"),
         ("law/trust.yaml", "meaning: speed", "meaning: speed, disputed: NO",
          "1:101: recovery.disputed", "must be true or false"),
         ("powers/CHN.yaml", "role: challenger", "role: hub", "powers: role", "exactly one power must"),

@@ -101,3 +101,26 @@ def test_parquet_table_is_read(tmp_path: Path) -> None:
     path.write_bytes(path.read_bytes()[:-40])
     with pytest.raises(InputError, match="damaged"):
         InputTable(path)
+
+
+@pytest.mark.parametrize(
+    ("text", "first_cells"),
+    [
+        ("# points; second, better try\na,b\n1,2\n#3,4\n  # five\n6,7\n", ["1", "6"]),
+        ("# one; two\n" * 30 + "a,b\n1,2\n", ["1"]),
+        ("#,b\n#1,2\n#2,3\n# end\n", ["#1", "#2"]),
+        ("#,b\n1,2\n#2,3\n", ["1"]),
+        ("a,b\n#REF!,2\n#N/A,3\n", ["#REF!", "#N/A"]),
+    ],
+)
+def test_comments_are_left_out_but_labels_and_errors_are_not(tmp_path: Path, text: str, first_cells: list[str]) -> None:
+    (tmp_path / "table.csv").write_text(text)
+    table = InputTable(tmp_path / "table.csv")
+    assert table.header[1] == "b"
+    assert [cells[0] for _, cells in table.rows] == first_cells
+
+
+def test_error_in_many_rows_is_reported_once(tmp_path: Path) -> None:
+    (tmp_path / "table.csv").write_text("a,b\n" + "1,2,3\n" * 500)
+    with pytest.raises(InputError, match=r"2:1: has 3 cells, the header 2 \(and 499 more like it, up to row 501\)$"):
+        InputTable(tmp_path / "table.csv", "a")

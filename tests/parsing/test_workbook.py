@@ -199,3 +199,47 @@ def test_formula_that_was_never_calculated_is_not_an_empty_cell(tmp_path: Path) 
     write_xlsx(tmp_path / "book.xlsx", {"Data": [["a", "b", "begin", "end"], ["USA", "Japan", 1951, "=C2+10"]]}, ())
     with pytest.raises(InputError, match=re.escape("=C2+10")):
         NetworkFileLoader(2000).read_ties(tmp_path / "book.xlsx", signed=False)
+
+
+def read_changes(path: Path) -> list[str]:
+    table = InputTable(path)
+    cells = table.read_column("change")
+    table.raise_if_invalid()
+    return cells
+
+
+@pytest.mark.parametrize("mode", ["auto", "manual"])
+def test_placeholder_zero_is_not_the_result_of_a_formula(tmp_path: Path, mode: str) -> None:
+    with xlsxwriter.Workbook(tmp_path / "book.xlsx") as book:
+        book.set_calc_mode(mode)
+        sheet = book.add_worksheet()
+        sheet.write_column(0, 0, ["change", 0, "=2*3"])
+        sheet.write_array_formula("A4:A5", "{=A2:A3*2}")
+        sheet.write_formula("A6", "=2*4", None, 8)
+    with pytest.raises(InputError, match="has not been calculated") as caught:
+        read_changes(tmp_path / "book.xlsx")
+    assert [problem.address.line for problem in caught.value.problems] == [3, 4, 5]
+
+
+def test_zero_that_a_spreadsheet_calculated_is_read(tmp_path: Path) -> None:
+    with xlsxwriter.Workbook(tmp_path / "book.xlsx") as book:
+        book.calc_on_load = False  # as after a spreadsheet has saved the file
+        book.add_worksheet().write_column(0, 0, ["change", "=1-1"])
+    assert read_changes(tmp_path / "book.xlsx") == ["0"]
+
+
+def test_uncalculated_formula_in_xls_is_refused(tmp_path: Path) -> None:
+    write_xls(tmp_path / "book.xls", {"Data": [["point", "change"], [0, xlwt.Formula("2*3")], [1, 2]]}, ())
+    with pytest.raises(InputError, match=r"2:3: change: .* has not been calculated"):
+        read_changes(tmp_path / "book.xls")
+
+
+def test_uncalculated_formula_in_ods_is_refused(tmp_path: Path) -> None:
+    formula = '<table:table-cell table:formula="of:=2*3" office:value-type="float" office:value="0"/>'
+    rows = "".join(f"<table:table-row>{cell}</table:table-row>" for cell in (format_ods_cell("change", ""), formula))
+    with zipfile.ZipFile(tmp_path / "book.ods", "w") as archive:
+        archive.writestr("mimetype", "application/vnd.oasis.opendocument.spreadsheet")
+        archive.writestr("META-INF/manifest.xml", "<manifest/>")
+        archive.writestr("content.xml", ODS.format(f'<table:table table:name="Data">{rows}</table:table>'))
+    with pytest.raises(InputError, match=re.escape("'=2*3' is a formula")):
+        read_changes(tmp_path / "book.ods")

@@ -9,7 +9,7 @@ from sim.errors import suggest_similar_name
 from sim.evidence.loader import Evidence
 from sim.parsing.country_names import normalize_unicode_and_spaces
 from sim.parsing.scalars import is_fraction_unit, is_percent_unit
-from sim.scenario.country_table.columns import STATUS_COLUMNS, label_parameter_unit
+from sim.scenario.country_table.columns import STATUS_COLUMNS, label_parameter_unit, list_editable_parameters
 from sim.schema.parameter_names import (
     find_parameters_by_search_word,
     to_display_parameter_name,
@@ -78,10 +78,13 @@ def parse_parameter_header(text: str, evidence: Evidence) -> ParameterColumn:
     suffix = next((suffix for suffix in _RANGE_SUFFIXES if written_name.endswith(suffix)), "")
     name = to_stored_parameter_name(written_name.removesuffix(suffix))
     if name not in evidence.definitions:
-        known = [*STATUS_COLUMNS, *map(to_display_parameter_name, evidence.definitions)]
+        if re.search("tarr?if|^(import_)?dut(y|ies)$", name):
+            advice = "use --set Japan.tariff=25, or a policy of type tariff in a scenario file"
+            raise CellError(f"'{text}' cannot be a column, because a tariff is a policy; {advice}")
+        known = [*STATUS_COLUMNS, *map(to_display_parameter_name, list_editable_parameters(evidence))]
         related = [other for other in find_parameters_by_search_word(name) if other in known]
         if closest := suggest_similar_name(name, known) or next(iter(related), None):
-            raise CellError(f"unknown column '{text}'", closest + suffix)
+            raise CellError(f"unknown column '{text}'", closest if closest in STATUS_COLUMNS else closest + suffix)
         advice = "`pactsim countries --all` lists the parameters, and a column called 'notes' may hold anything"
         raise CellError(f"unknown column '{text}'; {advice}")
     return ParameterColumn(name, _RANGE_SUFFIXES.get(suffix, "value"), _is_in_percent(written_unit, name, evidence))

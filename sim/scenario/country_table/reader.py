@@ -11,15 +11,17 @@ from typing import NamedTuple
 from sim.errors import InputError, InputProblem, SourceLocation
 from sim.evidence.records import CountryRecord
 from sim.parsing.csv_reader import InputTable
+from sim.parsing.repeated_problems import group_repeated_problems
 from sim.parsing.table_layout import TableRow, format_cell_name
+from sim.parsing.table_numbers import has_plus_sign
 from sim.scenario.country_table.cells import (
     EMPTY_CELLS,
-    check_number,
     find_country_code,
     parse_numbers,
     parse_status,
 )
 from sim.scenario.country_table.columns import STATUS_COLUMNS
+from sim.scenario.country_table.downloads import TEMPLATE_ADVICE, diagnose_table_layout, is_time_header
 from sim.scenario.country_table.header import (
     COUNTRY_COLUMNS,
     CellError,
@@ -29,11 +31,13 @@ from sim.scenario.country_table.header import (
     normalise_label,
     parse_parameter_header,
 )
+from sim.scenario.country_table.plausibility import EnteredNumber, UnitError
 from sim.scenario.country_table.values import CountryValue, collect_evidence_values, collect_scenario_values
 from sim.scenario.models import Scenario
 from sim.schema.parameter_names import to_display_parameter_name
 
 _RELATIVE_TOLERANCE = 1e-8  # a spreadsheet may save as few as nine digits
+_MIN_EDITION_MATCHES = 5  # fewer cells may equal the values of a past year by chance
 
 
 class DifferingValue(NamedTuple):
@@ -74,15 +78,38 @@ class CountryTableReader:
         self._countries: Mapping[str, CountryRecord] = {**self._present_day, **self._evidence.countries}
         self._country_columns: list[int] = []
         self._columns: dict[int, ParameterColumn] = {}
+        self._header_problems: list[InputProblem] = []
         self._problems: list[InputProblem] = []
+        self._warnings: list[InputProblem] = []
+        self._codes_by_text: dict[str, str | CellError] = {}
+        self._values_by_country: dict[str, list[dict[str, CountryValue]]] = {}
+        self._numbers_read: dict[tuple[str, str], float] = {}
+        self._has_unit_errors = False
+        self._other_edition: Mapping[str, CountryRecord] = {}
 
     def read_differing_values(self) -> list[DifferingValue]:
         """Return the values in which the table differs from the scenario.
 
+        Warnings about doubtful cells are added to the notes of the table.
+
         Raises:
-            InputError: With every invalid cell.
+            InputError: With the invalid cells. An error that many rows repeat is reported once.
         """
         self._read_header()
+        differing = self._compare_rows()
+        if (self._has_unit_errors or self._warnings) and (edition := self._find_edition_of_table()):
+            # The values of another year are not mistakes, however far they are from the scenario's.
+            self._other_edition = edition
+            differing = self._compare_rows()
+        if problems := [*self._header_problems, *self._problems]:
+            raise InputError(_group_by_column(problems))
+        self.table.notes += map(str, _group_by_column(self._warnings))
+        return differing
+
+    def _compare_rows(self) -> list[DifferingValue]:
+        """Return the differing values of all rows, and collect their problems and warnings anew."""
+        self._problems = []
+        self._warnings = []
         differing: list[DifferingValue] = []
         first_rows: dict[str, TableRow] = {}
         for row in self.table.rows:
@@ -91,39 +118,71 @@ class CountryTableReader:
                 continue
             if code in first_rows:
                 earlier = self._locate(first_rows[code], 0).line
-                message = f"{self._countries[code].name} is already in row {earlier}; keep one row"
+                message = f"{self._countries[code].name} is already in row {earlier}; keep one row per country"
                 self._report(row, self._country_columns[0], CellError(message))
             first_rows.setdefault(code, row)
             differing += self._compare_row(row, code)
-        if self._problems:
-            raise InputError(self._problems)
         return differing
+
+    def _find_edition_of_table(self) -> Mapping[str, CountryRecord]:
+        """Return the countries of another edition that has most of the table's numbers; none if there is no such."""
+
+        def count_matches(countries: Mapping[str, CountryRecord]) -> int:
+            return sum(
+                code in countries and _is_close(number, countries[code].parameters[name].value)
+                for (code, name), number in self._numbers_read.items()
+            )
+
+        required = max(_MIN_EDITION_MATCHES, len(self._numbers_read) / 2, count_matches(self._countries) + 1)
+        if len(self._numbers_read) < required:
+            return {}
+        evidence = self._evidence.without_custom_actors
+        best = max((evidence.for_edition(year).countries for year in (None, *evidence.editions)), key=count_matches)
+        return best if count_matches(best) >= required else {}
 
     # Header and countries
 
     def _read_header(self) -> None:
-        """Find the columns that name the country and those that hold parameters."""
+        """Find the columns that name the country and those that hold parameters.
+
+        Raises:
+            InputError: The table has another layout, so that errors about its rows would only distract.
+        """
         header = (self.table.header_line, self.table.header)
         labels = [normalise_label(text) for text in self.table.header]
         self._country_columns = [index for index, label in enumerate(labels) if label in COUNTRY_COLUMNS]
         if not self._country_columns and not labels[0]:
             self._country_columns = [0]  # the index of a DataFrame
 
+        unknown_columns = []
         for index, text in enumerate(self.table.header):
             is_unused = not text and (index == 0 or not any(cells[index] for _, cells in self.table.rows))
             if index in self._country_columns or is_unused or is_remarks_header(text):
                 continue
             with self._report_errors(header, index):
                 self._add_column(header, index)
+            if index not in self._columns:
+                unknown_columns.append(index)
 
-        if not self._country_columns:
-            self._report(header, 0, CellError("the table needs a column called 'country', and one row per country"))
-            raise InputError(self._problems)
+        has_parameters = bool(self._columns)
+        if reasons := diagnose_table_layout(
+            self.table, self._country_columns, unknown_columns, has_parameters, self._countries
+        ):
+            location = self._locate(header, 0)
+            raise InputError(InputProblem(location, "", reason) for reason in [*reasons, TEMPLATE_ADVICE])
+        if self._problems and not has_parameters:
+            raise InputError(group_repeated_problems(self._problems, lambda _: None))
+        self._header_problems = self._problems
 
     def _add_column(self, header: TableRow, index: int) -> None:
         text = self.table.header[index]
         if not text:
             raise CellError("this column has no header; name a parameter, or call it 'notes'")
+        if is_time_header(text):
+            advice = f"delete it, or call it '#{text}' to keep it as a remark"
+            raise CellError(
+                f"the column '{text}' cannot be used, because all values apply from the base year; {advice}"
+            )
         column = parse_parameter_header(text, self._evidence)
         for other_index, other in self._columns.items():
             if (other.name, other.part) == (column.name, column.part):
@@ -139,10 +198,11 @@ class CountryTableReader:
         for index in self._country_columns:
             if not cells[index]:
                 continue
-            try:
-                codes[index] = find_country_code(cells[index], self._countries, self._evidence)
-            except CellError as error:
-                errors[index] = error
+            found = self._look_up_country(cells[index])
+            if isinstance(found, str):
+                codes[index] = found
+            else:
+                errors[index] = found
 
         distinct_codes = list(dict.fromkeys(codes.values()))
         if codes:
@@ -158,6 +218,15 @@ class CountryTableReader:
             self._report(row, self._country_columns[0], CellError("the row has values but no country"))
         return None
 
+    def _look_up_country(self, text: str) -> str | CellError:
+        """Return the code for a name, or the error. Long tables repeat their names, so each is looked up once."""
+        if text not in self._codes_by_text:
+            try:
+                self._codes_by_text[text] = find_country_code(text, self._countries, self._evidence)
+            except CellError as error:
+                self._codes_by_text[text] = error
+        return self._codes_by_text[text]
+
     # Values
 
     def _compare_row(self, row: TableRow, code: str) -> Iterator[DifferingValue]:
@@ -168,10 +237,9 @@ class CountryTableReader:
             if cells[index].casefold() not in EMPTY_CELLS:
                 indices_by_name.setdefault(column.name, {})[column.part] = index
 
-        defaults = [collect_evidence_values(self._countries[code])]
-        if code in self._present_day:
-            defaults.append(collect_evidence_values(self._present_day[code]))
-        current = collect_scenario_values(self.scenario, code) if code in self._evidence.countries else defaults[0]
+        if code not in self._values_by_country:
+            self._values_by_country[code] = self._collect_known_values(code)
+        current, *defaults = self._values_by_country[code]
 
         for name, indices in indices_by_name.items():
             known_values = [current[name], *(values[name] for values in defaults)]
@@ -181,6 +249,14 @@ class CountryTableReader:
             is_default = any(_is_same_value(value, values[name]) for values in defaults)
             location = self._locate(row, min(indices.values()))
             yield DifferingValue(code, name, current[name], value, location, is_default)
+
+    def _collect_known_values(self, code: str) -> list[dict[str, CountryValue]]:
+        """Return a country's values in the scenario, then in its evidence, and then at present."""
+        defaults = [collect_evidence_values(self._countries[code])]
+        if code in self._present_day:
+            defaults.append(collect_evidence_values(self._present_day[code]))
+        current = collect_scenario_values(self.scenario, code) if code in self._evidence.countries else defaults[0]
+        return [current, *defaults]
 
     def _read_value(
         self, row: TableRow, code: str, indices: Mapping[RangePart, int], known_values: Sequence[CountryValue]
@@ -197,21 +273,35 @@ class CountryTableReader:
         numbers: dict[RangePart, list[float]] = {}
         for part, index in indices.items():
             with self._report_errors(row, index, code):
-                numbers[part] = self._read_numbers(cells[index], index, code, known_values)
+                numbers[part] = self._read_numbers(row, index, code, known_values)
         if len(numbers) == len(indices):
             with self._report_errors(row, first_index, code):
                 return _combine_value_and_range(numbers, known_values)
         return None
 
-    def _read_numbers(self, text: str, index: int, code: str, known_values: Sequence[CountryValue]) -> list[float]:
+    def _read_numbers(self, row: TableRow, index: int, code: str, known_values: Sequence[CountryValue]) -> list[float]:
         """Read the number or range in a cell, and check the numbers that the user has entered."""
+        _, cells = row
+        text = cells[index]
         column = self._columns[index]
         header = self.table.header[index]
         numbers = parse_numbers(text, column, lambda part: self.table.parse_number(part, header), self._evidence)
-        known_numbers = [number for known in known_values for number in (known.value, *(known.bounds or ()))]
+        if column.part == "value":
+            self._numbers_read[code, column.name] = numbers[0]
+        default = self._countries[code].parameters[column.name].value
+        own_values = [float(known_values[0].value), default]
+        if code in self._other_edition:
+            own_values.append(self._other_edition[code].parameters[column.name].value)
+        known_numbers = [
+            *own_values,
+            *(number for known in known_values for number in (known.value, *(known.bounds or ()))),
+        ]
         for number in numbers:
-            if not any(_is_close(number, known) for known in known_numbers):
-                check_number(number, text, column, self._countries[code], self._evidence)
+            is_known = any(_is_close(number, known) for known in known_numbers)
+            if is_known and (not has_plus_sign(text) or _is_close(number, own_values[0])):
+                continue
+            if warning := EnteredNumber(number, text, column, default, own_values, self._evidence).check():
+                self._warnings.append(self._build_problem(row, index, CellError(warning), code))
         return numbers
 
     # Errors
@@ -220,11 +310,15 @@ class CountryTableReader:
         return self.table.locate_in_sheet(row, index)
 
     def _report(self, row: TableRow, index: int, error: CellError, code: str = "") -> None:
+        self._has_unit_errors |= isinstance(error, UnitError)
+        self._problems.append(self._build_problem(row, index, error, code))
+
+    def _build_problem(self, row: TableRow, index: int, error: CellError, code: str) -> InputProblem:
         location = self._locate(row, index)
         subject = f"cell {format_cell_name(location)}"
         if code:
             subject += f" ({code}.{to_display_parameter_name(self._columns[index].name)})"
-        self._problems.append(InputProblem(location, subject, str(error), error.suggestion))
+        return InputProblem(location, subject, str(error), error.suggestion)
 
     @contextmanager
     def _report_errors(self, row: TableRow, index: int, code: str = "") -> Iterator[None]:
@@ -233,6 +327,10 @@ class CountryTableReader:
             yield
         except CellError as error:
             self._report(row, index, error, code)
+
+
+def _group_by_column(problems: Sequence[InputProblem]) -> list[InputProblem]:
+    return group_repeated_problems(problems, lambda problem: problem.address.column)
 
 
 def _combine_value_and_range(

@@ -90,7 +90,11 @@ def parse_imported_tie_weight(table: NetworkInputTable, entry: NetworkInputPairR
     if weight is None:
         if text and table.is_missing(text, entry.column):
             return 0.0
-        weight = table.sheet.parse_number(text, entry.column)
+        try:
+            weight = table.sheet.parse_number(text, entry.column)
+        except ValueError as error:
+            table.sheet.report_cell(entry.row, entry.column, str(error))
+            return 1.0
     if weight is None:
         if signed:
             table.sheet.report_cell(entry.row, entry.column, f"the sign must be + or -, not '{text}'")
