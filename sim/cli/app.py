@@ -80,12 +80,21 @@ def load_cli_command(name: str) -> Any:
         examples = question.examples
 
     # "\b" stops Typer from rewrapping the paragraph that follows.
-    epilog = "\n\n\b\nExamples:\n" + "\n".join(f"  {line}" for line in examples)
+    epilog = "\n\n\b\nExamples:\n" + "\n".join(map(_format_example, examples))
     app = typer.Typer(add_completion=False, rich_markup_mode=None, context_settings=_CONTEXT_SETTINGS)
     app.command(name, epilog=epilog)(function)
     cli_command = typer.main.get_command(app)
     add_run_count_synonyms(cli_command)
     return cli_command
+
+
+def _format_example(line: str) -> str:
+    """Indent an example. A description, which follows two spaces, goes above it, so that the line can be pasted."""
+    command, _, description = line.partition("  ")
+    if not (command and description):
+        return f"  {line}"
+    description = description.strip()
+    return f"  {description[0].upper()}{description[1:]}:\n    {command}"
 
 
 def run_cli_app(args: Sequence[str]) -> int:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 import re
 import subprocess
 import sys
@@ -10,6 +11,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from manual import list_shell_hazards
 
 from sim.cli.overview import format_top_level_help
 from sim.schema.commands import COMMANDS, RETIRED_COMMANDS
@@ -45,16 +47,18 @@ def test_command_help_has_examples(inside: Callable[..., Any], name: str) -> Non
     assert (said.code, said.err) == (0, "")
     assert said.out.startswith(f"Usage: pactsim {name}")
     assert "Examples:" in said.out
-    assert re.search(rf"^    pactsim {name}", said.out, re.MULTILINE)
+    assert re.search(rf"^ +pactsim {name}", said.out, re.MULTILINE)
+    examples = said.out.partition("Examples:")[2]
+    commands = re.findall(r"pactsim .*", re.sub(r"\\\n +", "", examples))
+    assert [command for command in commands if "  " in command or list_shell_hazards(command)] == []
     assert max(map(len, said.out.splitlines())) <= 80
 
 
 def imported(*words: str, cwd: Path) -> set[str]:
     """Run the program and return the top-level packages that it imported."""
     script = "import sys; from sim.cli import main; main(sys.argv[1:]); print(*sys.modules, sep='\\n', file=sys.stderr)"
-    done = subprocess.run(
-        [sys.executable, "-c", script, *words], cwd=cwd, env={"PYTHONPATH": str(ROOT)}, capture_output=True, check=True
-    )
+    env = {**os.environ, "PYTHONPATH": str(ROOT)}
+    done = subprocess.run([sys.executable, "-c", script, *words], cwd=cwd, env=env, capture_output=True, check=True)
     return {name.partition(".")[0] for name in done.stderr.decode().split()}
 
 

@@ -85,6 +85,17 @@ _BLOCK = re.compile(
     r'^```(?P<language>\w*)(?: title="(?P<title>[^"]+)")?\n(?P<text>.*?)^```$', re.MULTILINE | re.DOTALL
 )
 _SHELL_LANGUAGES = ("", "sh", "bash", "zsh", "shell", "console", "powershell", "bat")
+_QUOTED = re.compile(r""""[^"]*"|'[^']*'""")
+_SHELL_HAZARDS = {
+    r"(^|\s)#": "zsh and cmd.exe pass a comment to the program",
+    r"[*?\[]": "zsh refuses a pattern that matches no file",
+    r"\s=\S": "zsh replaces =word with the path of a program",
+}
+_POWERSHELL_HAZARDS = {
+    r"[{}()]|\s@": "PowerShell evaluates brackets and @name",
+    r"&&": "Windows PowerShell has no &&",
+    r"\\$": "PowerShell does not continue a line after a backslash",
+}
 _FILE_NAME_COMMENT = re.compile(r"# ([\w/]+\.(?:py|yaml))\n")
 _STUDY_ID = re.compile(r"(?<=-)[0-9a-f]{8}\b")
 _SECONDS = re.compile(r"\b\d+ s\b")
@@ -126,6 +137,13 @@ def list_shell_lines(page: str) -> list[str]:
     """Return the lines of a page's shell blocks, including blocks that name no language."""
     blocks = [block["text"] for block in _BLOCK.finditer(page) if block["language"] in _SHELL_LANGUAGES]
     return "".join(blocks).splitlines()
+
+
+def list_shell_hazards(line: str) -> list[str]:
+    """Return the reasons why some shell would misread a line."""
+    hazards = _SHELL_HAZARDS | _POWERSHELL_HAZARDS if line.startswith("pactsim ") else _SHELL_HAZARDS
+    unquoted = _QUOTED.sub("text", line)
+    return [reason for pattern, reason in hazards.items() if re.search(pattern, unquoted)]
 
 
 def extract_examples(page: str) -> list[Example]:
