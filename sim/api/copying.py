@@ -7,7 +7,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from sim.schema.manifest import TableFormat
-from sim.storage.output_files import convert_write_errors, create_results_folder
+from sim.storage.output_files import check_output_folder, convert_write_errors, create_results_folder
 from sim.storage.publishing import publish_study
 from sim.storage.staging import temporary_folder
 from sim.storage.studies import StoredStudy
@@ -23,7 +23,7 @@ def copy_study(study: StoredStudy, results_dir: Path, *, figures: bool, table_fo
     from sim.pipeline.save import FIGURE_FOLDER, rebuild_figures_and_summary
 
     name = study.manifest.study
-    create_results_folder(results_dir)
+    create_results_folder(check_output_folder(results_dir, "results"))
     with convert_write_errors(results_dir, "the study"), temporary_folder(results_dir, "written") as scratch_dir:
         scratch_dir.mkdir()
         tables = {table: _convert_table_format(study, table, table_format, scratch_dir) for table in study.table_names}

@@ -16,6 +16,7 @@ from sim.api.studies import Study, get_study_class
 from sim.errors import InputError, InputProblem, Interrupted, RunFailed, SourceLocation, log_warning
 from sim.parsing.scalars import to_builtin_types
 from sim.schema.manifest import EngineName
+from sim.storage.output_files import check_output_folder
 from sim.storage.staging import StudyNotMovedError
 from sim.storage.studies import open_study
 
@@ -73,6 +74,8 @@ def run_question_from_python(
     if not question.takes_last_year and shared.pop("until") is not None and "until" not in options:
         raise InputError.at("until", f"does not apply to {name}")
 
+    if results is not None:
+        check_output_folder(Path(results), "results")
     is_temporary = results is None
     reporter = LoggingProgressReporter(progress)
     with _temporary_results_dir() if results is None else nullcontext(Path(results)) as output_dir:

@@ -104,21 +104,22 @@ def run_question_and_save(
                 reporter=reporter,
             )
 
-        return SavedQuestionRun(answer, folder, _describe_interruption(answer, folder, renderer.stopped))
+        return SavedQuestionRun(answer, folder, _describe_interruption(answer, folder, renderer))
 
 
-def _describe_interruption(answer: Answer, folder: Path, is_late: bool) -> str:
-    """Say what the study in `folder` lacks after Ctrl-C, which `is_late` if it came after the simulation."""
+def _describe_interruption(answer: Answer, folder: Path, renderer: ParallelFigureRenderer) -> str:
+    """Say what the study in `folder` lacks after Ctrl-C. Empty if there was none."""
+    is_late = renderer.stopped  # Ctrl-C came after the simulation
     if not (is_late or answer.interrupted):
         return ""
     manifest = read_manifest(folder)
     missing = [describe_missing_tables(manifest)] if manifest.missing_tables else []
     if not is_late:
         return "; the study lacks ".join([answer.interrupted, *missing])
-    if not any((folder / FIGURE_FOLDER).glob("*")):
+    if renderer.names and not any((folder / FIGURE_FOLDER).glob("*")):
         missing.insert(0, "figures")
     if not missing:
-        return "interrupted: the study had been saved before, and is complete"
+        return "interrupted: the saved study is complete"
     return (
         f"interrupted: the study was saved without {' and without '.join(missing)}; repeat the command to complete it"
     )

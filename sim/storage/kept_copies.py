@@ -34,8 +34,9 @@ def keep_copies(paths: Iterable[Path]) -> None:
     """Copy files that are about to be replaced or deleted, and log a warning that names the copies.
 
     The copies share one number. An existing copy with the same content is reused, so repeating a script adds none.
+    Empty files, such as those of `mktemp`, need no copy.
     """
-    paths = sorted({path for path in paths if path.is_file()})
+    paths = sorted({path for path in paths if path.is_file() and path.stat().st_size})
     if not paths:
         return
     for number in count(1):

@@ -196,7 +196,7 @@ def test_late_signal_leaves_the_complete_study(inside: Call, tmp_path: Path) -> 
     process = start_pactsim(*words, cwd=tmp_path)
     wait_until(process, lambda: any(tmp_path.glob("results/.partial-run-*/manifest.json")))
     code, _, err = interrupt_process(process)
-    assert (code, "had been saved before, and is complete" in err) == (130, True), err
+    assert (code, "the saved study is complete" in err) == (130, True), err
     assert read_files(tmp_path) == before
 
 

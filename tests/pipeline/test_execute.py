@@ -58,7 +58,7 @@ def test_results_are_reported_before_the_study_appears(tmp_path: Path) -> None:
 
 def test_interrupt_keeps_a_study_whose_results_were_shown(tmp_path: Path) -> None:
     result = run_small_study(RecordingReporter(tmp_path, shows_results=True, interrupt=True), tmp_path)
-    assert "without figures" in result.interrupted
+    assert result.interrupted == "interrupted: the saved study is complete"  # it needs no figures or slow tables
     assert (result.folder / "summary.md").is_file()
 
 

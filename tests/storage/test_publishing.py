@@ -42,7 +42,7 @@ def save(small, tmp_path):
 
 def test_different_file_is_kept_once(tmp_path, caplog) -> None:
     path = tmp_path / "report.html"
-    for content in (b"a", b"a", b"b", b"a", b"b", b"a"):
+    for content in (b"", b"a", b"a", b"b", b"a", b"b", b"a"):
         write_output_file(path, content)
     assert read_files(tmp_path) == {"report.html": b"a", "report_old1.html": b"a", "report_old2.html": b"b"}
     assert caplog.messages[0].endswith("report.html is kept as report_old1.html")

@@ -17,6 +17,7 @@ from sim.cli.terminal import TerminalProgressBar
 from sim.errors import EXIT_FAILED, EXIT_OK, InputError, InputProblem, RunFailed, SourceLocation, suggest_similar_name
 from sim.pipeline.options import DEFAULT_RESULTS_DIR, ResultsOption
 from sim.schema.registry import discover_question_specs
+from sim.storage.output_files import check_output_folder, convert_write_errors, write_atomically
 from sim.utils.formatting import format_count
 
 EXAMPLES = {
@@ -71,6 +72,8 @@ def regenerate_example_gallery(
     _validate_gallery_part_names(part_names)
     if check:
         _check_text_files_exist(part_names, gallery_dir)
+    else:
+        check_output_folder(gallery_dir, "the gallery")
 
     is_up_to_date = True
     with (
@@ -154,8 +157,6 @@ def _run_pactsim_subprocess(args: Sequence[str], cwd: Path) -> None:
 
 def _copy_file(source: Path, target: Path) -> None:
     """Copy a file into the gallery, creating folders as needed."""
-    from sim.storage.output_files import convert_write_errors, write_atomically
-
     with convert_write_errors(target, "the file"):
         target.parent.mkdir(parents=True, exist_ok=True)
         write_atomically(target, source.read_bytes(), keep_copy=True)
