@@ -118,7 +118,7 @@ CORE_FIGURES = (
     FigureSpec(
         "drift",
         "sim.plotting.figures.drift:plot_drift_causes",
-        "the causes of the country's drift within its posture",
+        "why the country's alignment differs from its posture's usual value",
         kinds=("explain",),
     ),
     FigureSpec(

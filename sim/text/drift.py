@@ -38,7 +38,10 @@ _INDICATOR_FORMATS: Mapping[str, tuple[str, float, int]] = {
 }
 """The label, scale factor and number of decimals of each indicator that is shown."""
 
-_METHOD_NOTE = "Each cause is a change from the observed base year. Effects through trust count as trust."
+_METHOD_NOTE = (
+    "The total is the gap from the posture's usual value, not the change over time. Causes are changes in conditions "
+    "since the base year, except that the government's leaning counts in full. Effects through trust count as trust."
+)
 _OWN_FORCES_NOTE = (
     "Ageing makes defence more expensive, so an ally relies more on {hub} and a hedging country avoids the cost of a "
     "partnership. Stronger national forces lower alignment."
@@ -93,28 +96,47 @@ def find_main_drift_cause(drift: Mapping[str, float]) -> str | None:
 # --- Sentences -------------------------------------------------------------------------------------------------------
 
 
+def describe_alignment_change(results: StudyResults, choice: DriftKey) -> str:
+    """Say how a country's mean alignment has changed since the base year, as a predicate."""
+    rows = read_drift_indicators(results, choice)
+    before, after = (format_fixed_decimals(row["alignment"]) for row in (rows[0], rows[-1]))
+    base_year, year = (format_year(row["year"]) for row in (rows[0], rows[-1]))
+    if len(rows) == 1:
+        return f"is {after} in {year}"
+    if before == after:
+        return f"is {after} in {year}, as in {base_year}"
+    verb = "rises" if rows[-1]["alignment"] > rows[0]["alignment"] else "falls"
+    return f"{verb} from {before} in {base_year} to {after} in {year}"
+
+
+def describe_gap_from_usual_alignment(drift: Mapping[str, float]) -> str:
+    """Place an alignment relative to its posture's usual value. This is a position, not a movement over time."""
+    total = drift[TOTAL_DRIFT]
+    if abs(total) < MIN_NAMED_DRIFT:
+        return "the usual value for its posture"
+    return f"{format_fixed_decimals(abs(total))} {'above' if total > 0 else 'below'} the usual value for its posture"
+
+
 def describe_country_drift(results: StudyResults, choice: DriftKey) -> list[str]:
-    """Say how far a country has drifted within its posture, and why. Empty for an older study."""
+    """Say how a country's alignment has changed, and why it differs from its usual value. Empty for an older study."""
     drift = read_mean_drift(results, choice)
     if not drift:
         return []
-    alignment = format_fixed_decimals(read_drift_indicators(results, choice)[-1]["alignment"])
-    total = drift[TOTAL_DRIFT]
-    if abs(total) < MIN_NAMED_DRIFT:
-        position = "as usual for its posture"
-    else:
-        power = "closer to {hub}" if total > 0 else "further from {hub}"
-        position = f"{format_fixed_decimals(abs(total))} {power} than is usual for its posture"
-    sentences = [f"The mean alignment of {format_country_name(results, choice[1])} is {alignment}, {position}."]
+    country = format_country_name(results, choice[1])
+    change = describe_alignment_change(results, choice)
+    sentences = [f"The mean alignment of {country} {change}; that is {describe_gap_from_usual_alignment(drift)}."]
 
     ranked = rank_drift_causes(drift, MIN_NAMED_DRIFT)
-    towards = ("Towards {hub}", [cause for cause in ranked if drift[cause] > 0])
-    away = ("Away from {hub}", [cause for cause in ranked if drift[cause] < 0])
-    for direction, causes in (towards, away) if total >= 0 else (away, towards):
-        named = [f"{DRIFT_CAUSES[cause]} ({format_signed(drift[cause])})" for cause in causes[:_MAX_NAMED_CAUSES]]
+    above = ("Pushing it above that value", [cause for cause in ranked if drift[cause] > 0])
+    below = ("Holding it below that value", [cause for cause in ranked if drift[cause] < 0])
+    for direction, causes in (above, below) if drift[TOTAL_DRIFT] >= 0 else (below, above):
+        named = [
+            f"{label_drift_cause(results, cause)} ({format_signed(drift[cause])})"
+            for cause in causes[:_MAX_NAMED_CAUSES]
+        ]
         if named:
             sentences.append(f"{direction}: {'; '.join(named)}.")
-    return [fill_power_name_placeholders(sentence, results.manifest.facts) for sentence in sentences]
+    return sentences
 
 
 def list_alignment_drift_notes(results: StudyResults, drift: Mapping[str, float]) -> list[str]:
@@ -152,8 +174,8 @@ def tabulate_drift_causes(results: StudyResults, choice: DriftKey) -> TextTable:
         cells = [format_signed(rows[cause][column], DRIFT_DECIMALS) for column in ("mean", "low", "high")]
         body.append((label_drift_cause(results, cause), *cells))
     note = " ".join([_METHOD_NOTE, *list_alignment_drift_notes(results, drift)])
-    headers = ("Drift in alignment", "Mean", "5th percentile", "95th percentile")
-    return _build_cause_table("Why its alignment drifts from what is usual for its posture", headers, body, note)
+    headers = ("Gap from the usual value", "Mean", "5th percentile", "95th percentile")
+    return _build_cause_table("Why its alignment differs from what is usual for its posture", headers, body, note)
 
 
 def _build_cause_table(title: str, headers: Sequence[str], body: Sequence[Sequence[str]], note: str) -> TextTable:
@@ -169,15 +191,17 @@ def build_alignment_drift_table(results: StudyResults, choices: Sequence[DriftKe
     for choice in choices:
         drift = read_mean_drift(results, choice)
         main_cause = find_main_drift_cause(drift)
+        indicators = read_drift_indicators(results, choice)
         cells = (
             results.manifest.country(choice[1]),
-            format_signed(read_drift_indicators(results, choice)[-1]["alignment"]),
+            format_signed(indicators[0]["alignment"]),
+            format_signed(indicators[-1]["alignment"]),
             format_signed(drift[TOTAL_DRIFT]),
             label_drift_cause(results, main_cause) if main_cause else "",
         )
         body.append(cells)
-    note = f"Means over runs. Drift is alignment {MINUS} the usual alignment of the country's posture."
-    return [TextTable(("Country", "Alignment", "Drift", "Main cause"), body, "", note)]
+    note = f"Means over runs. The gap is alignment {MINUS} the usual value of the country's posture."
+    return [TextTable(("Country", "Base year", "Alignment", "Gap", "Main cause of the gap"), body, "", note)]
 
 
 # --- Complete explanations -------------------------------------------------------------------------------------------
@@ -213,5 +237,5 @@ def build_drift_comparison(results: StudyResults, choice: DriftKey, other: Drift
     already_given = list_alignment_drift_notes(results, drift)
     notes = [note for note in list_alignment_drift_notes(results, differences) if note not in already_given]
     titles = [results.scenario_title(key[0], 20) for key in (choice, other)]
-    headers = ("Mean drift in alignment", *titles, "Difference")
+    headers = ("Gap from the usual alignment", *titles, "Difference")
     return [_build_cause_table("Difference in drift, by cause", headers, body, " ".join(notes))]

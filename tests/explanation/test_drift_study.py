@@ -10,7 +10,7 @@ import sim
 from sim.plotting.renderer import draw_figure_by_name
 from sim.schema.drift import DRIFT_CAUSES
 from sim.text.choices import build_explanation_sections, serialize_explanation
-from sim.text.drift import describe_country_drift, list_alignment_drift_notes
+from sim.text.drift import describe_alignment_change, describe_country_drift, list_alignment_drift_notes
 
 CHOICE = ("us_retreat", "JPN", 2029.5)
 
@@ -41,17 +41,30 @@ def test_indicators_separate_trust_from_reputation(study: sim.Explanation) -> No
     assert indicators.loc[2026, "reputation"] > 0.2
 
 
-def test_text_data_and_figure_name_the_main_cause(study: sim.Explanation) -> None:
+def test_text_data_and_figure_agree(study: sim.Explanation) -> None:
     sentences = describe_country_drift(study.material, CHOICE)
-    assert "further from the US" in sentences[0]
-    assert sentences[1].startswith("Away from the US: trust in the US (")
+    assert "below the usual value for its posture" in sentences[0]
+    assert sentences[1].startswith("Holding it below that value: trust in the US (")
 
     data = serialize_explanation(study.material)
     assert data["drift_answers"]["us_retreat"] == sentences
     assert len(data["drift_causes"]) == 2 * (len(DRIFT_CAUSES) + 1)
 
     (figure,) = draw_figure_by_name("drift", study.material).values()
-    assert any("main cause: trust in the US" in " ".join(text.get_text().split()) for text in figure.texts)
+    assert describe_alignment_change(study.material, CHOICE) in " ".join(figure.texts[0].get_text().split())
+
+
+@pytest.mark.parametrize(("orientation", "verb"), [(None, "rises"), (-1, "falls")])
+def test_stated_direction_is_that_of_the_change_in_alignment(orientation: int | None, verb: str) -> None:
+    """South Korea starts below the usual alignment of an ally, so it can rise and still be below it."""
+    sets = {} if orientation is None else {"government.orientation": orientation, "government.countries": ["KOR"]}
+    korea = sim.explain("status_quo", "Korea", 2032, replicates=40, sets=sets, until=2032)
+    before, after = korea.table("countries").query("country == 'KOR'").groupby("year")["alignment"].mean()[[2026, 2032]]
+    assert (after > before) == (verb == "rises")
+    title = " ".join(korea.figure("drift").texts[0].get_text().split())
+    for text in (title, " ".join(str(korea).split())):
+        assert f"{verb} from {before:.2f} in 2026 to {after:.2f} in 2032" in text
+        assert "below the usual value for its posture" in text
 
 
 @pytest.mark.parametrize(

@@ -15,15 +15,19 @@ from sim.schema.labels import fill_power_name_placeholders
 from sim.text.drift import (
     DRIFT_DECIMALS,
     MIN_SHOWN_DRIFT,
-    find_main_drift_cause,
+    describe_alignment_change,
+    describe_gap_from_usual_alignment,
     label_drift_cause,
     rank_drift_causes,
     read_mean_drift,
 )
 from sim.text.phrases import format_country_name
-from sim.utils.formatting import MINUS, format_fixed_decimals, format_signed, format_year
+from sim.utils.formatting import format_signed, format_year
 
-_SUBTITLE = f"Mean alignment {MINUS} its posture's usual value. Bars to the right are towards {{hub}}."
+_SUBTITLE = (
+    "Causes of the gap between mean alignment and the posture's usual value, not of the change over time. "
+    "Bars to the right mean closer to {hub} than usual."
+)
 
 
 def plot_drift_causes(results: StudyResults) -> dict[str, Figure]:
@@ -50,7 +54,7 @@ def _draw_drift_bars(
         source=results.format_source_note(),
         bands=list(labels.values()),
         series=[results.scenario_title(scenario, 20) for scenario in drift] if len(drift) > 1 else [""],
-        xlabel="Contribution to alignment (index points)",
+        xlabel="Gap from the usual alignment (index points)",
         label_length=22,
     )
     axes.axvline(0, color=MUTED_COLOUR, linewidth=0.9, zorder=1)
@@ -77,14 +81,9 @@ def _draw_drift_bar(axes: Axes, y: float, value: float, name: str, *, is_total: 
 
 
 def _format_drift_title(results: StudyResults, country: str, year: float, drift: Mapping[str, float]) -> str:
-    """State the direction and size of the drift under the first scenario, and its main cause."""
-    subject = f"In {format_year(year)} {format_country_name(results, country)}"
-    condition = f" ({results.scenario_title(results.scenarios[0], 20)})" if len(results.scenarios) > 1 else ""
-    main_cause = find_main_drift_cause(drift)
-    if main_cause is None:
-        return f"{subject} has the alignment that is usual for its posture{condition}"
-
-    total = drift[TOTAL_DRIFT]
-    direction = "towards {hub}" if total > 0 else "away from {hub}"
-    movement = f"{format_fixed_decimals(abs(total))} {fill_power_name_placeholders(direction, results.manifest.facts)}"
-    return f"{subject} has drifted {movement}{condition}; main cause: {label_drift_cause(results, main_cause)}"
+    """State the change of alignment under the first scenario, and the gap from the usual value that the bars show."""
+    scenario = results.scenarios[0]
+    change = describe_alignment_change(results, (scenario, country, year))
+    condition = f" ({results.scenario_title(scenario, 20)})" if len(results.scenarios) > 1 else ""
+    subject = f"The alignment of {format_country_name(results, country)}"
+    return f"{subject} {change}{condition}; that is {describe_gap_from_usual_alignment(drift)}"
