@@ -14,6 +14,7 @@ import numpy as np
 from matplotlib.artist import Artist
 from matplotlib.axes import Axes
 from matplotlib.figure import Figure
+from matplotlib.lines import Line2D
 from matplotlib.patches import Circle, Patch, Rectangle
 
 from sim.plotting.captioned_figure import SOURCE_ID, SUBTITLE_ID, TITLE_ID, CaptionedFigure
@@ -24,6 +25,7 @@ from sim.plotting.style import (
     FIGURE_WIDTH,
     MUTED_COLOUR,
     TEXT_COLOUR,
+    ScenarioStyle,
     choose_font_weight,
     count_wrapped_text_lines,
     format_tick,
@@ -53,6 +55,10 @@ _LABEL_CHAR_WIDTH = 0.085
 _LEGEND_CHAR_WIDTH = 0.067
 
 _LEGEND_HANDLE_WIDTH = 0.45
+_PATTERN_WIDTH = 0.4
+"""Additional width of a legend's handles if they must show a pattern of dashes."""
+_PATTERN_HANDLE_LENGTH = 4.6
+"""The whole length of such a handle, in font sizes."""
 _LEGEND_LINE_HEIGHT = 0.2
 _PANEL_TITLE_HEIGHT = 0.3
 _VALUE_AXIS_HEIGHT = 0.38
@@ -97,7 +103,9 @@ class FigureLayout:
         source = wrap_to_width(source, self.inner_width, _SOURCE_CHAR_WIDTH)
         handles = make_legend_handles(legend.items()) if isinstance(legend, Mapping) else legend
         labels = [str(handle.get_label()) for handle in handles]
-        n_legend_lines = _count_legend_lines(labels, self.inner_width)
+        has_patterns = any(isinstance(handle, _PatternedLegendLine) for handle in handles)
+        extra_handle_width = _PATTERN_WIDTH if has_patterns else 0.0
+        n_legend_lines = _count_legend_lines(labels, self.inner_width, _LEGEND_HANDLE_WIDTH + extra_handle_width)
         legend_height = _LEGEND_LINE_HEIGHT * n_legend_lines + 0.06 if labels else 0.0
 
         # Vertical positions are measured from the top edge.
@@ -124,6 +132,7 @@ class FigureLayout:
                 loc="upper left",
                 bbox_to_anchor=(left, self._to_figure_y(legend_top)),
                 ncols=math.ceil(len(labels) / n_legend_lines),
+                handlelength=_PATTERN_HANDLE_LENGTH if has_patterns else None,
             )
 
     def add_axes(self, top: float, height: float, left: float = 0.0, width: float | None = None) -> Axes:
@@ -155,9 +164,20 @@ def make_legend_handles(colours: Iterable[tuple[str, str]]) -> list[Artist]:
     return [Patch(facecolor=colour, label=label) for label, colour in colours]
 
 
-def _count_legend_lines(labels: Sequence[str], width: float) -> int:
+class _PatternedLegendLine(Line2D):
+    """A legend entry that needs a long handle, because only its dashes distinguish it from another."""
+
+
+def make_scenario_legend_line(label: str, style: ScenarioStyle, **properties: Any) -> Line2D:
+    """Create the legend entry for a scenario's line. `properties` override those of the style."""
+    line_class = _PatternedLegendLine if style.dashes else Line2D
+    defaults = {"color": style.colour, "linestyle": style.linestyle, "linewidth": 2.0}
+    return line_class([], [], label=label, **{**defaults, **properties})
+
+
+def _count_legend_lines(labels: Sequence[str], width: float, handle_width: float) -> int:
     """Estimate how many lines a legend needs. If it needs several, all columns are as wide as the longest entry."""
-    entry_widths = [len(label) * _LEGEND_CHAR_WIDTH + _LEGEND_HANDLE_WIDTH for label in labels]
+    entry_widths = [len(label) * _LEGEND_CHAR_WIDTH + handle_width for label in labels]
     if sum(entry_widths) <= width:
         return 1
     n_columns = max(1, int(width / max(entry_widths)))
@@ -340,9 +360,12 @@ def draw_horizontal_bar(
     tooltip: str,
     height: float = 0.17,
     interval: tuple[float, float] | None = None,
+    hatch: str = "",
 ) -> None:
-    """Draw a horizontal bar from `start` to `start + size`, with an optional error bar and tooltip."""
-    _add_shape(axes, Rectangle((start, y - height / 2), size, height, facecolor=colour, linewidth=0, zorder=2))
+    """Draw a horizontal bar from `start` to `start + size`, with an optional error bar, tooltip and white pattern."""
+    pattern: Any = {"hatch": hatch, "edgecolor": "white"} if hatch else {}
+    bar = Rectangle((start, y - height / 2), size, height, facecolor=colour, linewidth=0, zorder=2, **pattern)
+    _add_shape(axes, bar)
     if interval is not None:
         axes.plot(interval, (y, y), color=TEXT_COLOUR, linewidth=0.9, zorder=3)
     if tooltip:

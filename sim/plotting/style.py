@@ -5,7 +5,7 @@ from __future__ import annotations
 import textwrap
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
-from typing import Any
+from typing import Any, NamedTuple
 
 import matplotlib as mpl
 
@@ -22,6 +22,11 @@ LOSS_COLOUR = "#d55e00"
 
 SCENARIO_COLOURS = ("#4a4e54", "#0072b2", "#d55e00", "#cc79a7", "#009e73", "#e6b800", "#56b4e9", "#7a4fa3")
 """Colours of a study's scenarios, in order. The baseline is grey."""
+
+_DOT = (1.0, 1.0)
+_DASH = (4.0, 1.2)
+_MARKERS = "os^DvP*X<>"
+_HATCHES = ("", "////", "....", "xxxx", "||||", "\\\\\\\\", "----", "++++", "oo", "**")
 
 SEVERITY_COLOURS: Mapping[str, str] = {"minor": "#f6d58a", "serious": "#e69f00", "war": "#a8361a"}
 
@@ -94,9 +99,43 @@ def use_figure_style() -> Iterator[None]:
 # --- Colours ---
 
 
+class ScenarioStyle(NamedTuple):
+    """How a scenario is drawn. Once the colours are used up, they are repeated with patterns.
+
+    Attributes:
+        colour: A hex colour.
+        dashes: Lengths of the dashes and gaps of its line, in line widths. Empty for a solid line.
+        marker: Matplotlib's name of the shape of its points.
+        hatch: Matplotlib's pattern for its bars. Empty for a plain bar.
+    """
+
+    colour: str
+    dashes: tuple[float, ...]
+    marker: str
+    hatch: str
+
+    @property
+    def linestyle(self) -> Any:
+        """The dashes as Matplotlib takes them."""
+        return (0, self.dashes) if self.dashes else "solid"
+
+
+def scenario_style(position: int) -> ScenarioStyle:
+    """Return the style of the scenario at a position in the study. No two positions have the same line."""
+    if position < len(SCENARIO_COLOURS):
+        return ScenarioStyle(SCENARIO_COLOURS[position], (), _MARKERS[0], _HATCHES[0])
+    colours = SCENARIO_COLOURS[1:]  # grey is reserved for the baseline
+    repetition, index = divmod(position - 1, len(colours))
+    # Dots, then dashes, then dashes with one more dot between them each time.
+    dashes = _DOT if repetition == 1 else _DASH + _DOT * (repetition - 2)
+    return ScenarioStyle(
+        colours[index], dashes, _MARKERS[repetition % len(_MARKERS)], _HATCHES[repetition % len(_HATCHES)]
+    )
+
+
 def scenario_colour(position: int) -> str:
-    """Return the colour of the scenario at a position in the study."""
-    return SCENARIO_COLOURS[position % len(SCENARIO_COLOURS)]
+    """Return the colour of the scenario at a position in the study. See `scenario_style` for many scenarios."""
+    return scenario_style(position).colour
 
 
 def diverging_gain_loss_colour(gain: float) -> str:

@@ -17,7 +17,7 @@ from sim.plotting.figures.alignment import (
     find_value_limits,
 )
 from sim.plotting.quantities import ALIGNMENT
-from sim.plotting.style import format_tick, scenario_colour
+from sim.plotting.style import format_tick, scenario_style
 from sim.reports.templating import REPORT_PACKAGE, render_template
 from sim.text.changes import is_before_after
 from sim.text.overview.heading import label_compared_scenarios
@@ -33,6 +33,9 @@ _PANELS_PER_SCALE = 4
 """Panels share their scale in groups that fill one row of a wide page, or two rows of a phone."""
 
 _MAX_SCENARIOS_WITH_BANDS = 2
+
+_LINE_WIDTH = 2
+"""Approximate width of a line in pixels, by which its dashes are scaled."""
 
 
 class AlignmentLine(NamedTuple):
@@ -83,7 +86,8 @@ def render_alignment_chart(results: StudyResults, paths: Paths) -> Markup:
     else:
         labels = [results.scenario_title(scenario) for scenario in results.scenarios]
     # As in the figure, a single scenario does not take the baseline's grey.
-    first_colour = 0 if len(labels) > 1 else 1
+    first_position = 0 if len(labels) > 1 else 1
+    styles = [scenario_style(first_position + index) for index in range(len(labels))]
     return render_template(
         REPORT_PACKAGE,
         "alignment.html.j2",
@@ -92,7 +96,8 @@ def render_alignment_chart(results: StudyResults, paths: Paths) -> Markup:
         first_year=int(results.years[0]),
         last_year=results.last_year,
         labels=labels,
-        colours=[scenario_colour(first_colour + index) for index in range(len(labels))],
+        colours=[style.colour for style in styles],
+        dashes=[" ".join(f"{_LINE_WIDTH * length:g}" for length in style.dashes) for style in styles],
         has_bands=has_bands,
         panels=panels,
         n_countries=len(paths),

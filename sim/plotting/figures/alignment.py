@@ -13,17 +13,22 @@ import numpy as np
 from matplotlib.artist import Artist
 from matplotlib.axes import Axes
 from matplotlib.figure import Figure
-from matplotlib.lines import Line2D
 from matplotlib.patches import Patch
 from matplotlib.ticker import MaxNLocator
 
 from sim.analysis.results import StudyResults
 from sim.errors import InputError
-from sim.plotting.charts import FigureLayout, add_text_annotation, format_year_axis, set_subplot_title
+from sim.plotting.charts import (
+    FigureLayout,
+    add_text_annotation,
+    format_year_axis,
+    make_scenario_legend_line,
+    set_subplot_title,
+)
 from sim.plotting.figures.comparison import describe_compared_scenarios
 from sim.plotting.options import DPI
 from sim.plotting.quantities import ALIGNMENT, YearlyQuantity, find_yearly_quantity
-from sim.plotting.style import GRID_COLOUR, format_tick, scenario_colour
+from sim.plotting.style import GRID_COLOUR, SCENARIO_COLOURS, format_tick, scenario_colour, scenario_style
 from sim.plotting.tooltips import add_point_tooltips
 from sim.text.phrases import format_country_name, is_significant_row
 from sim.utils.formatting import format_count, format_fixed_decimals, format_year, join_words
@@ -101,7 +106,10 @@ def plot_alignment_over_time(
     scopes = list(paths)
     for row in range(n_rows):
         row_scopes = scopes[row * n_columns : (row + 1) * n_columns]
-        limits = find_value_limits(quantity, [path for scope in row_scopes for path in paths[scope].values()])
+        drawn = [path for scope in row_scopes for path in paths[scope].values()]
+        if not _has_bands(results):
+            drawn = [path.assign(low=path["mean"], high=path["mean"]) for path in drawn]
+        limits = find_value_limits(quantity, drawn)
         for column, scope in enumerate(row_scopes):
             left = _LEFT_MARGIN + column * column_width
             axes = layout.add_axes(row * row_height + _ABOVE_PANEL, panel_height, left, column_width - _END_LABEL_WIDTH)
@@ -226,7 +234,9 @@ def _build_legend(results: StudyResults, quantity: YearlyQuantity) -> list[Artis
     handles: list[Artist] = []
     for index, scenario in enumerate(results.scenarios):
         label = f"{results.scenario_title(scenario, _MAX_LEGEND_LABEL_LENGTH)}, mean"
-        handles.append(Line2D([], [], label=label, **_get_line_style(results, index)))
+        handles.append(make_scenario_legend_line(label, scenario_style(index), **_get_line_style(results, index)))
+    if not _has_bands(results):
+        return handles
     band = "90% CI" if quantity.is_share_of_runs else "Middle 90% of runs"
     if len(results.scenarios) == 2:
         band += " (grey: baseline)"
@@ -243,7 +253,13 @@ def _get_line_style(results: StudyResults, index: int) -> dict[str, Any]:
         return {"color": scenario_colour(1), "linewidth": 2.0}
     if index == 0:
         return {"color": scenario_colour(0), "linewidth": 1.3, "linestyle": (0, (2.5, 1.5)), "zorder": 3}
-    return {"color": scenario_colour(index), "linewidth": 2.0}
+    style = scenario_style(index)
+    return {"color": style.colour, "linewidth": 2.0, "linestyle": style.linestyle}
+
+
+def _has_bands(results: StudyResults) -> bool:
+    """Return whether bands are drawn. Those of scenarios that share a colour could not be told apart."""
+    return len(results.scenarios) <= len(SCENARIO_COLOURS)
 
 
 def _draw_scenario_paths(
@@ -253,7 +269,8 @@ def _draw_scenario_paths(
     for index, (scenario, path) in enumerate(paths.items()):
         years, means, lows, highs = (path[column].to_numpy() for column in ("year", "mean", "low", "high"))
         style = _get_line_style(results, index)
-        axes.fill_between(years, lows, highs, color=style["color"], alpha=_BAND_OPACITY, linewidth=0)
+        if _has_bands(results):
+            axes.fill_between(years, lows, highs, color=style["color"], alpha=_BAND_OPACITY, linewidth=0)
         axes.plot(years, means, **style)
         subject = f"{name}, {results.scenario_title(scenario)}"
         tooltips = [

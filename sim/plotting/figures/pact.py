@@ -1,6 +1,6 @@
-"""The `votes` and `pact` figures: who would sign a pact, and how often it is in force.
+"""The `votes` and `pact` figures: who is willing to sign a pact, and how often it is in force.
 
-A "vote" is a row of the `pact_votes` table: how often one country signs, and what signing is worth to it.
+A "vote" is a row of the `pact_votes` table: how often one country is willing to sign, and what signing is worth to it.
 """
 
 from __future__ import annotations
@@ -23,8 +23,9 @@ from sim.plotting.charts import (
     format_year_axis,
     label_and_shade_chart_rows,
     make_legend_handles,
+    make_scenario_legend_line,
 )
-from sim.plotting.style import MUTED_COLOUR, TEXT_COLOUR, scenario_colour
+from sim.plotting.style import MUTED_COLOUR, TEXT_COLOUR, ScenarioStyle, scenario_style
 from sim.schema.tables import PACT_TERMS, REFUSAL_THRESHOLD
 from sim.text.pacts import describe_refusal_reason
 from sim.text.phrases import format_country_name, format_first_decade_end, format_run_share
@@ -158,9 +159,9 @@ def select_utility_term_colours(votes: Sequence[Row]) -> Mapping[str, str]:
 
 
 def describe_country_signing_frequency(results: StudyResults, vote: Row) -> str:
-    """Say in how many worlds a country signs, or in how many it refuses and why."""
+    """Say in how many worlds a country is willing to sign, or in how many it refuses and why."""
     if vote["signs"] >= REFUSAL_THRESHOLD:
-        return f"signs in {format_run_share(vote['signs'])}"
+        return f"willing to sign in {format_run_share(vote['signs'])}"
     reason = describe_refusal_reason(results, vote, most=1)
     return f"refuses in {format_run_share(1 - vote['signs'])}, because {reason}"
 
@@ -177,7 +178,7 @@ def format_pact_votes_title(results: StudyResults, scenario: str, votes: Sequenc
         else:
             clauses.append(f"{country} refuses the first offer in {format_run_share(1 - vote['signs'])}")
     if not clauses:
-        clauses.append(f"every invited country signs in over {format_run_share(1 - _MIN_NAMED_REFUSAL)}")
+        clauses.append(f"every invited country is willing to sign in over {format_run_share(1 - _MIN_NAMED_REFUSAL)}")
     return f"{results.scenario_title(scenario)}: {join_words(clauses)}"
 
 
@@ -195,8 +196,8 @@ def plot_pact_probability_over_time(results: StudyResults) -> dict[str, Figure]:
     likeliest = max(scenarios, key=lambda scenario: shares[scenario].mean())
     marked_scenarios = scenarios if len(scenarios) == 2 else [likeliest]
     marked = {scenario: _get_decade_and_final_pact_shares(results, scenario) for scenario in marked_scenarios}
-    colours = {scenario: scenario_colour(results.scenarios.index(scenario)) for scenario in scenarios}
-    legend = make_legend_handles((results.scenario_title(scenario), colour) for scenario, colour in colours.items())
+    styles = {scenario: scenario_style(results.scenarios.index(scenario)) for scenario in scenarios}
+    legend = [make_scenario_legend_line(results.scenario_title(scenario), style) for scenario, style in styles.items()]
 
     layout = FigureLayout(
         title=_format_pact_title(results, marked),
@@ -207,11 +208,11 @@ def plot_pact_probability_over_time(results: StudyResults) -> dict[str, Figure]:
     )
     axes = layout.add_axes(0.25, _CURVE_HEIGHT, 0.5, layout.inner_width - 0.7)
     highest = 0.05
-    for scenario, colour in colours.items():
-        highest = max(highest, _draw_pact_probability_curve(axes, results, scenario, colour))
+    for scenario, style in styles.items():
+        highest = max(highest, _draw_pact_probability_curve(axes, results, scenario, style))
     y_max = min(1.02, highest * 1.12)
     for year in marked[likeliest]:
-        _mark_pact_shares(axes, year, [(shares[year], colours[name]) for name, shares in marked.items()], y_max)
+        _mark_pact_shares(axes, year, [(shares[year], styles[name].colour) for name, shares in marked.items()], y_max)
     axes.set_ylim(0, 100 * y_max)
     format_value_axis(axes)
     format_year_axis(axes, results.years)
@@ -233,7 +234,7 @@ def _mark_pact_shares(axes: Axes, year: float, points: Sequence[tuple[float, str
         add_text_annotation(axes, format_percent(share), point, offset, **style)
 
 
-def _draw_pact_probability_curve(axes: Axes, results: StudyResults, scenario: str, colour: str) -> float:
+def _draw_pact_probability_curve(axes: Axes, results: StudyResults, scenario: str, style: ScenarioStyle) -> float:
     """Draw one scenario's curve in per cent, and return the highest share that its interval reaches."""
     path = results.path_frame(scenario, _IN_FORCE_PATH).sort_values("year")
     years = path["year"].to_numpy(dtype=float)
@@ -245,7 +246,9 @@ def _draw_pact_probability_curve(axes: Axes, results: StudyResults, scenario: st
     for year, share, low, high in zip(years.tolist(), shares, lows, highs, strict=True):
         value = f"{format_percent(share)} ({format_percent(low)} to {format_percent(high)})"
         tooltips.append(f"{results.scenario_title(scenario)}, {format_year(year)}: {value}")
-    draw_line_with_interval(axes, years, 100 * shares, colour, tooltips, (100 * lows, 100 * highs))
+    draw_line_with_interval(
+        axes, years, 100 * shares, style.colour, tooltips, (100 * lows, 100 * highs), linestyle=style.linestyle
+    )
     return float(highs.max())
 
 

@@ -10,6 +10,7 @@ import pandas as pd
 from matplotlib.artist import Artist
 from matplotlib.axes import Axes
 from matplotlib.figure import Figure
+from matplotlib.patches import Patch
 from matplotlib.ticker import MaxNLocator
 
 from sim.analysis.results import Row, StudyResults, dataframe_to_dicts
@@ -18,7 +19,7 @@ from sim.plotting.charts import (
     draw_horizontal_bar,
     draw_line_with_interval,
     format_value_axis,
-    make_legend_handles,
+    make_scenario_legend_line,
 )
 from sim.plotting.figures.panels import (
     BAR_LABEL_WIDTH,
@@ -35,8 +36,9 @@ from sim.plotting.figures.panels import (
 from sim.plotting.figures.sweep_heatmaps import has_heatmap
 from sim.plotting.style import (
     TEXT_COLOUR,
+    ScenarioStyle,
     count_wrapped_text_lines,
-    scenario_colour,
+    scenario_style,
     wrap_label,
 )
 from sim.scenario.description import label_parameter_in_sentence, label_parameter_with_unit
@@ -80,7 +82,7 @@ def plot_largest_sweep_effects(results: StudyResults) -> dict[str, Figure]:
         panel_titles=select_top_outcome_labels(results, effects),
         left=BAR_LABEL_WIDTH,
         height=max(map(len, effects.values())) * row_height,
-        legend=_build_scenario_legend(results, results.scenarios),
+        legend=_build_bar_legend(results),
     )
     for name, axes in panels.items():
         _draw_effect_bars(axes, results, results.outcomes[name], effects[name], names)
@@ -113,6 +115,7 @@ def _draw_effect_bars(
     for position, (number, rows) in enumerate(effects.items()):
         for row in rows:
             scenario = row["scenario"]
+            style = _get_series_style(results, scenario)
             quantity = outcome.label
             if len(results.scenarios) > 1:
                 quantity += f", {results.scenario_title(scenario)}"
@@ -124,7 +127,8 @@ def _draw_effect_bars(
                 y=position + 0.5 + _get_scenario_dodge_offset(results, scenario) * slot_height,
                 start=0,
                 size=factor * row["difference"],
-                colour=_get_series_colour(results, scenario),
+                colour=style.colour,
+                hatch=style.hatch,
                 tooltip=f"{quantity}, {cause}: {change} ({interval})",
                 height=0.86 * slot_height,
                 interval=(factor * row["ci_low"], factor * row["ci_high"]),
@@ -221,7 +225,7 @@ def _draw_response_panels(results: StudyResults, responses: Sequence[_SweepRespo
         height=height,
         left=0.55 + 0.145 * max(map(count_wrapped_text_lines, y_labels)),
         below=0.45 + 0.145 * max(map(count_wrapped_text_lines, x_labels)),
-        legend=_build_scenario_legend(results, drawn_scenarios),
+        legend=_build_line_legend(results, drawn_scenarios),
     )
     for axes, response, x_label, y_label in zip(panels, responses, x_labels, y_labels, strict=True):
         outcome = response.outcome.outcome
@@ -250,15 +254,14 @@ def _draw_response_curve(
     factor, _ = get_axis_multiplier_and_unit(outcome)
     mean = factor * rows["mean"]
     interval_ends = (factor * rows["ci_low"], factor * rows["ci_high"])
-    colour = _get_series_colour(results, scenario)
+    style = _get_series_style(results, scenario)
     if categorical:
-        x = rows["level"] - 1 + 0.12 * _get_scenario_dodge_offset(results, scenario)
-        axes.vlines(x, *interval_ends, color=colour, linewidth=1.2)
-        draw_line_with_interval(axes, x, mean, colour, tooltips, linewidth=0, marker="o", markersize=4)
+        x = rows["level"] - 1 + min(0.12, 0.8 / len(results.scenarios)) * _get_scenario_dodge_offset(results, scenario)
+        axes.vlines(x, *interval_ends, color=style.colour, linewidth=1.2)
+        draw_line_with_interval(axes, x, mean, style.colour, tooltips, linewidth=0, marker=style.marker, markersize=4)
     else:
-        draw_line_with_interval(
-            axes, rows["middle"], mean, colour, tooltips, interval_ends, linewidth=1.6, marker="o", markersize=2.5
-        )
+        line = {"linewidth": 1.6, "linestyle": style.linestyle, "marker": style.marker, "markersize": 2.5}
+        draw_line_with_interval(axes, rows["middle"], mean, style.colour, tooltips, interval_ends, **line)
 
 
 def _format_response_y_axis(axes: Axes, outcome: Outcome, label: str, rows: pd.DataFrame) -> None:
@@ -315,20 +318,30 @@ def _format_response_title(
 # --- Scenarios as series ---
 
 
-def _build_scenario_legend(results: StudyResults, drawn: Collection[str]) -> list[Artist]:
-    """Return a legend of the scenarios that are drawn, or no entries if the sweep has only one."""
+def _build_bar_legend(results: StudyResults) -> list[Artist]:
+    """Return a legend of the scenarios' bars, or no entries if the sweep has only one scenario."""
+    handles: list[Artist] = []
+    for scenario in results.scenarios:
+        style = _get_series_style(results, scenario)
+        label = results.scenario_title(scenario)
+        handles.append(Patch(facecolor=style.colour, edgecolor="white", linewidth=0, hatch=style.hatch, label=label))
+    return handles if len(handles) > 1 else []
+
+
+def _build_line_legend(results: StudyResults, drawn: Collection[str]) -> list[Artist]:
+    """Return a legend of the lines that are drawn, or no entries if the sweep has only one scenario."""
     if len(results.scenarios) == 1:
         return []
-    return make_legend_handles(
-        (results.scenario_title(scenario), _get_series_colour(results, scenario))
-        for scenario in results.scenarios
-        if scenario in drawn
-    )
+    styles = {scenario: _get_series_style(results, scenario) for scenario in results.scenarios if scenario in drawn}
+    return [
+        make_scenario_legend_line(results.scenario_title(scenario), style, marker=style.marker, markersize=5)
+        for scenario, style in styles.items()
+    ]
 
 
-def _get_series_colour(results: StudyResults, scenario: str) -> str:
-    """Return a scenario's colour. A single scenario is blue instead of the baseline's grey."""
-    return scenario_colour(results.scenarios.index(scenario) if len(results.scenarios) > 1 else 1)
+def _get_series_style(results: StudyResults, scenario: str) -> ScenarioStyle:
+    """Return a scenario's style. A single scenario is blue instead of the baseline's grey."""
+    return scenario_style(results.scenarios.index(scenario) if len(results.scenarios) > 1 else 1)
 
 
 def _get_scenario_dodge_offset(results: StudyResults, scenario: str) -> float:
