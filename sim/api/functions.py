@@ -131,7 +131,7 @@ def explain(
     Args:
         scenario: A scenario in any form that `run` accepts.
         country: Country code or name. If it is the only positional argument, the scenario is `asian_nato`.
-        year: Year of the choice. By default, the last year.
+        year: Year of the choice. By default, the year in which the country is offered a pact, or else the last.
         against: A second scenario to compare with.
         replicates: Number of runs; by default 200.
         worlds: Another name for `replicates`.

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from functools import partial
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from sim.errors import InputError
 from sim.evidence.loader import Evidence
@@ -17,6 +17,7 @@ from sim.policy.builtin import registry
 from sim.scenario.description import build_great_power_metadata
 from sim.scenario.loader import override_resolved_scenario
 from sim.scenario.models import Scenario
+from sim.scenario.short_paths import expand_short_path
 from sim.schema.labels import fill_power_name_placeholders
 from sim.utils.formatting import add_article_to_country_name
 
@@ -98,15 +99,22 @@ def iter_interventions_for_country(
     powers = build_great_power_metadata(context.evidence)
     resolved = context.scenario.resolved()
     for intervention in candidates:
+        overrides = tuple(_shorten_override(text, context.evidence, resolved) for text in intervention.overrides)
         try:
-            changed = override_resolved_scenario(resolved, intervention.overrides, context.evidence)
+            changed = override_resolved_scenario(resolved, overrides, context.evidence)
         except InputError:  # for example, the offer of a treaty that the scenario has ended for good
             continue
         if changed != context.scenario:
-            yield (
-                intervention._replace(description=fill_power_name_placeholders(intervention.description, powers)),
-                changed,
-            )
+            description = fill_power_name_placeholders(intervention.description, powers)
+            yield CounterfactualIntervention(intervention.name, description, overrides), changed
+
+
+def _shorten_override(override: str, evidence: Evidence, resolved: Mapping[str, Any]) -> str:
+    """Spell an override as the manual does, such as `pact.quorum=2`, unless the short path would mean another entry."""
+    path, _, value = override.partition("=")
+    _, _, short_path = path.partition(".")
+    is_equivalent = expand_short_path(short_path, evidence, resolved["policies"]) == path
+    return f"{short_path}={value}" if is_equivalent else override
 
 
 def describe_domestic_objection(context: ChoiceExplanationContext, part: str) -> str:

@@ -264,8 +264,9 @@ def list_alternative_pact_terms(scenario: Scenario, excluded: str, evidence: Evi
         return {}
     path, pact = pact_policy
 
-    def set_quorum(quorum: int) -> tuple[str, str]:
-        return f"{path}.quorum={quorum}", f"{path}.minimum={min(pact.minimum, quorum)}"
+    def set_quorum(quorum: int) -> tuple[str, ...]:
+        lower_minimum = [f"{path}.minimum={quorum}"] if pact.minimum > quorum else []
+        return f"{path}.quorum={quorum}", *lower_minimum
 
     alternatives: dict[str, tuple[str, ...]] = {}
     if pact.needed > 2:

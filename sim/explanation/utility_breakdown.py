@@ -22,6 +22,7 @@ from sim.model.numerics import Flags, Floats, Ints, select_by_posture
 from sim.model.offers import find_invited_countries, mask_postures_open_without_offer
 from sim.model.phases import choose_postures, iter_year_phases, record_year
 from sim.scenario.models import describe_year_outside_horizon
+from sim.scenario.schedule import apply_policies_to_neutral_levers, build_time_grid
 from sim.simulation.batches import split_into_batches
 from sim.simulation.factory import ModelFactory, PerWorldOverrides, WorldIds
 from sim.simulation.request import RunRequest
@@ -105,7 +106,7 @@ def validate_and_fill_explain_request(request: RunRequest, evidence: Evidence) -
     """Validate the country and the year of a request, and fill in the default year and number of worlds."""
     scenario = request.scenarios[0]
     codes = scenario.include or tuple(evidence.countries)
-    year = float(scenario.end if request.year is None else request.year)
+    year = _choose_default_year(request, evidence) if request.year is None else float(request.year)
 
     problems = []
     if request.country not in (ALL_COUNTRIES, *codes):
@@ -116,6 +117,20 @@ def validate_and_fill_explain_request(request: RunRequest, evidence: Evidence) -
     if problems:
         raise InputError(problems)
     return replace(request, year=year, worlds=request.worlds or DEFAULT_EXPLANATION_WORLDS)
+
+
+def _choose_default_year(request: RunRequest, evidence: Evidence) -> float:
+    """Return the time at which the country is first offered a pact that it may refuse, or else the last year."""
+    for scenario in request.scenarios:
+        grid = build_time_grid(evidence, scenario)
+        if request.country not in grid.countries:
+            continue
+        levers = apply_policies_to_neutral_levers(scenario.policies, grid)
+        # Countries make no choice in the first step.
+        offer_times = grid.starts[1:][levers.pact_invited[1:, grid.countries.index(request.country)]]
+        if len(offer_times) and levers.pact is not None and not levers.pact.in_force:
+            return float(offer_times[0])
+    return float(request.scenarios[0].end)
 
 
 def find_step_of_requested_year(factory: ModelFactory, request: RunRequest) -> int:

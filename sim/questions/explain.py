@@ -53,7 +53,10 @@ def explain_country_choice(
         ),
     ] = None,
     year: Annotated[
-        float | None, make_cli_value_option("--year", "Y", "Year of the choice. [default: last year]")
+        float | None,
+        make_cli_value_option(
+            "--year", "Y", "Year of the choice. [default: when the country is offered a pact, or else the last]"
+        ),
     ] = None,
     against: Annotated[
         str | None,

@@ -16,6 +16,7 @@ from sim.text.drift import (
     build_drift_comparison,
     describe_country_drift,
 )
+from sim.text.overview.pact import find_offered_pact, find_year_of_offer
 from sim.text.pacts import describe_domestic_obstacles, format_payment_as_gdp_share
 from sim.text.phrases import MIN_REPORTED_EFFECT, format_country_name, format_run_share
 from sim.utils.formatting import (
@@ -463,7 +464,19 @@ def build_explanation_sections(results: StudyResults) -> list[tuple[str, Sequenc
             *build_drift_comparison(results, first, other),
         ]
         comparisons.append((f"Under {results.scenario_title(other[0])}", blocks))
-    return [(title, build_choice_explanation(results, first)), *comparisons]
+    year_note = [_describe_explained_year(results, first), ""]
+    return [(title, [year_note, *build_choice_explanation(results, first)]), *comparisons]
+
+
+def _describe_explained_year(results: StudyResults, choice: ChoiceKey) -> str:
+    """Say what is special about the explained year, if anything, and how to choose another."""
+    _, country, year = choice
+    advice = "For another year, use --year (year= in Python)."
+    for scenario in results.scenarios:
+        pact = find_offered_pact(results, scenario)
+        if pact and country in pact["invited"] and find_year_of_offer(results, scenario) == int(year):
+            return f"{int(year)} is the year of the offer. {advice}"
+    return advice
 
 
 def serialize_explanation(results: StudyResults) -> dict[str, Any]:

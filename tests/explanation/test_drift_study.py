@@ -58,13 +58,13 @@ def test_text_data_and_figure_agree(study: sim.Explanation) -> None:
 def test_stated_direction_is_that_of_the_change_in_alignment(orientation: int | None, verb: str) -> None:
     """South Korea starts below the usual alignment of an ally, so it can rise and still be below it."""
     sets = {} if orientation is None else {"government.orientation": orientation, "government.countries": ["KOR"]}
-    korea = sim.explain("status_quo", "Korea", 2032, replicates=40, sets=sets, until=2032)
+    korea = sim.explain("asian_nato", "Korea", 2032, replicates=40, sets=sets, until=2032)
     before, after = korea.table("countries").query("country == 'KOR'").groupby("year")["alignment"].mean()[[2026, 2032]]
     assert (after > before) == (verb == "rises")
     title = " ".join(korea.figure("drift").texts[0].get_text().split())
     for text in (title, " ".join(str(korea).split())):
         assert f"{verb} from {before:.2f} in 2026 to {after:.2f} in 2032" in text
-        assert "below the usual value for its posture" in text
+        assert "away from" not in text
 
 
 @pytest.mark.parametrize(

@@ -166,9 +166,9 @@ def test_existing_policies_are_changed_rather_than_duplicated(factory: MakeFacto
             intervention.name: intervention.overrides for intervention, _ in iter_interventions_for_country(context)
         }
 
-    assert get_overrides("us_retreat", "JPN")["forces"] == ("policies.commitment.change=0.25",)
-    assert get_overrides("status_quo", "JPN")["forces"] == ("policies.commitment.change=0.25",)
-    assert get_overrides("burden_demands", "JPN")["demand"] == ("policies.japan.target=3.5",)
+    assert get_overrides("us_retreat", "JPN")["forces"] == ("commitment.change=0.25",)
+    assert get_overrides("status_quo", "JPN")["forces"] == ("commitment.change=0.25",)
+    assert get_overrides("burden_demands", "JPN")["demand"] == ("japan.target=3.5",)
     (override,) = get_overrides("burden_demands", "KOR")["demand"]
     assert override.startswith("policies.burden_demand_KOR={")  # the existing policies are for other countries
 
@@ -184,7 +184,7 @@ def test_comparison_has_interventions_for_countries_that_refuse(factory: MakeFac
     assert set(flips.index) == set(signs.index[signs < REFUSAL_THRESHOLD])
     assert (flips["level_a"] == signs[flips.index]).all()
     assert set(flips["scenario"]) == set(tables["politics"]["scenario"]) == {"asian_nato"}
-    assert not flips["sets"].str.contains("policies.pact").any()  # `pact_changes` covers other terms
+    assert not flips["sets"].str.contains("pact.", regex=False).any()  # `pact_changes` covers other terms
 
 
 def test_parts_of_domestic_politics_add_up_and_are_named(factory: MakeFactory, pact: Tables) -> None:
