@@ -297,7 +297,7 @@ def describe_pact_status(state: ClassroomGameState) -> str:
     if pending:
         return f"Signed: {_join_country_names(state, pending)}. Now their parliaments have to approve."
     ready = _find_willing_signers(state)
-    progress = f"Ready to sign: {_join_country_names(state, ready)}." if ready else "Nobody has signed yet."
+    progress = f"Willing to sign: {_join_country_names(state, ready)}." if ready else "Nobody has signed yet."
     return f"{progress} The pact needs {state.deck.quorum} of {len(state.deck.countries)}."
 
 
@@ -348,7 +348,7 @@ def describe_player_action_last_round(state: ClassroomGameState, seat: str) -> t
     """Return a seat's action in the last round and the reason, which is empty unless the model chose the action."""
     stance = state.stance[seat]
     if stance != "pact" and seat in _find_willing_signers(state):
-        return "is ready to sign, but too few others are", ""
+        return "is willing to sign, but too few others are", ""
 
     if play := state.plays.get(seat):
         if play.succeeds and (stance == "pact" or not play.card.needs_partner):

@@ -55,7 +55,7 @@ CORE_FIGURES = (
     FigureSpec(
         "votes",
         "sim.plotting.figures.pact:plot_pact_signing_utility",
-        "who would sign a pact on offer, and why others refuse",
+        "who is willing to sign a pact on offer, and why others refuse",
     ),
     FigureSpec(
         "pact",

@@ -60,7 +60,7 @@ RUN_TABLES = _index_by_name(
         YEAR,
         COUNTRY,
         POSTURE,
-        define_boolean_column("signed", "has signed the pact on offer or in force"),
+        define_boolean_column("signed", "has signed the pact, which requires that enough others are willing too"),
         define_boolean_column("member", "is a member of the pact"),
         define_required_float_column(
             "side", "side taken: -1 with the challenger, +1 with the hub", "signed_share", -1, 1
@@ -312,7 +312,7 @@ RUN_TABLES = _index_by_name(
         ),
         define_required_float_column(
             "level_a",
-            "share of runs in which it has or would sign that, as things are",
+            "share of runs in which it has or is willing to sign that, as things are",
             "share",
             0,
             1,
@@ -688,7 +688,7 @@ PACT_TERMS = ("security", "yielding", "trade", "market", "demands", "home")
 """Utility terms that add up to the value of signing a pact."""
 
 REFUSAL_THRESHOLD = 0.5
-"""A country is said to refuse a pact if it would sign in less than this share of worlds."""
+"""A country is said to refuse a pact if it is willing to sign in less than this share of worlds."""
 
 PACT_TABLES = _index_by_name(
     define_table(
@@ -698,7 +698,7 @@ PACT_TABLES = _index_by_name(
         "scenario country",
         SCENARIO,
         COUNTRY,
-        define_fraction_column("signs", "share of runs in which it would sign at first"),
+        define_fraction_column("signs", "share of runs in which it is willing to sign at the first offer"),
         define_fraction_column(
             "joins",
             "share of runs in which it is a member after ten years (at the end, if the run is shorter or "
@@ -725,19 +725,19 @@ PACT_TABLES = _index_by_name(
             "home", "part of that: politics, constitution, mistrust of members, tradition", "percent_of_gdp_signed"
         ),
         define_float_column(
-            "payment", "median payment that would make it sign, where it refuses", "percent_of_gdp_signed", 0
+            "payment", "median payment that would make it willing to sign, where it refuses", "percent_of_gdp_signed", 0
         ),
         WORLDS,
     ),
     define_table(
         "pact_changes",
-        "on which terms the pact would form, and who would sign it",
+        "on which terms the pact would form, and who is willing to sign it",
         "scenario change country",
         SCENARIO,
         define_text_column("change", "what differs from the offer"),
         define_text_column("country", "ISO code of the country; 'all': the pact"),
         define_fraction_column(
-            "signs", "share of runs in which it would sign at first; of the pact, in which enough would"
+            "signs", "share of runs in which it is willing to sign at first; of the pact, in which enough signed"
         ),
         define_fraction_column(
             "joins",

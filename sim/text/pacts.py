@@ -36,7 +36,7 @@ from sim.utils.messages import Message, join_clauses_with_and, join_list, make_s
 from sim.utils.statistics import wilson_interval
 
 NEAR_CERTAIN = 0.95
-"""Share of runs from which an event counts as nearly certain, so that a country "would sign"."""
+"""Share of runs from which an event counts as nearly certain, such as a country's willingness to sign."""
 
 UNDECIDED_MARGIN = 0.1
 """A country whose probability of signing is at most this far from one half could go either way."""
@@ -267,25 +267,27 @@ _REFUSAL_REASONS = translatable(
 
 
 def _describe_willing_signers(results: StudyResults, votes: Sequence[Row]) -> list[str]:
-    """Name the countries that nearly always sign. Those with the same percentage share a sentence."""
+    """Name the countries that are nearly always willing to sign. Those with the same percentage share a sentence."""
     countries_by_share: dict[str, list[str]] = {}
     for vote in sorted(votes, key=lambda vote: float(vote["signs"])):
         if vote["signs"] >= NEAR_CERTAIN:
             country = format_country_name(results, vote["country"])
             countries_by_share.setdefault(format_run_share(vote["signs"]), []).append(country)
     return [
-        make_sentence(Message("{countries} would sign in {runs}", countries=join_list(countries), runs=runs))
+        make_sentence(
+            Message("{countries} would be willing to sign in {runs}", countries=join_list(countries), runs=runs)
+        )
         for runs, countries in countries_by_share.items()
     ]
 
 
 def _describe_country_pact_vote(results: StudyResults, vote: Row) -> str:
-    """Say how often a country signs a pact at first or, unless it usually signs, how often it refuses and why."""
+    """Say how often a country is willing to sign at first or, unless it usually is, how often it refuses and why."""
     country = format_country_name(results, vote["country"])
     lead = round(vote["signs"] - REFUSAL_THRESHOLD, 9)
     if lead > UNDECIDED_MARGIN:
         runs = format_run_share(vote["signs"])
-        return Message("{country} signs at first in {runs}", country=country, runs=runs)
+        return Message("{country} is willing to sign at first in {runs}", country=country, runs=runs)
 
     imposed, chosen = _REFUSAL_TEMPLATES["undecided" if lead >= -UNDECIDED_MARGIN else "opposed"]
     runs = format_run_share(1 - vote["signs"])
@@ -370,7 +372,7 @@ def describe_what_makes_refusers_sign(results: StudyResults, scenario: str) -> l
         action = str(row["meaning"])
         subject = "it" if action.startswith(country) else country
         frequency = format_run_share_vs_baseline(row["level_b"], row["level_a"])
-        sentences.append(f"If {action}, {subject} signs at first {frequency}.")
+        sentences.append(f"If {action}, {subject} is willing to sign at first {frequency}.")
     return sentences
 
 

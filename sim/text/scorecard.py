@@ -28,12 +28,19 @@ def explain_the_term_run(count: int) -> str:
     return f"Monte Carlo runs: {count:,}. Each run is one possible course of events, with its own random draws."
 
 
-def format_nato_backtest_rates(nato: int, pacific: int) -> str:
-    """Describe the NATO backtest with its caveat, given the percentage of runs in which each pact forms."""
+def format_nato_backtest_rates(nato: int, pacific_forms: int, pacific: int) -> str:
+    """Describe the NATO backtest with its caveat.
+
+    Args:
+        nato: Per cent of runs in which NATO forms.
+        pacific_forms: Per cent of runs in which the Pacific pact of 1951 forms.
+        pacific: Per cent of runs in which Japan is a member of that pact.
+    """
     result = Message(
-        "In a 1949 backtest, NATO forms in {nato}% of runs; a 1951 Pacific pact with Japan, which never came about, "
-        "forms in {pacific}%.",
+        "In a 1949 backtest, NATO forms in {nato}% of runs; a 1951 Pacific pact, which never came about, "
+        "forms in {forms}%, with Japan as a member in {pacific}%.",
         nato=nato,
+        forms=pacific_forms,
         pacific=pacific,
     )
     return join_sentences([result, Message("Two rules were revised after this backtest was run.")])
@@ -42,7 +49,7 @@ def format_nato_backtest_rates(nato: int, pacific: int) -> str:
 def describe_nato_backtest() -> str:
     """Describe the NATO backtest with the stored scores."""
     scores = load_validation_scores()
-    return format_nato_backtest_rates(scores["nato"], scores["pacific"])
+    return format_nato_backtest_rates(scores["nato"], scores["pacific_forms"], scores["pacific"])
 
 
 def format_validation_scorecard(score: Mapping[str, Any]) -> str:

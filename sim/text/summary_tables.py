@@ -315,7 +315,7 @@ def list_relevant_pact_vote_terms(votes: Sequence[Row]) -> list[str]:
 
 
 def _build_pact_votes_table(results: StudyResults, scenario: str) -> TextTable:
-    """Tabulate how often each invited country signs, and what each utility term adds to signing."""
+    """Tabulate how often each invited country is willing to sign, and what each utility term adds to signing."""
     votes = results.scenario_rows("pact_votes", scenario)
     terms = list_relevant_pact_vote_terms(votes)
     rows = []
@@ -327,10 +327,11 @@ def _build_pact_votes_table(results: StudyResults, scenario: str) -> TextTable:
 
     _, deadline = get_pact_formation_outcome(results, scenario)
     term_labels = [results.term_label(term) for term in terms]
-    headers = ("Country", "Signs at first", f"Member in {deadline}", *term_labels, "Net", "Payment needed")
+    headers = ("Country", "Willing to sign at first", f"Member in {deadline}", *term_labels, "Net", "Payment needed")
     note = (
-        "Percentages are of runs. Utility is relative to the country's current posture, if all who are still willing "
-        "sign too. Payment needed: what would reverse half of its refusals."
+        "Percentages are of runs. A willing country signs only if enough others are willing too. Utility is relative "
+        "to the country's current posture, if all who are still willing sign too. "
+        "Payment needed: what would reverse half of its refusals."
     )
     return TextTable(headers, rows, "Utility of signing the pact, % of GDP a year", note)
 
@@ -356,7 +357,7 @@ def build_pact_terms_table(results: StudyResults, scenario: str) -> TextTable:
         )
 
     _, deadline = get_pact_formation_outcome(results, scenario)
-    headers = ("Terms", "Pact forms", "Signs at first", "Defenders prevail", "Crises")
+    headers = ("Terms", "Pact forms", "Willing to sign at first", "Defenders prevail", "Crises")
     note = (
         f"Percentages are of runs; the pact forms by {deadline}. A country that can stop the pact by refusing keeps "
         "its treaty. The last two columns are the effects of imposing the pact on all invited countries: percentage "

@@ -202,5 +202,5 @@ def test_beliefs_select_the_same_runs_after_a_change(explorer: Any) -> None:
 def test_willing_country_is_told_that_others_refuse(explorer: Any) -> None:
     explorer.locator("#slider-country").select_option("PHL")
     reasons = explorer.locator("#country .why")
-    assert "It would sign the pact, but others refuse, most often " in reasons.text_content()
+    assert "It is willing to sign the pact, but others refuse, most often " in reasons.text_content()
     assert "stand against" not in " ".join(reasons.locator("li.for").all_text_contents())

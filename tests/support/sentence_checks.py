@@ -225,12 +225,12 @@ def check_refusal(tables: StudyTables, match: re.Match[str]) -> bool:
     return names_main_reason and rounds_to(match[7], vote["payment"]) and math.isclose(billions, expected, rel_tol=0.05)
 
 
-@register_clause_check(r"(COUNTRY) signs at first in (SHARE)")
+@register_clause_check(r"(COUNTRY) is willing to sign at first in (SHARE)")
 def check_signing(tables: StudyTables, match: re.Match[str]) -> bool:
     return matches_share(match[2], get_vote(tables, match[1])["signs"])
 
 
-@register_clause_check(r"(COUNTRIES) would sign in (SHARE)")
+@register_clause_check(r"(COUNTRIES) would be willing to sign in (SHARE)")
 def check_signing_is_nearly_certain(tables: StudyTables, match: re.Match[str]) -> bool:
     shares = [get_vote(tables, name)["signs"] for name in re.findall(tables.country, match[1])]
     return all(share >= 0.95 and matches_share(match[2], share) for share in shares)

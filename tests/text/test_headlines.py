@@ -107,9 +107,9 @@ def test_baseline_formation_is_mentioned_only_if_it_differs(share: float, text: 
         (0.02, "Aaa refuses at first in 98% of runs"),
         (0.49, "Aaa could go either way: it refuses at first in 51% of runs"),
         (0.5, "Aaa could go either way: it refuses at first in 50% of runs"),
-        (0.7, "Aaa signs at first in 70% of runs"),
-        (0.95, "Aaa would sign in 95% of runs"),
-        (0.998, "Aaa would sign in >99% of runs"),
+        (0.7, "Aaa is willing to sign at first in 70% of runs"),
+        (0.95, "Aaa would be willing to sign in 95% of runs"),
+        (0.998, "Aaa would be willing to sign in >99% of runs"),
     ],
 )
 def test_every_vote_is_reported_with_its_percentage(share: float, expected: str) -> None:

@@ -93,7 +93,9 @@ def iter_pact_values(study: sim.Comparison, scenario: str, sentence: str) -> Ite
     )
 
 
-PACT_SENTENCE = re.compile(r"the pact comes|pact would form|refuses at first|signs at first|would sign")
+PACT_SENTENCE = re.compile(
+    r"the pact comes|pact would form|refuses at first|is willing to sign at first|would be willing"
+)
 
 
 @pytest.mark.slow

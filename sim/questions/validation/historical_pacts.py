@@ -9,6 +9,7 @@ import numpy as np
 
 from sim.evidence.loader import Evidence
 from sim.evidence.paths import find_evidence_folder
+from sim.explanation.pact_terms import find_would_be_signers
 from sim.model.inputs import ScenarioArrays
 from sim.model.numerics import Flags, Floats, select_by_posture
 from sim.parsing.yaml_reader import read_yaml
@@ -72,9 +73,11 @@ class HistoricalOfferResponse:
         country: Country code.
         name: Country name.
         signed: Whether the state signed.
-        model_probability: Share of worlds in which it signs in the year of the offer.
+        model_probability: Share of worlds in which it has signed in the year of the offer, which for a pact requires
+            that enough others are willing too.
         in_sample: Whether the country is in the main evidence, so that the parameters were set knowing its response.
         rule_predictions: Whether each simple rule predicts that it signs.
+        willing_share: Share of worlds in which it is willing to sign, whether or not enough others are.
     """
 
     offer: str
@@ -84,6 +87,7 @@ class HistoricalOfferResponse:
     model_probability: float
     in_sample: bool
     rule_predictions: Mapping[str, bool]
+    willing_share: float
 
 
 def simulate_historical_pact_offers(
@@ -121,13 +125,15 @@ def _simulate_pact_or_treaty_offer(
     while model.t <= offer_step:
         model.step()
 
-    if inputs.pact:
+    if model.signing_terms is not None:
         signs = model.state.signed
+        is_willing, _ = find_would_be_signers(model, model.signing_terms, offer_step)
     else:
         # A state accepts a treaty if it prefers being an ally to the posture that it would hold without one.
         fallback = np.minimum(np.array(inputs.evidence.posture), inputs.evidence.partner)
         fallback_by_world = fallback[:, None] + np.zeros(worlds, np.intp)
         signs = model.utility[inputs.evidence.ally] > select_by_posture(model.utility, fallback_by_world)
+        is_willing = signs
 
     responses = []
     for response, codes in history.items():
@@ -142,6 +148,7 @@ def _simulate_pact_or_treaty_offer(
                     model_probability=float(signs[index].mean()),
                     in_sample=code in evidence.countries,
                     rule_predictions=_predict_signing_by_simple_rules(inputs, index),
+                    willing_share=float(is_willing[index].mean()),
                 )
             )
     model.release()
@@ -279,7 +286,16 @@ def get_simulated_pact_formation_shares(findings: Sequence[ValidationTestStatist
 
 
 def summarise_nato_and_pacific_pact_rates(findings: Sequence[ValidationTestStatistic]) -> dict[str, int]:
-    """Return the per cent of worlds in which NATO forms ("nato") and Japan joins a Pacific pact ("pacific")."""
+    """Return the per cent of worlds in which NATO forms, the Pacific pact forms, and Japan joins it ("pacific")."""
     shares = get_simulated_pact_formation_shares(findings)
-    measures = {"nato": f"Europe in 1949, {NATO_TERMS}", "pacific": f"the Pacific in 1951, {NATO_TERMS}, with Japan"}
-    return {key: round(100 * shares[measure]) for key, measure in measures.items() if measure in shares}
+    measures = {
+        "nato": f"Europe in 1949, {NATO_TERMS}",
+        "pacific_forms": f"the Pacific in 1951, {NATO_TERMS}",
+        "pacific": f"the Pacific in 1951, {NATO_TERMS}, with Japan",
+    }
+    return {key: _round_to_percent(shares[measure]) for key, measure in measures.items() if measure in shares}
+
+
+def _round_to_percent(share: float) -> int:
+    """Round a share to whole per cent. Only a share of exactly 1 becomes 100."""
+    return min(round(100 * share), 100 if share == 1 else 99)

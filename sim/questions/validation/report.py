@@ -140,11 +140,12 @@ def format_pact_backtest_section(
         "like with like, down a column. Eleven states are asked in Europe, four in the Pacific, and three today: "
         "Australia, Japan and the Philippines.",
         _format_pact_formation_table(findings),
-        "Share of runs in which each state signs in the year of the offer. *: "
-        "new states, which the model's parameters were "
-        "set without; the other answers were known.",
+        "Share of runs in which each state has signed in the year of the offer. A state signs a pact only if enough "
+        "others are willing too; where that makes a difference, the share in which it is willing to sign follows in "
+        "brackets. *: new states, which the model's parameters were set without; the other answers were known.",
         _format_signing_probability_table([*pacts, *treaties]),
-        "Scores of these predictions; lower is better. Simple rules know in hindsight how many of those "
+        "Scores of the predicted signatures, not of willingness; lower is better. "
+        "Simple rules know in hindsight how many of those "
         "that they name signed, and how many of the others.",
         _format_forecaster_score_table(pacts),
         "What this cannot show:",
@@ -171,9 +172,11 @@ def _format_signing_probability_table(responses: Sequence[HistoricalOfferRespons
         signers, refusers = cells.setdefault(response.offer, ([], []))
         group = signers if response.signed else refusers
         marker = "" if response.in_sample else "*"
-        group.append(f"{response.name}{marker} {format_percent(response.model_probability)}")
+        signed = format_percent(response.model_probability)
+        willing = format_percent(response.willing_share)
+        group.append(f"{response.name}{marker} {signed}" + ("" if willing == signed else f" (willing: {willing})"))
     rows = [(offer, ", ".join(signers), ", ".join(refusers)) for offer, (signers, refusers) in cells.items()]
-    return TextTable(("offer", "those that signed", "those that refused"), rows)
+    return TextTable(("offer", "those that signed", "those that did not"), rows)
 
 
 def _format_forecaster_score_table(pacts: Sequence[HistoricalOfferResponse]) -> TextTable:
@@ -219,7 +222,7 @@ def _format_development_checks(findings: Sequence[ValidationTestStatistic]) -> S
     verdicts = [check.verdict for check in missed]
     miss_counts = ", ".join(f"{verdicts.count(verdict)} {verdict}" for verdict in MISSED_VERDICTS)
     rows = [
-        (check.measure, _format_expected_range(check), format_signed(check.model, 3), check.note) for check in missed
+        (check.measure, _format_expected_range(check), _format_missed_change(check), check.note) for check in missed
     ]
     n_experiments = len(development_checks.read_development_check_experiments())
     return [
@@ -241,7 +244,7 @@ def _format_checks_on_alignment(checks: Sequence[ValidationTestStatistic]) -> Se
     rows = []
     for check, rescored in pairs:
         if rescored.verdict != "met":
-            changes = (format_signed(check.model, 3), format_signed(rescored.model, 3))
+            changes = (format_signed(check.model, 3), _format_missed_change(rescored))
             rows.append((rescored.measure, _format_expected_range(check), *changes, rescored.verdict))
     return [
         f"{len(pairs)} of the checks are about `side`, which changes only with the posture. Scoring the same runs on "
@@ -249,6 +252,15 @@ def _format_checks_on_alignment(checks: Sequence[ValidationTestStatistic]) -> Se
         "the same. This is a different measure, not evidence of a better model. These checks are missed on alignment:",
         TextTable(("experiment and outcome", "expected", "side", "alignment", "verdict"), rows),
     ]
+
+
+def _format_missed_change(check: ValidationTestStatistic) -> str:
+    """Format the change that a missed check found, with enough decimals to show that it lies outside the range."""
+    bounds = (check.expected_low, check.expected_high)
+    decimals = 3
+    while decimals < 6 and round(check.model, decimals) in bounds:
+        decimals += 1
+    return format_signed(check.model, decimals)
 
 
 def _format_expected_range(check: ValidationTestStatistic) -> str:

@@ -174,9 +174,8 @@ def classify_change_vs_expected_range(change: float, low: float, high: float) ->
     has_opposite_sign = (low + high) * change < 0
     if has_opposite_sign and abs(change) > NEGLIGIBLE_CHANGE:
         return "wrong sign"
-    if abs(change) < min(abs(low), abs(high)):
-        return "too small"
-    return "too large"
+    exceeds_range = change > high > 0 or change < low < 0
+    return "too large" if exceeds_range else "too small"
 
 
 def bootstrap_lead_over_benchmark(groups: NDArray[np.str_], compute_lead: Callable[[Ints], float]) -> LeadOverBenchmark:

@@ -35,8 +35,8 @@ def count_scorecard_verdicts(findings: Sequence[ValidationTestStatistic]) -> dic
     Of the `comparisons` with simple rules, the model is `better` in some, unclear in others (`doubtful`) and worse in
     the rest (`lost`, by subject in `lost_on`). Of the `expected` development checks, which are not comparisons, `met`
     are in range and `small` too small; `met_on_alignment` are in range if checks of `side` are scored on continuous
-    alignment. `nato` and `pacific` are the per cent of runs in which NATO forms in 1949, and a Pacific pact
-    with Japan in 1951.
+    alignment. `nato` and `pacific_forms` are the per cent of runs in which NATO forms in 1949 and a Pacific pact in
+    1951, and `pacific` is the per cent in which Japan is a member of that pact.
     """
     comparisons = select_benchmark_comparisons(findings)
     checks = [finding for finding in findings if finding.test == development_checks.TEST_NAME]

@@ -1,4 +1,4 @@
-"""The sections on a pact: how often it forms, who signs it, and how often it would form on other terms."""
+"""The sections on a pact: how often it forms, who is willing to sign it, and how often it would form on other terms."""
 
 from __future__ import annotations
 
@@ -112,21 +112,31 @@ def _describe_quorum(results: StudyResults, scenario: str) -> str:
     invited = len(set(pact["invited"]))
     quorum = pact.get("quorum") or invited
     sentence = f"All {invited} must ratify" if quorum == invited else f"{quorum} of {invited} must ratify"
+    if not any(_starts_with_treaty(results, scenario, code) for code in pact["invited"]):
+        return f"{sentence}, at once or in a later year."
     if pact.get("replaces"):
         return results.insert_power_names(f"{sentence}; the pact replaces their treaties with {{hub}}.")
     return f"{sentence}, at once or in a later year; existing treaties remain."
 
 
-# --- Signatures ---
+def _starts_with_treaty(results: StudyResults, scenario: str, code: str) -> bool:
+    """Return whether a country has a treaty with the hub in a scenario's base year."""
+    entries = results.manifest.scenarios[scenario].get("countries", {})
+    observed = results.manifest.facts.countries.get(code)
+    settings = {"treaty": observed and observed.treaty, **entries.get(ALL, {}), **entries.get(code, {})}
+    return bool(settings["treaty"] == "in_force")
+
+
+# --- Willingness to sign ---
 
 
 def list_pact_votes(results: StudyResults, scenario: str) -> list[Row]:
-    """Return a scenario's rows of the `pact_votes` table, starting with the country that signs least often."""
+    """Return a scenario's rows of the `pact_votes` table, starting with the least willing country."""
     return sorted(results.scenario_rows("pact_votes", scenario), key=lambda vote: (vote["signs"], vote["country"]))
 
 
 def build_signing_section(results: StudyResults) -> OverviewSection:
-    """Show how often each invited country signs the last scenario's pact, as a table or else as a sentence."""
+    """Show how often each invited country is willing to sign the last scenario's pact, as a table or a sentence."""
     scenario = results.scenarios[-1]
     votes = list_pact_votes(results, scenario)
     if not votes:
@@ -136,7 +146,7 @@ def build_signing_section(results: StudyResults) -> OverviewSection:
         for vote in votes
     ]
     when = _describe_time_of_offer(results, scenario)
-    sentence = f"Signs {when}, % of runs: {', '.join(shares)}. {_describe_quorum(results, scenario)}"
+    sentence = f"Willing to sign {when}, % of runs: {', '.join(shares)}. {_describe_quorum(results, scenario)}"
     versions = [format_compact_table(_tabulate_signatures(results, scenario, votes)), wrap_lines(sentence, indent=2)]
     # A run also lists every country, which a long table of signatures would crowd out.
     return OverviewSection(versions, SectionPriority.ESSENTIAL, is_shortened_last=results.is_comparison)
@@ -148,7 +158,9 @@ def find_year_of_offer(results: StudyResults, scenario: str) -> int | None:
     if pact is None:
         return None
     start_year = int(str(pact["start"])[:4])  # a start is a year or an ISO date
-    return max(start_year, int(results.years[0]))
+    resolved = results.manifest.scenarios[scenario]
+    first_choice = resolved["horizon"]["start"] + resolved.get("step", 1)  # countries make no choice in the first step
+    return max(start_year, int(first_choice))
 
 
 def _describe_time_of_offer(results: StudyResults, scenario: str) -> str:
@@ -157,7 +169,7 @@ def _describe_time_of_offer(results: StudyResults, scenario: str) -> str:
 
 
 def _tabulate_signatures(results: StudyResults, scenario: str, votes: Sequence[Row]) -> TextTable:
-    """Tabulate how often each invited country signs, why not, and how often it ends as an ally or a member."""
+    """Tabulate how often each invitee is willing to sign, why not, and how often it ends as an ally or a member."""
     shares = [read_final_posture_shares(results, name) for name in list_shown_scenarios(results, scenario)]
     rows = []
     for vote in votes:
@@ -171,7 +183,7 @@ def _tabulate_signatures(results: StudyResults, scenario: str, votes: Sequence[R
         rows.append(row)
 
     when = _describe_time_of_offer(results, scenario)
-    headers = ["% of runs", f"Signs {when}", "Main obstacle"]
+    headers = ["% of runs", f"Willing to sign {when}", "Main obstacle"]
     if results.is_comparison:
         aligned = label_posture_column(results, ALLY_OR_MEMBER)
         member = f"{results.posture_label('pact')}\nin {results.last_year}"
@@ -179,12 +191,12 @@ def _tabulate_signatures(results: StudyResults, scenario: str, votes: Sequence[R
             aligned += f"\nin {results.last_year}"
         else:
             aligned += f", {results.last_year}\n{format_change(*label_scenario_columns(results))}"
-        headers = ["% of runs", f"Signs\n{when}", "Main obstacle", aligned, member]
+        headers = ["% of runs", f"Willing to\nsign {when}", "Main obstacle", aligned, member]
     return TextTable(headers, rows, _describe_quorum(results, scenario))
 
 
 def _format_signing_share(results: StudyResults, vote: Row) -> str:
-    """Format how often a country signs at first, with its share in the baseline if that invites it too."""
+    """Format how often a country is willing at first, with its share in the baseline if that invites it too."""
     share = format_percent(vote["signs"])
     if not results.is_comparison:
         return share

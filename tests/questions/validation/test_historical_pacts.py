@@ -34,7 +34,7 @@ from sim.utils.text_table import format_markdown_page
 def make_response(
     country: str, signed: bool, share: float, friend: bool, in_sample: bool = True
 ) -> HistoricalOfferResponse:
-    return HistoricalOfferResponse("a pact", country, country, signed, share, in_sample, {"friends sign": friend})
+    return HistoricalOfferResponse("a pact", country, country, signed, share, in_sample, {"friends sign": friend}, 0.8)
 
 
 RESPONSES = [
@@ -99,14 +99,20 @@ def test_unanimity_never_forms_more_pacts_than_a_majority(evidence: Evidence) ->
             assert share[f"{setting}, {relations}, all ratify"] <= share[f"{setting}, {relations}, a majority ratifies"]
     percentages = summarise_nato_and_pacific_pact_rates(findings)
     assert percentages["nato"] == round(100 * share["Europe in 1949, no treaties yet, a majority ratifies"])
-    assert percentages["pacific"] <= 100 * share["the Pacific in 1951, no treaties yet, a majority ratifies"]
+    assert percentages["pacific_forms"] == round(
+        100 * share["the Pacific in 1951, no treaties yet, a majority ratifies"]
+    )
+    assert percentages["pacific"] < percentages["pacific_forms"]
     section = format_pact_backtest_section(RESPONSES, (), findings)
     assert section[0] == format_nato_backtest_rates(**percentages)
-    assert "PHL* 25" in format_markdown_page(section)
+    assert (
+        f"forms in {percentages['pacific_forms']}%, with Japan as a member in {percentages['pacific']}%" in section[0]
+    )
+    assert "PHL* 25% (willing: 80%)" in format_markdown_page(section)
 
 
 def test_limitations_quote_the_stored_backtest() -> None:
     assert describe_nato_backtest() == format_nato_backtest_rates(
-        load_validation_scores()["nato"], load_validation_scores()["pacific"]
+        *(load_validation_scores()[key] for key in ("nato", "pacific_forms", "pacific"))
     )
     assert describe_nato_backtest() in describe_model_limitations()  # shown in briefs and on the interactive page

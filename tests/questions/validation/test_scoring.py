@@ -50,6 +50,12 @@ def test_model_is_compared_with_the_best_rival(
         (-0.004, 0.05, 0.2, "too small"),
         (-0.01, -0.2, -0.05, "too small"),
         (0.0, -0.03, 0.03, "met"),
+        (-0.04, -0.03, 0.03, "too large"),
+        (-0.002, 0.0, 0.1, "too small"),
+        (-0.0003, 0.0, 0.2, "too small"),
+        (-0.004, 0.001, 0.2, "too small"),
+        (0.002, -0.1, 0.0, "too small"),
+        (-0.3, -0.1, 0.0, "too large"),
     ],
 )
 def test_change_is_judged_against_its_range(change: float, low: float, high: float, verdict: str) -> None:

@@ -128,7 +128,7 @@ function refusalOfOthers(country) {
   const others = Object.entries(data.signs[state.scenario]).filter(([code]) => findCountry(code) !== country);
   const [leastWilling] = others.filter(([, share]) => share < 1).sort((a, b) => a[1] - b[1]);
   if (!leastWilling) return [];
-  const sentence = message("It would sign the pact, but others refuse, most often {country}.", {
+  const sentence = message("It is willing to sign the pact, but others refuse, most often {country}.", {
     country: data.countries[findCountry(leastWilling[0])].in,
   });
   return [element("p", {}, sentence)];

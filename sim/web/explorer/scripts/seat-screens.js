@@ -120,7 +120,7 @@ function adviceSection(vote, response) {
     const amount = element("small", {}, `${Math.abs(value).toFixed(2)}%`);
     return element("li", { class: value > 0 ? "for" : "against" }, value > 0 ? inFavour : against, amount);
   });
-  const note = message("Left to itself, {capital} would sign at once in {runs}.", {
+  const note = message("Left to itself, {capital} would be willing to sign at once in {runs}.", {
     capital: getCapital(vote.country),
     runs: describeShare(vote.signs, 1),
   });

@@ -135,7 +135,7 @@ export interface PageData {
   live?: LiveResults;
   /** The names of the stored scenarios. */
   names: string[];
-  /** By scenario and invited country: the share of runs in which it would sign the pact at first. */
+  /** By scenario and invited country: the share of runs in which it is willing to sign the pact at first. */
   signs: Record<string, number>[];
   years: string[];
   countries: Country[];
@@ -298,7 +298,7 @@ export interface ScenarioResults extends ScenarioTexts {
   ratified: number[][];
 }
 
-/** A country's vote on a pact: the share of worlds in which it signs, and the gain in each utility term. */
+/** A country's vote on a pact: the share of worlds in which it is willing, and the gain in each utility term. */
 export type Vote = { country: string; because: Phrase } & Record<
   "signs" | "security" | "yielding" | "trade" | "market" | "demands" | "home",
   number
