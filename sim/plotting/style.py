@@ -128,9 +128,9 @@ def scenario_style(position: int) -> ScenarioStyle:
     repetition, index = divmod(position - 1, len(colours))
     # Dots, then dashes, then dashes with one more dot between them each time.
     dashes = _DOT if repetition == 1 else _DASH + _DOT * (repetition - 2)
-    return ScenarioStyle(
-        colours[index], dashes, _MARKERS[repetition % len(_MARKERS)], _HATCHES[repetition % len(_HATCHES)]
-    )
+    # A darker shade keeps the line visible where it lies on the solid one.
+    colour = blend_colours(colours[index], "#000000", 0.3)
+    return ScenarioStyle(colour, dashes, _MARKERS[repetition % len(_MARKERS)], _HATCHES[repetition % len(_HATCHES)])
 
 
 def scenario_colour(position: int) -> str:

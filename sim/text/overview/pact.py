@@ -191,7 +191,7 @@ def _tabulate_signatures(results: StudyResults, scenario: str, votes: Sequence[R
             aligned += f"\nin {results.last_year}"
         else:
             aligned += f", {results.last_year}\n{format_change(*label_scenario_columns(results))}"
-        headers = ["% of runs", f"Willing to\nsign {when}", "Main obstacle", aligned, member]
+        headers = ["% of runs", f"Willing to\nsign, {when.removeprefix('in ')}", "Main obstacle", aligned, member]
     return TextTable(headers, rows, _describe_quorum(results, scenario))
 
 

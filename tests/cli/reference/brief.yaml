@@ -19,8 +19,8 @@ pactsim brief results/compare-*:
     ratifications suffice.'
   - 'Australia could go either way: it refuses at first in #% of runs, because China might punish it through trade;
     # billion dollars a year (#% of its GDP) would reverse half of these refusals.'
-  - 'Japan signs at first in #% of runs.'
-  - 'The Philippines would sign in #% of runs.'
+  - 'Japan is willing to sign at first in #% of runs.'
+  - 'The Philippines would be willing to sign in #% of runs.'
   - No other change is statistically significant.
   - 'If the pact were in force, defenders would prevail in #% of clashes at the flashpoints, instead of #%.'
   - 'Monte Carlo runs: #. Each run is one possible course of events, with its own random draws. Intervals show Monte
@@ -32,8 +32,10 @@ pactsim brief results/compare-*:
   - 'This is not a forecast. Most built-in inputs, the coded history and the development checks are model-labelled
     (written by language models) and not reviewed by a subject expert. Against the best simple rule, the model is
     better in # of # tests, unclear in # and worse in #. In a # backtest, NATO forms in #% of runs; a # Pacific
-    pact with Japan, which never came about, forms in #%. Two rules were revised after this backtest was run.'
-  - 'Whether Japan signs depends on its trust in the US. The built-in estimate is #; a # poll found #.'
+    pact, which never came about, forms in #%, with Japan as a member in #%. Two rules were revised after this backtest
+    was run.'
+  - 'Whether Japan is willing to sign depends on its trust in the US. The built-in estimate is #; a # poll found
+    #.'
   - '## Reproduce'
   - 'pactsim compare status_quo asian_nato --set horizon.end=# --replicates # --workers # --no-figures --json'
   - 'pactsim #. Data as of #.'

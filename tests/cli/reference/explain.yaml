@@ -2,7 +2,7 @@
 takes:
 - '[SCENARIO] <str>'
 - COUNTRY <str>
-- '--year Y [default: last year]'
+- '--year Y [default: when the country is offered a pact, or else the last]'
 - --against SCENARIO
 - '--replicates, --runs, --worlds N [default: 200; 1<=x<=1000000]'
 - --set PATH=VALUE
@@ -103,7 +103,7 @@ pactsim explain asian_nato JPN --year 2030 --against status_quo --worlds 4 --no-
       rows: 28
       columns: [scenario, knob, meaning, unit, now, posture, needed, rival, country, year, offered, towards, level_a,
         level_b, difference, ci_low, ci_high, worlds, sets]
-      content: 57f39513
+      content: 58cb54b8
     numbers:
       rows: 704
       columns: [scenario, path, low, value, high, first, set_for, set_to, unit, meaning]
@@ -205,7 +205,7 @@ pactsim explain asian_nato all --year 2028 --worlds 2 --no-figures --json:
       rows: 146
       columns: [scenario, knob, meaning, unit, now, posture, needed, rival, country, year, offered, towards, level_a,
         level_b, difference, ci_low, ci_high, worlds, sets]
-      content: 21e41945
+      content: e963df5f
     numbers:
       rows: 352
       columns: [scenario, path, low, value, high, first, set_for, set_to, unit, meaning]
@@ -228,6 +228,7 @@ pactsim explain asian_nato JPN --year 2030 --against status_quo --worlds 4 --no-
   exit: 0
   text:
   - 'Japan #, Asian NATO, # runs'
+  - For another year, use --year (year= in Python).
   - 'Japan: US ally in #% of runs, Pact member in #%.'
   - 'In runs with the posture US ally, its mean utility is #% of GDP a year above'
   - the next best posture (US partner), so this posture is firm.
@@ -260,9 +261,10 @@ pactsim explain asian_nato JPN --year 2030 --against status_quo --worlds 4 --no-
   - its economic coercion, the US drops its tariffs, the pact replaces the treaties,
   - the pact replaces the treaties and two are enough, the US doubles its troops in
   - the region, the US reassures its allies every year or two are enough.
-  - 'The mean alignment of Japan is #, # closer to the US than is usual for its'
-  - 'posture. Towards the US: China''s pressure and forces (#); trust in the US'
-  - '(#). Away from the US: demographics and own forces (#).'
+  - 'The mean alignment of Japan rises from # in # to # in #; that is'
+  - '# above the usual value for its posture. Pushing it above that value: China''s'
+  - pressure and forces (#); trust in the US (#). Holding it below that
+  - 'value: demographics and own forces (#).'
   - Alignment and its drivers
   - 'Mean over runs # #'
   - 'alignment, # (China) to # (the US) # #'
@@ -272,19 +274,21 @@ pactsim explain asian_nato JPN --year 2030 --against status_quo --worlds 4 --no-
   - 'trade dependence on China, % of exports # #'
   - 'share of these exports under sanctions, % # #'
   - 'median age, years # #'
-  - Why its alignment drifts from what is usual for its posture
+  - Why its alignment differs from what is usual for its posture
   - 5th 95th
-  - Drift in alignment Mean percentile percentile
+  - Gap from the usual value Mean percentile percentile
   - 'China''s pressure and forces # # #'
   - 'trust in the US # # #'
   - 'government and opinion # # #'
   - 'demographics and own forces # # #'
   - 'partners # # #'
   - 'total # # #'
-  - Each cause is a change from the observed base year. Effects through trust count
-  - as trust. Ageing makes defence more expensive, so an ally relies more on the US
-  - and a hedging country avoids the cost of a partnership. Stronger national forces
-  - lower alignment.
+  - The total is the gap from the posture's usual value, not the change over time.
+  - Causes are changes in conditions since the base year, except that the
+  - government's leaning counts in full. Effects through trust count as trust.
+  - Ageing makes defence more expensive, so an ally relies more on the US and a
+  - hedging country avoids the cost of a partnership. Stronger national forces lower
+  - alignment.
   - Under Status quo
   - 'Japan: US ally in #% of runs.'
   - 'In runs with the posture US ally, its mean utility is #% of GDP a year above'
@@ -302,7 +306,7 @@ pactsim explain asian_nato JPN --year 2030 --against status_quo --worlds 4 --no-
   - 'covers #% of runs. No difference: US market, baseline residual and'
   - independence.
   - Difference in drift, by cause
-  - Mean drift in alignment Asian NATO Status quo Difference
+  - Gap from the usual alignment Asian NATO Status quo Difference
   - 'government and opinion # # #'
   - 'China''s pressure and forces # # #'
   - 'trust in the US # # #'
