@@ -253,7 +253,7 @@ def test_single_signature_does_not_form_a_pact(initial_state: ClassroomGameState
     state = initial_state.play_round({"PHL": "sign", "JPN": "stay_ally", "KOR": "stay_ally", "AUS": "stay_ally"})
     assert "the Philippines" in describe_pact_status(state)
     assert "3 of 4" in describe_pact_status(state)
-    assert "ready" in next(entry["said"] for entry in describe_round_actions(state) if entry["seat"] == "PHL")
+    assert "willing" in next(entry["said"] for entry in describe_round_actions(state) if entry["seat"] == "PHL")
 
 
 def test_other_seats_can_be_played() -> None:

@@ -9,7 +9,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from sim.plotting.colours import POSTURE_COLOURS, alignment_colour, posture_colour
-from sim.plotting.style import SCENARIO_COLOURS, pick_contrasting_text_colour, scenario_colour
+from sim.plotting.style import SCENARIO_COLOURS, pick_contrasting_text_colour
 
 # RGB matrices that simulate the three common colour vision deficiencies (Machado et al. 2009, severe).
 DEFICIENCIES = {
@@ -73,4 +73,3 @@ def test_adjacent_steps_of_the_side_scale_differ() -> None:
 def test_text_colour_contrasts_with_background() -> None:
     assert pick_contrasting_text_colour(POSTURE_COLOURS["pact"]) == "#ffffff"
     assert pick_contrasting_text_colour(POSTURE_COLOURS["hedge"]) != "#ffffff"
-    assert scenario_colour(0) == scenario_colour(len(SCENARIO_COLOURS))

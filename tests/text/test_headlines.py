@@ -160,7 +160,7 @@ def test_most_effective_intervention_is_reported() -> None:
     (text,) = pacts.describe_what_makes_refusers_sign(
         StudyResults(base.manifest, {"flips": pd.DataFrame(flips)}), "storm"
     )
-    assert text.startswith("If Aaa gives up article 9, it signs")
+    assert text.startswith("If Aaa gives up article 9, it is willing to sign")
     assert re.findall(r"\d+", text.partition(", ")[2]) == ["95", "30"]
     assert pacts.describe_what_makes_refusers_sign(base, "storm") == []
 
