@@ -60,8 +60,11 @@ def test_boxes_agree_with_the_sweep_tables(study: Path, capsys: pytest.CaptureFi
     assert box["coverage"] == pytest.approx((of_interest & inside).sum() / of_interest.sum())
     repeated = discover_low_trust(capsys, study, "--no-figures")
     assert repeated | {"seconds": 0} == output | {"seconds": 0}
-    assert not list(study.glob("figures/boxes*"))  # the previous search's figures are removed
+    assert sorted(path.name for path in study.glob("figures/boxes*")) == ["boxes.png", "boxes.svg"]
+    (study / "figures" / "boxes-annotated.png").write_bytes(b"mine")
     assert discover_low_trust(capsys, study, "--worlds", "--no-figures")["cases"] == 99 * 4
+    names = {path.name for path in study.glob("figures/boxes*")}
+    assert names == {"boxes_old1.png", "boxes_old1.svg", "boxes-annotated.png"}  # they show the previous search
 
 
 @pytest.mark.parametrize(
