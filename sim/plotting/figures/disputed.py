@@ -160,6 +160,7 @@ def create_empty_two_belief_grid(
 
 def _draw_result_grid_cell(axes: Axes, corner: tuple[int, int], row: Row, colour_scale: float, name: str) -> None:
     """Draw one result, coloured by its size. A difference that is not significant is grey."""
+    texts: tuple[str, str]
     if row["outcome"] == _PACT:
         low, high = wilson_interval(np.array(row["level_b"] * row["worlds"]), int(row["worlds"]))
         gain = row["level_b"]
