@@ -7,7 +7,6 @@ Otherwise both studies are kept, and one gets another name.
 from __future__ import annotations
 
 import os
-import re
 from collections.abc import Mapping
 from contextlib import suppress
 from itertools import count
@@ -17,7 +16,13 @@ from sim.errors import InputError, RunFailed, log_warning
 from sim.parsing.files import display_path
 from sim.schema.manifest import Manifest, TableFormat
 from sim.storage.kept_copies import move_folder_aside
-from sim.storage.layout import CHECKPOINT_PARTS_FOLDER, CHECKPOINT_POINTS_FILE, MANIFEST_FILE, UNFINISHED_FILE
+from sim.storage.layout import (
+    CHECKPOINT_PART_NAME,
+    CHECKPOINT_PARTS_FOLDER,
+    CHECKPOINT_POINTS_FILE,
+    MANIFEST_FILE,
+    UNFINISHED_FILE,
+)
 from sim.storage.output_files import move_output_files
 from sim.storage.staging import keep_finished_study, rescue_finished_studies, study_write_lock, sync_files_to_disk
 from sim.storage.studies import (
@@ -32,9 +37,6 @@ from sim.storage.table_comparison import do_tables_agree
 from sim.storage.tables import TableData
 from sim.utils.interrupts import stop_if_interrupted
 from sim.utils.retry import rename_folder
-
-_CHECKPOINT_PART = re.compile(r"\d{6,}\.parquet|\.\d{6,}\.parquet-[0-9a-f]+")
-"""Name of a finished unit of a sweep, or of one that a killed process was writing."""
 
 
 def write_study(
@@ -173,7 +175,7 @@ def _remove_checkpoint(folder: Path) -> None:
     if not (folder / UNFINISHED_FILE).is_file():
         return
     parts_folder = folder / CHECKPOINT_PARTS_FOLDER
-    parts = [path for path in parts_folder.glob("*") if _CHECKPOINT_PART.fullmatch(path.name)]
+    parts = [path for path in parts_folder.glob("*") if CHECKPOINT_PART_NAME.fullmatch(path.name)]
     for path in (folder / UNFINISHED_FILE, folder / CHECKPOINT_POINTS_FILE, *parts):
         with suppress(OSError):
             path.unlink()
