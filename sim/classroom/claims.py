@@ -18,6 +18,7 @@ from sim.claims.verdicts import VERDICT_CONFIDENCE
 from sim.classroom.game import ClassroomGameState, PolicyEntry
 from sim.classroom.rollout import ScoredClassroomSimulation, simulate_classroom_game_points
 from sim.model.numerics import Flags, Floats
+from sim.scenario.effective import EffectiveValues
 from sim.utils.formatting import format_percent, format_signed
 from sim.utils.messages import capitalize_first
 from sim.utils.statistics import mean_with_confidence_interval
@@ -115,7 +116,7 @@ def _measure_joint_command(replays: GameReplays) -> Floats:
     """Return the effect of the cards that raise the pact's preparedness on the defenders' chances, in points."""
     state = replays.state
     has_pact = _find_pact_members(replays).any(1, keepdims=True)
-    usual = state.base.parameters.get("pact_preparedness", state.base.evidence.law["pact_preparedness"].value)
+    usual = EffectiveValues(state.base)["parameters.pact_preparedness"].value
     commands = [
         policy
         for policy in state.policies

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from sim.errors import InputError, InputProblem, KeyPath
-from sim.evidence.records import ALL_COUNTRIES, DYAD_PARAMETERS, FLASHPOINT_MAPS
+from sim.evidence.records import COUNTRY_GROUPS, DYAD_PARAMETERS, FLASHPOINT_MAPS
 from sim.evidence.retired import COEFFICIENTS_SECTION, load_deprecated_parameters
 from sim.parsing.country_names import to_country_code
 from sim.parsing.yaml_tree import YamlNode
@@ -28,7 +28,7 @@ def canonicalize_key(path: Sequence[str | int]) -> str | int:
             retired = load_deprecated_parameters()[COEFFICIENTS_SECTION].get(name)
             return retired.successor if retired and retired.successor else name
         case ["countries" | "powers", str(name)]:
-            return ALL_COUNTRIES if name.casefold() == ALL_COUNTRIES else to_country_code(name)
+            return name.casefold() if name.casefold() in COUNTRY_GROUPS else to_country_code(name)
         case ["countries" | "powers", _, str(name)] | ["countries" | "powers", _, "what_if", str(name)]:
             return to_stored_parameter_name(name)
         case ["include" | "add" | "drop", _, str(name)] | ["countries", _, "like" | "near", str(name)]:

@@ -17,6 +17,12 @@ from sim.evidence.provenance import ESTIMATED
 ALL_COUNTRIES = "all"
 """Stands for every country in a target or a scenario. In a scenario, a country's own value takes precedence."""
 
+ALLIES = "allies"
+"""Stands for the simulated countries that start as allies of the hub."""
+
+COUNTRY_GROUPS = (ALL_COUNTRIES, ALLIES)
+"""The names of groups of countries, from the widest to the narrowest."""
+
 CLAIM_KINDS = ("fact", "figure", "mechanism", "claim", "prediction", "institution")
 TARGET_USES = ("fit", "test")
 SECURITY_KINDS = ("treaty", "minilateral", "intelligence")
@@ -145,6 +151,11 @@ class SourcedParameter:
     disputed: bool = False
     time_bound: bool = False
     address: SourceLocation
+
+    @property
+    def is_sampled(self) -> bool:
+        """Whether each run draws its own value from the range."""
+        return self.draw != "held" and self.low < self.high
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -15,6 +15,7 @@ from sim.model.equations import HOME_PARTS
 from sim.policy.base import Policy
 from sim.policy.builtin import registry
 from sim.scenario.description import build_great_power_metadata
+from sim.scenario.effective import EffectiveValues
 from sim.scenario.loader import override_resolved_scenario
 from sim.scenario.models import Scenario
 from sim.scenario.short_paths import expand_short_path
@@ -72,15 +73,11 @@ class ChoiceExplanationContext(NamedTuple):
     @property
     def has_treaty(self) -> bool:
         """Whether the country starts with a treaty with the hub."""
-        entry = self.scenario.by_country.get(self.code, {})
-        return entry.get("treaty", self.evidence.countries[self.code].treaty.value) == "in_force"
+        return EffectiveValues(self.scenario).find_status(self.code)[1]
 
     def get_parameter(self, name: str) -> float:
-        """Return the value that the scenario sets for one of the country's parameters, or else its central value."""
-        if value_range := self.scenario.what_if_ranges.get((self.code, name)):
-            return value_range[1]
-        value = self.scenario.by_country.get(self.code, {}).get(name)
-        return value if isinstance(value, float) else self.evidence.countries[self.code].parameters[name].value
+        """Return the central value of one of the country's parameters in the scenario."""
+        return EffectiveValues(self.scenario)[f"countries.{self.code}.{name}"].value
 
     def name_of(self, code: str) -> str:
         """Return a country's name as used in a sentence."""

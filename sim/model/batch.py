@@ -20,7 +20,7 @@ from sim.model.equations import (
     total_utility,
 )
 from sim.model.numerics import Flags, Floats, Ints, rate_to_probability, weighted_sum
-from sim.model.parameters import ParameterValues, select_recalibrating_overrides
+from sim.model.parameters import RECALIBRATING_PREFIXES, ParameterValues, sample_scenario_overrides
 from sim.model.state import State
 from sim.model.world_policies import DEFAULT_PACT_TERMS, WorldPolicies
 
@@ -156,7 +156,8 @@ class WorldBatch:
         self.state = State()
         self.refusal_posture = np.zeros((1, 1), np.intp)
 
-        self.base_parameters = parameters.replace(evidence, select_recalibrating_overrides(inputs))
+        recalibrating = sample_scenario_overrides(inputs, draws, RECALIBRATING_PREFIXES)
+        self.base_parameters = parameters.replace(evidence, recalibrating)
         self.scenario_parameters = self.base_parameters
         self.parameters = self.base_parameters
         self.parameter_cache: dict[object, Any] = {}

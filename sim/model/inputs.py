@@ -19,7 +19,9 @@ from sim.model.equations import PostureTable
 from sim.model.numerics import Flags, Floats, rate_to_probability
 from sim.model.projections import ProjectedChanges
 from sim.model.ties import compute_ties_implied_by_scenario, smooth_towards_targets
+from sim.policy.base import path_to_parameter_name
 from sim.policy.levers import Levers, TimeGrid
+from sim.scenario.effective import EffectiveValue, EffectiveValues
 from sim.scenario.models import Scenario
 from sim.scenario.schedule import ADMINISTRATIONS, apply_policies_to_neutral_levers, build_time_grid
 from sim.schema.tables import CONQUERED
@@ -143,7 +145,7 @@ class EvidenceArrays:
             year=year,
             parameter_ranges=parameter_ranges,
             coefficient_ranges={name: _get_parameter_range(evidence.law[name]) for name in sorted(evidence.law)},
-            sampled_coefficients=tuple(name for name in evidence.law if _is_sampled(evidence.law[name])),
+            sampled_coefficients=tuple(name for name in evidence.law if evidence.law[name].is_sampled),
             flashpoint_parameters=flashpoint_parameters,
             powers=powers,
             roles={evidence.hub.iso3: "hub", evidence.challenger.iso3: "challenger"},
@@ -222,10 +224,6 @@ def _get_parameter_range(parameter: SourcedParameter) -> ValueRange:
     return parameter.low, parameter.value, parameter.high
 
 
-def _is_sampled(coefficient: SourcedParameter) -> bool:
-    return coefficient.draw != "held" and coefficient.low < coefficient.high
-
-
 def _to_country_row(parameters: Mapping[str, SourcedParameter], codes: Sequence[str]) -> list[float]:
     """Return one value for each country; zero if it has none."""
     return [parameters[code].value if code in parameters else 0.0 for code in codes]
@@ -292,8 +290,8 @@ class ScenarioArrays:
         posture: the index of each country's initial posture.
         treaty: whether each country starts with a treaty.
         institution_depths: for each of `levers.bodies`, its depth in the evidence and in the scenario.
-        override_ranges: the ranges that the scenario gives country parameters, by full name. `overrides` has their
-            central values.
+        override_ranges: the ranges that the scenario gives coefficients and country parameters, by full name.
+            `overrides` has their central values.
     """
 
     evidence: EvidenceArrays
@@ -303,7 +301,7 @@ class ScenarioArrays:
     posture: tuple[int, ...]
     treaty: tuple[bool, ...]
     institution_depths: tuple[tuple[float, float], ...] = ()
-    override_ranges: Mapping[str, ValueRange] = field(default_factory=dict)
+    override_ranges: Mapping[str, EffectiveValue] = field(default_factory=dict)
 
     @classmethod
     def from_scenario(
@@ -318,7 +316,8 @@ class ScenarioArrays:
             projections = _copy_demographic_paths(arrays.projections, scenario)
             arrays = replace(arrays, ppp_follows_gdp=frozenset(copied), projections=projections)
         levers = apply_policies_to_neutral_levers(scenario.policies, grid)
-        posture, treaty = _find_initial_postures_and_treaties(arrays, scenario)
+        values = EffectiveValues(scenario)
+        statuses = [values.find_status(code) for code in arrays.countries]
 
         institution_depths = []
         for institution in levers.bodies:
@@ -327,17 +326,16 @@ class ScenarioArrays:
             scenario_depth = scenario.institutions.get(institution.name, {}).get("depth", base_depth)
             institution_depths.append((base_depth, scenario_depth))
 
-        ranges = {f"countries.{code}.{name}": bounds for (code, name), bounds in scenario.what_if_ranges.items()}
-        central_values = {name: value for name, (_, value, _) in ranges.items()}
+        assigned = {path_to_parameter_name(path): value for path, value in values.assigned.items()}
         return cls(
             evidence=arrays,
             grid=grid,
             levers=levers,
-            overrides=collect_numeric_scenario_values(scenario) | central_values,
-            posture=posture,
-            treaty=treaty,
+            overrides={name: value.value for name, value in assigned.items()},
+            posture=tuple(arrays.postures.index(posture) for posture, _ in statuses),
+            treaty=tuple(has_treaty for _, has_treaty in statuses),
             institution_depths=tuple(institution_depths),
-            override_ranges={} if scenario.draws == "central" else ranges,
+            override_ranges={name: value for name, value in assigned.items() if value.is_range},
         )
 
     @property
@@ -485,32 +483,3 @@ def _copy_demographic_paths(projections: Projections, scenario: Scenario) -> Pro
             if entry.get("like") in paths:
                 paths.setdefault(code, paths[str(entry["like"])])
     return replace(projections, workforce=workforce, median_age=median_age)
-
-
-def _find_initial_postures_and_treaties(
-    evidence: EvidenceArrays, scenario: Scenario
-) -> tuple[tuple[int, ...], tuple[bool, ...]]:
-    """Return each country's posture index at the start, and whether its treaty is in force."""
-    entries = scenario.by_country
-    postures = list(evidence.posture)
-    treaties = list(evidence.treaty)
-    for index, code in enumerate(evidence.countries):
-        entry = entries.get(code, {})
-        if "posture" in entry:
-            postures[index] = evidence.postures.index(str(entry["posture"]))
-        if "treaty" in entry:
-            treaties[index] = entry["treaty"] == "in_force"
-            if not treaties[index] and evidence.needs[postures[index]] == "treaty":
-                postures[index] = evidence.partner
-    return tuple(postures), tuple(treaties)
-
-
-def collect_numeric_scenario_values(scenario: Scenario) -> dict[str, float]:
-    """Return the numeric values that a scenario sets, by full name."""
-    overrides = {f"law.{name}": float(value) for name, value in scenario.parameters.items()}
-    for section in ("countries", "powers", "postures", "flashpoints", "institutions"):
-        for key, values in scenario.values_in(section).items():
-            for name, value in values.items():
-                if isinstance(value, int | float):
-                    overrides[f"{section}.{key}.{name}"] = float(value)
-    return overrides

@@ -13,23 +13,35 @@ from sim.model.equations import Coefficients
 from sim.model.inputs import POSTURE_ATTRIBUTES, EvidenceArrays, ScenarioArrays, ValuesByName
 from sim.model.numerics import Floats, range_quantile
 
-
-def select_recalibrating_overrides(inputs: ScenarioArrays) -> dict[str, float]:
-    """Return the overrides of coefficients and postures. They change the model itself, and so its calibration."""
-    return {name: value for name, value in inputs.overrides.items() if name.startswith(("law.", "postures."))}
+RECALIBRATING_PREFIXES = ("law.", "postures.")
+"""Coefficients and postures change the model itself, and so its calibration."""
 
 
-def sample_scenario_overrides(inputs: ScenarioArrays, draws: RandomDraws) -> ValuesByName:
-    """Return the values that a scenario sets. A range uses the quantile that each world has drawn for the parameter."""
+def sample_scenario_overrides(
+    inputs: ScenarioArrays, draws: RandomDraws, prefixes: str | tuple[str, ...] = ""
+) -> ValuesByName:
+    """Return the values that a scenario sets. A range uses the quantile that each world has drawn for the parameter.
+
+    Args:
+        inputs: the scenario.
+        draws: the quantiles that each world has drawn.
+        prefixes: select only the full names that start with one of these.
+    """
     evidence = inputs.evidence
-    names = list(evidence.parameter_ranges)
-    values: dict[str, Floats | float] = dict(inputs.overrides)
+    values: dict[str, Floats | float] = {
+        name: value for name, value in inputs.overrides.items() if name.startswith(prefixes)
+    }
     for full_name, value_range in inputs.override_ranges.items():
-        _, code, name = full_name.split(".")
-        if code in evidence.countries and name in names:
-            quantiles = draws.parameters[names.index(name)][evidence.countries.index(code)]
-            low, median, high = map(np.asarray, value_range)
-            values[full_name] = range_quantile(quantiles, low, median, high)
+        match full_name.split(".") if full_name in values else None:
+            case ["law", name]:
+                quantiles = draws.coefficients[list(evidence.coefficient_ranges).index(name)]
+            case ["countries", code, name] if code in evidence.countries and name in evidence.parameter_ranges:
+                by_country = draws.parameters[list(evidence.parameter_ranges).index(name)]
+                quantiles = by_country[evidence.countries.index(code)]
+            case _:
+                continue
+        sampled = range_quantile(quantiles, *map(np.asarray, value_range.quantiles))
+        values[full_name] = sampled.clip(value_range.low, value_range.high) if value_range.unclipped else sampled
     return values
 
 

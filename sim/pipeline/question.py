@@ -241,7 +241,7 @@ def question(
 
 def build_answer_manifest(kind: str, basis: AnswerBasis, seconds: float) -> Manifest:
     """Build the manifest of an answer from its basis and the wall-clock time that it took."""
-    from sim.scenario.loader import build_override_records
+    from sim.scenario.override_records import build_override_records
     from sim.simulation.provenance import extract_evidence_for_analysis, list_plugin_dependencies
 
     scenarios = tuple(scenario for scenario in (basis.scenario, *basis.other_scenarios) if scenario is not None)

@@ -10,7 +10,8 @@ from sim.evidence.loader import Evidence
 from sim.pipeline.question import QuestionSession
 from sim.pipeline.simulate import count_requested_worlds, select_options_for_manifest
 from sim.scenario.loader import scenario_from_resolved_dict
-from sim.scenario.models import Scenario, ScenarioOverride
+from sim.scenario.models import Scenario
+from sim.scenario.override_records import restore_override_records
 from sim.scenario.variants import sync_variant_names_with_overrides
 from sim.schema.manifest import MODEL_VERSION, Manifest, ManifestOverrideEntry
 from sim.simulation.provenance import list_changed_plugin_warnings
@@ -63,9 +64,7 @@ def build_rerun_request(folder: Path, evidence: Evidence) -> tuple[RunRequest, l
 def _restore_scenario_from_manifest(manifest: Manifest, name: str, evidence: Evidence) -> Scenario:
     """Rebuild one of a study's scenarios, including the record of its overrides."""
     scenario = scenario_from_resolved_dict(manifest.scenarios[name], evidence)
-    records = manifest.overrides.get(name, ())
-    overrides = tuple(ScenarioOverride(record.path, record.before, record.after) for record in records)
-    return scenario.model_copy(update={"overrides": overrides})
+    return restore_override_records(scenario, manifest.overrides.get(name, ()))
 
 
 def apply_cli_overrides_to_request(

@@ -25,9 +25,13 @@ from sim.explanation.utility_breakdown import validate_and_fill_explain_request
 from sim.model.custom_rules import describe_rule_for_manifest, get_custom_rule_columns
 from sim.pipeline.answer import Answer, AnswerBasis, DeferredTables, DeferredTableStep
 from sim.pipeline.question import QuestionSession
-from sim.scenario.calibration_mode import describe_calibration_modes, group_changes_by_calibration_mode
-from sim.scenario.loader import build_override_records
+from sim.scenario.calibration_mode import (
+    describe_calibration_modes,
+    group_changes_by_calibration_mode,
+    list_replaced_ranges,
+)
 from sim.scenario.models import Scenario
+from sim.scenario.override_records import build_override_records
 from sim.schema.manifest import Manifest, ParentStudyLink, TableFormat
 from sim.schema.replaceable import REPLACEABLE_COLUMNS
 from sim.simulation.diagnostics import describe_invalid_custom_rule_choices, describe_unfollowed_decision_policies
@@ -297,6 +301,7 @@ def build_simulation_manifest(
         scenarios={scenario.name: scenario.resolved() for scenario in request.scenarios},
         overrides=build_override_records(request.scenarios),
         modes=group_changes_by_calibration_mode((scenario.resolved() for scenario in request.scenarios), evidence.root),
+        replaced_ranges=list_replaced_ranges(request.scenarios),
         seed=baseline.seed,
         replicates=replicates,
         workers=request.workers or count_usable_cores(),

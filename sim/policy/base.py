@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import datetime
+import re
 from abc import ABC, abstractmethod
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from typing import Annotated, Any, ClassVar, Literal
@@ -21,6 +22,7 @@ from pydantic.fields import FieldInfo
 
 from sim.errors import suggest_similar_name
 from sim.evidence.canonical_names import canonicalize_setting_path
+from sim.evidence.records import COUNTRY_GROUPS
 from sim.evidence.retired import describe_deprecated_parameter
 from sim.parsing.country_names import suggest_country, to_country_code
 from sim.parsing.scalars import to_decimal_year
@@ -75,6 +77,9 @@ def _power_name_to_role(name: Any, info: ValidationInfo) -> Any:
         return name
     return roles.get(to_country_code(name), name)
 
+
+IMPLIED_TARIFF_ID = re.compile(rf"tariff_([A-Z]{{3}}|{'|'.join(COUNTRY_GROUPS)})")
+"""The id of the tariff that `Japan.tariff=25` adds: `tariff_JPN`."""
 
 Year = Annotated[int, Field(ge=1800, le=2200)]
 When = Annotated[Year | datetime.date, Field(description="a calendar year, or a date as YYYY-MM-DD")]
@@ -265,7 +270,8 @@ class Policy(BaseModel, ABC):
                 yield remainder.model_copy(update={"end": _shift_date(other.start, -1)})
             if other.end is None or other.span[1] >= self.span[1]:
                 return
-            remainder = remainder.model_copy(update={"start": _shift_date(other.end, 1)})
+            if other.span[1] > remainder.span[0]:  # overriding policies may overlap
+                remainder = remainder.model_copy(update={"start": _shift_date(other.end, 1)})
         yield remainder
 
     @abstractmethod
@@ -282,7 +288,8 @@ def find_policy_index(name: str, ids: Sequence[str | None], types: Sequence[str 
     """Return the index of the policy that a name refers to, or None if there is none.
 
     Args:
-        name: A policy's id, its index, or its type if no other policy has that type.
+        name: A policy's id, its index, or its type if no other policy has that type. Beside another tariff, those
+            that overrides such as `Japan.tariff=25` have added do not count.
         ids: The ids of the scenario's policies.
         types: The types of the scenario's policies.
     """
@@ -290,7 +297,10 @@ def find_policy_index(name: str, ids: Sequence[str | None], types: Sequence[str 
         return ids.index(name)
     if name.isascii() and name.isdigit() and int(name) < len(ids):
         return int(name)
-    return types.index(name) if types.count(name) == 1 else None
+    indices = [index for index, policy_type in enumerate(types) if policy_type == name]
+    if len(indices) > 1:
+        indices = [index for index in indices if not IMPLIED_TARIFF_ID.fullmatch(str(ids[index]))]
+    return indices[0] if len(indices) == 1 else None
 
 
 def path_to_parameter_name(path: str) -> str:

@@ -7,7 +7,7 @@ phrases in `sim/web/explorer/words.csv`.
 from __future__ import annotations
 
 import math
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from itertools import product
 from typing import Annotated, ClassVar, Literal, get_args
 
@@ -407,12 +407,17 @@ _TARIFF_REVERSALS = translatable(
 )
 
 
+TARIFF_LIMITS = (0.0, 300.0)
+"""The lowest and the highest tariff rate, in per cent."""
+
+
 class Tariff(Policy):
     """A tariff levied by the hub, given as a change from the base year or as a new rate.
 
     Give either `change` or `rate`: from a tariff of 13%, `change: 25` gives 38% and `rate: 25` gives 25%. The changes
-    of several tariffs add up, also on top of a rate. A rate for named countries overrides the general rate. `end`
-    is when the tariff is suspended or struck down by a court.
+    of several tariffs add up, also on top of a rate. A rate for named countries overrides the general rate. An
+    `exclusive` rate overrides all other tariffs on all goods. The sum is kept between 0% and 300%. `end` is when the
+    tariff is suspended or struck down by a court.
     """
 
     example = "{type: tariff, start: 2027, end: 2030, change: 15}"
@@ -430,7 +435,7 @@ class Tariff(Policy):
         -300, 300, "points", "percentage points added to the base-year tariff", None, parameter="hub_tariff"
     )
     rate: float | None = bounded_number_field(
-        0, 300, "%", "tariff rate in force, replacing the previous rate", None, parameter="hub_tariff"
+        *TARIFF_LIMITS, "%", "tariff rate in force, replacing the previous rate", None, parameter="hub_tariff"
     )
     coverage: float = bounded_number_field(
         0, 1, "share", "share of exports to the hub that is covered, for a sectoral tariff", 1.0
@@ -441,6 +446,9 @@ class Tariff(Policy):
         json_schema_extra=unit("share"),
         description="share of this tariff waived for a posture: {pact: 1.0}",
     )
+    exclusive: bool | None = Field(
+        None, description="whether the rate replaces other tariffs on all goods, instead of adding to their changes"
+    )
 
     @model_validator(mode="after")
     def _check_coverage(self) -> Tariff:
@@ -449,7 +457,42 @@ class Tariff(Policy):
         return self
 
     def fixes(self) -> Fixed:
-        return {} if self.rate is None else {"the hub's tariff": self.countries}
+        if self.rate is None:
+            return {}
+        if not self.exclusive:
+            return {"the hub's tariff": self.countries}
+        is_group = len(self.countries or ()) > 1
+        return {"the exclusive tariff on a group" if is_group else "the exclusive tariff": self.countries}
+
+    @property
+    def precedence(self) -> int:
+        """The rank of an exclusive rate, which is higher if it names fewer countries; 0 for any other tariff."""
+        if self.rate is None or not self.exclusive:
+            return 0
+        if self.countries is None:
+            return 1
+        return 2 if len(self.countries) > 1 else 3
+
+    def select_countries(self, codes: Collection[str]) -> list[str]:
+        """Return those of some countries that the tariff names, or all if it names none."""
+        return [code for code in codes if self.countries is None or code in self.countries]
+
+    def except_for(self, others: Collection[Policy], everyone: Collection[str]) -> Iterator[Policy]:
+        return super().except_for(others, self.select_countries(everyone))
+
+    def _find_overriding_policies(
+        self, others: Collection[Policy], everyone: Collection[str]
+    ) -> dict[str, list[Policy]]:
+        overriding = super()._find_overriding_policies(others, everyone)
+        if self.coverage != 1:
+            return overriding  # a sectoral tariff applies on top of any rate
+        start, end = self.span
+        for other in others:
+            overlaps = other.span[0] < end and other.span[1] > start
+            if overlaps and isinstance(other, Tariff) and other.precedence > self.precedence:
+                for code in other.select_countries(everyone):
+                    overriding.setdefault(code, []).append(other)
+        return {code: sorted(policies, key=lambda policy: policy.span) for code, policies in overriding.items()}
 
     def in_words(self, names: DisplayNames) -> tuple[str, str]:
         arguments = _build_headline_arguments(names, self.countries)

@@ -6,6 +6,7 @@ from copy import deepcopy
 from typing import Any
 
 from sim.analysis.results import StudyResults
+from sim.evidence.what_if import WHAT_IF
 from sim.scenario.description import get_or_generate_scenario_texts, label_parameter_in_sentence
 from sim.scenario.models import OVERRIDE_SECTIONS
 from sim.schema.manifest import Manifest
@@ -67,6 +68,7 @@ def _remove_overridden_parameters(manifest: Manifest, scenario: str) -> dict[str
             entry = entry.get(key) if isinstance(entry, dict) else None
         if isinstance(entry, dict):
             entry.pop(name, None)
+            entry.get(WHAT_IF, {}).pop(name, None)
     return resolved
 
 

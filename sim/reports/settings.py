@@ -9,10 +9,12 @@ from itertools import chain
 from typing import Any
 
 from sim.analysis.results import StudyResults
+from sim.evidence.what_if import apply_what_if_values_to_evidence
 from sim.policy.base import get_field_unit
 from sim.policy.builtin import registry
 from sim.reports.evidence import InputEvidenceRenderer
 from sim.reports.markup import render_html_link
+from sim.scenario.effective import is_range_entry
 from sim.schema.labels import replace_roles_with_power_names
 from sim.schema.metadata import StudyReferenceData
 from sim.utils.formatting import MISSING_VALUE, format_with_thousands_separator, humanize_unit, join_words
@@ -69,8 +71,9 @@ def _flatten_settings(scenario: Mapping[str, Any]) -> Settings:
 
     for section in _PARAMETER_SECTIONS:
         for owner, entry in scenario.get(section, {}).items():
-            if isinstance(entry, Mapping):
-                settings.update({f"{section}.{owner}.{key}": value for key, value in entry.items()})
+            if section != "parameters":
+                values = apply_what_if_values_to_evidence({owner: entry})[owner]
+                settings.update({f"{section}.{owner}.{key}": value for key, value in values.items()})
             else:
                 settings[f"{section}.{owner}"] = entry
 
@@ -123,6 +126,8 @@ def _label_policy_field(policy: str, policy_type: str, field_name: str, metadata
 
 def _format_setting_value(value: Any, results: StudyResults) -> str:
     """Format a setting's value as text, with country codes replaced by names."""
+    if is_range_entry(value):
+        return "{value:g} ({low:g} to {high:g})".format(**value)
     if isinstance(value, Mapping):
         return ", ".join(
             f"{_format_setting_value(key, results)} {_format_setting_value(item, results)}"

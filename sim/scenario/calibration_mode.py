@@ -10,9 +10,11 @@ from pathlib import Path
 from typing import Any
 
 from sim.evidence.loader import load_evidence
-from sim.evidence.records import COORDINATES
-from sim.evidence.what_if import DEFINING_KEYS, WHAT_IF, list_new_entity_codes
+from sim.evidence.records import ALL_COUNTRIES, COORDINATES
+from sim.evidence.what_if import DEFINING_KEYS, WHAT_IF, apply_what_if_values_to_evidence, list_new_entity_codes
 from sim.parsing.files import display_path
+from sim.scenario.effective import EffectiveValues
+from sim.scenario.models import Scenario
 from sim.schema.manifest import ChangeMode
 from sim.schema.parameter_names import to_display_path
 
@@ -84,10 +86,38 @@ def group_changes_by_calibration_mode(
 
 def describe_calibration_modes(changes: Mapping[ChangeMode, Sequence[str]]) -> list[str]:
     """Return a sentence for each mode in which a study changes something."""
-    sentences = []
-    for mode, paths in changes.items():
-        if paths:
-            more = f" and {len(paths) - MAX_LISTED_PATHS} more" if len(paths) > MAX_LISTED_PATHS else ""
-            listed = ", ".join(map(to_display_path, paths[:MAX_LISTED_PATHS]))
-            sentences.append(f"{MODE_HEADINGS[mode]}: {listed}{more}.")
-    return sentences
+    return [f"{MODE_HEADINGS[mode]}: {_list_paths(paths)}." for mode, paths in changes.items() if paths]
+
+
+def list_replaced_ranges(scenarios: Iterable[Scenario]) -> list[str]:
+    """Return the paths under which scenario files fix a parameter that runs would otherwise draw from a range.
+
+    Overrides are left out, because their own records say so.
+    """
+    replaced = []
+    for scenario in scenarios:
+        without_values = scenario.model_copy(update={"countries": {}, "parameters": {}})
+        defaults = EffectiveValues(without_values)
+        own_values = apply_what_if_values_to_evidence(scenario.countries)
+        for path, value in EffectiveValues(scenario).assigned.items():
+            match path.split("."):
+                case ["parameters", _]:
+                    written_path = path
+                case ["countries", code, name] if code in scenario.include and name in scenario.evidence.definitions:
+                    owner = code if name in own_values.get(code, {}) else ALL_COUNTRIES
+                    written_path = f"countries.{owner}.{name}"
+                case _:
+                    continue
+            if not value.is_range and defaults[path].is_range and written_path not in scenario.effects:
+                replaced.append(written_path)
+    return list(dict.fromkeys(replaced))
+
+
+def describe_replaced_ranges(paths: Sequence[str]) -> list[str]:
+    """Return a sentence about the parameters that a study fixes instead of drawing them, if there are any."""
+    return [f"Set to one value instead of a range: {_list_paths(paths)}."] if paths else []
+
+
+def _list_paths(paths: Sequence[str]) -> str:
+    more = f" and {len(paths) - MAX_LISTED_PATHS} more" if len(paths) > MAX_LISTED_PATHS else ""
+    return ", ".join(map(to_display_path, paths[:MAX_LISTED_PATHS])) + more

@@ -7,8 +7,10 @@ from dataclasses import replace
 from sim.errors import InputProblem, suggest_similar_name
 from sim.evidence.custom_actors import add_custom_actors_to_evidence
 from sim.evidence.loader import Evidence
+from sim.evidence.records import ALLIES
 from sim.parsing.yaml_tree import YamlNode, insert_yaml_node, yaml_node_from_data
 from sim.policy.base import DEFAULT_YEARS
+from sim.scenario.groups import copy_values_to_allies, list_group_members
 from sim.scenario.short_paths import expand_short_path
 from sim.schema.metadata import CURRENT_EDITION
 
@@ -26,7 +28,25 @@ def complete_scenario_tree(
     start = tree.get(("horizon", "start"))
     base_year = start.value if start is not None and isinstance(start.value, int) else CURRENT_EDITION
     completed = [_complete_policy(policy, base_year, evidence) for policy in policies.child_nodes()]
+    completed = [_list_allies_in_policy(policy, tree, evidence) for policy in completed]
     return tree.with_child("policies", policies.with_items(completed)), evidence
+
+
+def expand_allies_entry(tree: YamlNode, evidence: Evidence) -> YamlNode:
+    """Return a scenario in which the values under `countries.allies` are copied to the allies."""
+    if tree.get(("countries", ALLIES)) is None:
+        return tree
+    _, scenario_evidence = complete_scenario_tree(tree, evidence, [])
+    return copy_values_to_allies(tree, scenario_evidence)
+
+
+def _list_allies_in_policy(policy: YamlNode, tree: YamlNode, evidence: Evidence) -> YamlNode:
+    """Replace a policy's `countries: allies` by the list of them."""
+    countries = policy.child("countries")
+    if countries is None or countries.data not in (ALLIES, [ALLIES]):
+        return policy
+    codes = list_group_members(ALLIES, tree, evidence)
+    return policy.with_child("countries", yaml_node_from_data(codes, countries.value_location))
 
 
 def _complete_policy(policy: YamlNode, base_year: int, evidence: Evidence) -> YamlNode:

@@ -7,6 +7,7 @@ import re
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from functools import lru_cache
+from itertools import chain
 from typing import Any
 
 from pydantic import ConfigDict, ValidationError
@@ -14,7 +15,7 @@ from pydantic import ConfigDict, ValidationError
 from sim.errors import InputError
 from sim.evidence.custom_actors import entry_adds_country
 from sim.evidence.loader import Evidence, load_evidence
-from sim.evidence.records import ALL_COUNTRIES
+from sim.evidence.records import ALL_COUNTRIES, ALLIES
 from sim.evidence.what_if import WHAT_IF, apply_what_if_values_to_evidence
 from sim.policy.base import DisplayNames, Policy, find_policy_index
 from sim.policy.builtin import CredibilityShock, Decision, War, registry
@@ -34,6 +35,7 @@ from sim.utils.formatting import (
     format_unit,
     humanize_setting_path,
     humanize_unit,
+    join_words,
 )
 from sim.utils.messages import (
     Message,
@@ -245,7 +247,7 @@ def _describe_overrides(resolved: Mapping[str, Any], names: DisplayNames) -> Ite
     evidence = _load_scenario_evidence(resolved)
     for section in OVERRIDE_SECTIONS:
         for key, entry in (resolved.get(section) or {}).items():
-            if not isinstance(entry, Mapping):
+            if section == "parameters":
                 yield _describe_override(f"{section}.{key}", entry, names, evidence)
                 continue
             if entry_adds_country(entry):
@@ -380,6 +382,9 @@ _COUNTRY_PARAMETER_LABELS = {
 }
 """Labels of the country parameters that mention a power. Other parameters are labelled by their name."""
 
+_MAX_NAMED_COUNTRIES = 2
+_GROUP_POSSESSIVES = {ALL_COUNTRIES: "every country's", ALLIES: "allies'"}
+
 
 def label_setting(
     path: str, scenario: Mapping[str, Any], metadata: StudyReferenceData, possessives: DisplayNames, meaning: str = ""
@@ -407,15 +412,27 @@ def label_setting(
         policy_class = registry().get(entry.get("type", ""))
         if policy_class and field in policy_class.numbers:
             label = replace_roles_with_power_names(policy_class.numbers[field], metadata)
-            payer = possessives.get(owner.removeprefix("tariff_")) if owner.startswith("tariff_") else None
+            payer = _name_tariff_payers(entry, possessives)
             return f"{label} on {payer} exports" if payer else label
         return fallback
 
-    possessive = "every country's" if owner == ALL_COUNTRIES else possessives.get(owner)
+    possessive = {**_GROUP_POSSESSIVES, **possessives}.get(owner)
     if possessive is None or not field:
         return fallback
     label = _COUNTRY_PARAMETER_LABELS.get(field, field.replace("_", " "))
     return f"{possessive} {replace_roles_with_power_names(label, metadata)}"
+
+
+def _name_tariff_payers(entry: Mapping[str, Any], possessives: DisplayNames) -> str:
+    """Return the possessive of the countries that a tariff names, such as `Japan's`; empty for any other policy."""
+    countries = entry.get("countries")
+    if entry.get("type") != "tariff" or not countries or not possessives:
+        return ""
+    if countries == [ALLIES] or entry.get("id") == f"tariff_{ALLIES}":
+        return _GROUP_POSSESSIVES[ALLIES]
+    if len(countries) > _MAX_NAMED_COUNTRIES:
+        return f"{len(countries)} countries'"
+    return join_words([possessives.get(code, code) for code in countries])
 
 
 def _label_coefficient(name: str, meaning: str) -> str:
@@ -450,9 +467,22 @@ def label_varied_parameter(manifest: Manifest, row: Mapping[str, Any]) -> str:
     def has_policy(scenario: Mapping[str, Any]) -> bool:
         return any(owner in (policy.get("id"), policy["type"]) for policy in scenario.get("policies") or ())
 
+    def has_general_tariff(scenario: Mapping[str, Any]) -> bool:
+        entry = _find_policy_entry(scenario, owner)
+        return entry.get("type") == "tariff" and "countries" not in entry
+
     scenarios = list(manifest.scenarios.values())
-    scenario = next(filter(has_policy, scenarios), scenarios[0])
-    return label_setting(path, scenario, metadata, possessives, str(row["meaning"]))
+    scenario = next(chain(filter(has_general_tariff, scenarios), filter(has_policy, scenarios)), scenarios[0])
+    label = label_setting(path, scenario, metadata, possessives, str(row["meaning"]))
+    left_out: Mapping[str, Sequence[str]] = manifest.options.get("left_out", {}).get(path, {})
+    if not left_out:
+        return label
+    codes = dict.fromkeys(code for scenario_codes in left_out.values() for code in scenario_codes)
+    is_same = all(set(left_out.get(name, ())) == set(codes) for name in manifest.scenarios)
+    exceptions = join_words([manifest.country(code) for code in codes], "or")
+    if len(codes) > _MAX_NAMED_COUNTRIES:
+        exceptions = f"{len(codes)} countries"
+    return f"{label} (not {exceptions})" if is_same else f"{label} (in some scenarios not {exceptions})"
 
 
 def label_parameter_in_sentence(manifest: Manifest, row: Mapping[str, Any]) -> str:

@@ -15,6 +15,7 @@ from pydantic.fields import FieldInfo
 from sim.evidence.loader import Evidence
 from sim.evidence.records import (
     ALL_COUNTRIES,
+    ALLIES,
     COORDINATES,
     FLASHPOINT_PARAMETERS,
     INSTITUTION_DEPTH,
@@ -148,6 +149,7 @@ def _build_countries_schema(evidence: Evidence, custom_countries: frozenset[str]
     entries = {code: _build_optional_field(country_model, country.name) for code, country in evidence.countries.items()}
     all_model = _build_section_schema("EveryCountry", changeable)
     entries[ALL_COUNTRIES] = _build_optional_field(all_model, "values for every country that does not set its own")
+    entries[ALLIES] = _build_optional_field(all_model, "values for every ally that does not set its own")
 
     if custom_countries:
         custom_model = _build_section_schema("OwnCountry", fields | build_range_fields())
@@ -197,6 +199,9 @@ def _build_postures_schema(evidence: Evidence) -> FieldDefinitions:
 
 def _build_coefficients_schema(evidence: Evidence) -> FieldDefinitions:
     fields = _build_number_fields(evidence, "parameters", evidence.law)
+    for name, coefficient in evidence.law.items():
+        if coefficient.is_sampled:
+            fields[name] = _build_number_or_range_field(_get_unit_with_bounds(evidence, coefficient), fields[name][1])
     return fields | _build_deprecated_fields(evidence, "parameters", fields)
 
 

@@ -5,10 +5,12 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 from sim.evidence.loader import Evidence
+from sim.scenario.effective import EffectiveValues
 from sim.scenario.ineffective import describe_ineffective_settings
 from sim.scenario.ineffective.coefficients import explain_ineffective_coefficient
 from sim.scenario.ineffective.context import IneffectiveSettingContext
 from sim.scenario.models import Scenario
+from sim.scenario.value_warnings import describe_combined_values
 
 
 def describe_scenario_warnings(scenarios: Sequence[Scenario], evidence: Evidence) -> Iterator[str]:
@@ -25,19 +27,22 @@ def _warn_one_sided_coefficients(scenario: Scenario, other: Scenario) -> Iterato
     if scenario.policies == other.policies:
         return  # the coefficients are what is being compared
     overridden = {override.path for override in scenario.overrides}
-    for name, value in scenario.parameters.items():
+    values = EffectiveValues(scenario)
+    for name in scenario.parameters:
         path = f"parameters.{name}"
+        value = values[path]
         if name in other.parameters or path in overridden:
             continue
-        if not explain_ineffective_coefficient(name, value, IneffectiveSettingContext(other)):
+        if not explain_ineffective_coefficient(name, value.high, IneffectiveSettingContext(other)):
+            advice = "give both the same range" if value.is_range else f"add --set {path}={value.value:g}"
             yield (
                 f"only {scenario.name} sets {path}, which also affects {other.name}; "
-                f"to assume the same in both, add --set {path}={value:g}"
+                f"to assume the same in both, {advice}"
             )
 
 
 def describe_input_warnings(scenarios: Sequence[Scenario], evidence: Evidence) -> Iterator[str]:
-    """Yield warnings about how scenarios were read, coefficients outside their ranges, and absent countries."""
+    """Yield warnings about how scenarios were read, values outside their ranges, and absent countries."""
     notes = list(evidence.notes)
     for scenario in scenarios:
         notes += scenario.evidence.notes
@@ -46,13 +51,16 @@ def describe_input_warnings(scenarios: Sequence[Scenario], evidence: Evidence) -
     for scenario in scenarios:
         yield from _warn_out_of_range_coefficients(scenario)
         yield from describe_unsimulated_actors(scenario)
+        yield from (f"{scenario.name}: {warning}" for warning in describe_combined_values(scenario))
 
 
 def _warn_out_of_range_coefficients(scenario: Scenario) -> Iterator[str]:
     """Yield a warning for each coefficient that a scenario sets outside its range in the evidence."""
     if scenario.roles:
         return  # the ranges apply only to the great powers of the evidence
-    for name, value in scenario.parameters.items():
+    values = EffectiveValues(scenario)
+    for name in scenario.parameters:
+        value = values[f"parameters.{name}"].value
         coefficient = scenario.evidence.law[name]
         has_range = coefficient.low < coefficient.high
         if has_range and not coefficient.low <= value <= coefficient.high:

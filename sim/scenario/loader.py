@@ -6,13 +6,15 @@ A scenario is loaded in three stages:
 2. `apply_country_tables` applies the edited cells of spreadsheets (`country_table`), and then
    `apply_overrides` applies changes such as `--set Japan.trust_in_us=0.3` (`overrides`).
 3. `validate_scenario` checks the result against the schema and the evidence (`validation`).
+
+`sim.scenario.effective` then gives the values that the scenario runs with, and `override_records` says what changed.
 """
 
 from __future__ import annotations
 
-import json
-from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass
+from collections.abc import Mapping, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Any
 
@@ -21,14 +23,15 @@ from sim.evidence.canonical_names import canonicalize_names_within_scenario
 from sim.evidence.loader import Evidence, load_evidence
 from sim.parsing.yaml_reader import read_yaml
 from sim.parsing.yaml_tree import YamlNode, yaml_node_from_data
+from sim.scenario.defaults import expand_allies_entry
 from sim.scenario.files import locate_scenario_file, looks_like_file_path
 from sim.scenario.inheritance import merge_scenario_with_ancestors
-from sim.scenario.lookup import find_value_before_override, get_numeric_scenario_setting
-from sim.scenario.models import Scenario, ScenarioOverride
+from sim.scenario.models import Scenario
+from sim.scenario.override_records import attach_override_records, changes_effective_values, list_override_records
 from sim.scenario.overrides import apply_overrides
+from sim.scenario.short_paths import sort_general_tariff_first
 from sim.scenario.table_references import COUNTRIES_FILE, extract_country_tables
 from sim.scenario.validation import validate_scenario
-from sim.schema.manifest import ManifestOverrideEntry
 
 DEFAULT_SCENARIO_NAME = "scenario"
 """Name of a scenario that is passed as a mapping without a name."""
@@ -46,22 +49,25 @@ class UnvalidatedScenario:
         tree: The merged content; None if the file could not be read.
         problems: Errors found while reading and merging.
         validated: The scenario that the draft was made from, if it was already loaded.
+        is_modified: Whether `tree` has changed since then.
     """
 
     name: str
     tree: YamlNode | None
     problems: Sequence[InputProblem] = ()
     validated: Scenario | None = None
+    is_modified: bool = False
 
     def build_scenario(self, sets: Sequence[str], evidence: Evidence) -> Scenario:
         """Apply overrides, validate the result, and record in the scenario what the overrides changed."""
         original = self.validated
-        if original and not sets and original.evidence.root == evidence.root:
+        if original and not (sets or self.is_modified) and original.evidence.root == evidence.root:
             return original
         if self.tree is None:
             raise InputError(self.problems)
 
-        base, sets, tables = extract_country_tables(self.tree, sets)
+        without_tables, sets, tables = extract_country_tables(self.tree, sets)
+        base = without_tables = expand_allies_entry(without_tables, evidence)
         earlier_overrides = original.overrides if original else ()
         problems = list(self.problems)
         if tables and not problems:
@@ -74,36 +80,16 @@ class UnvalidatedScenario:
         scenario = validate_scenario(tree, self.name, evidence, [*problems, *override_problems])
 
         earlier_notes = original.notes if original else ()
-        overrides = _record_overrides(base, scenario, changes, earlier_overrides)
-        notes = tuple(dict.fromkeys([*earlier_notes, *scenario.notes]))
-        return scenario.model_copy(update={"overrides": overrides, "notes": notes})
+        scenario = scenario.model_copy(update={"notes": tuple(dict.fromkeys([*earlier_notes, *scenario.notes]))})
+        overrides = list_override_records(base, scenario, changes, earlier_overrides)
+        if original is None and any(map(changes_effective_values, overrides)):
+            with suppress(InputError):  # an override may be what makes the scenario valid
+                original = validate_scenario(without_tables, self.name, evidence, [])
+        return attach_override_records(scenario, overrides, original)
 
-
-def _record_overrides(
-    tree: YamlNode, scenario: Scenario, changes: Mapping[tuple[str, ...], Any], earlier: Iterable[ScenarioOverride]
-) -> tuple[ScenarioOverride, ...]:
-    """Return the old and the new value of every overridden entry.
-
-    Args:
-        tree: The scenario before the changes.
-        scenario: The scenario after the changes.
-        changes: The new values, by path.
-        earlier: Overrides that `tree` already includes.
-    """
-    overrides = {override.path: override for override in earlier}
-    for parts, new_value in changes.items():
-        path = ".".join(parts)
-        if path in ("replicates", "seed"):
-            continue  # the manifest has fields for these
-        if isinstance(new_value, str) and (number := get_numeric_scenario_setting(scenario, path)) is not None:
-            new_value = number  # written as text, such as "40 %"
-        old_value = (
-            overrides[path].before if path in overrides else find_value_before_override(tree, parts, scenario.evidence)
-        )
-        # Convert dates and tuples to the form in which a manifest stores them.
-        old_value, new_value = json.loads(json.dumps([old_value, new_value], default=str))
-        overrides[path] = ScenarioOverride(path, old_value, new_value)
-    return tuple(overrides.values())
+    def add_entries(self, tree: YamlNode) -> UnvalidatedScenario:
+        """Return the draft with a tree that has further entries."""
+        return replace(self, tree=tree, is_modified=True)
 
 
 def read_unvalidated_scenario(given: ScenarioSource) -> UnvalidatedScenario:
@@ -168,23 +154,16 @@ def scenario_from_resolved_dict(
 
 
 def override_resolved_scenario(resolved: Mapping[str, Any], sets: Sequence[str], evidence: Evidence) -> Scenario:
-    """Apply overrides to the output of `Scenario.resolved` and validate the result."""
+    """Apply overrides to the output of `Scenario.resolved` and validate the result.
+
+    Their paths are full ones, which were expanded for the scenario before any of them was applied.
+    """
     name = str(resolved["name"])
-    tree, _, problems = apply_overrides(_resolved_scenario_to_yaml_tree(resolved, name), sets, evidence)
+    tree = _resolved_scenario_to_yaml_tree(resolved, name)
+    tree, _, problems = apply_overrides(tree, sort_general_tariff_first(sets), evidence)
     return validate_scenario(tree, name, evidence, problems)
 
 
 def _resolved_scenario_to_yaml_tree(resolved: Mapping[str, Any], source: str) -> YamlNode:
     """Convert a resolved scenario to a tree, updating the parameter names of older releases."""
     return canonicalize_names_within_scenario(yaml_node_from_data(dict(resolved), SourceLocation(source)))
-
-
-def build_override_records(scenarios: Iterable[Scenario]) -> dict[str, tuple[ManifestOverrideEntry, ...]]:
-    """Return the manifest records of the scenarios' overrides, by scenario name."""
-    records = {}
-    for scenario in scenarios:
-        if scenario.overrides:
-            records[scenario.name] = tuple(
-                ManifestOverrideEntry(**override._asdict()) for override in scenario.overrides
-            )
-    return records

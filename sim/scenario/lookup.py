@@ -61,9 +61,8 @@ def find_evidence_value(
 
 def find_value_before_override(tree: YamlNode, path: Sequence[str], evidence: Evidence) -> Any:
     """Return the value that an override replaces: the scenario's, a default or the evidence's; None if unset."""
-    for equivalent_path in _list_paths_by_precedence(path):
-        if (entry := find_node_at_override_path(tree, equivalent_path)) is not None:
-            return entry.data
+    if (entry := find_entry_before_override(tree, path)) is not None:
+        return entry.data
 
     section = path[0]
     if section == "policies":
@@ -76,6 +75,12 @@ def find_value_before_override(tree: YamlNode, path: Sequence[str], evidence: Ev
     for part in path[1:]:
         default = getattr(default, part, None)
     return default or None
+
+
+def find_entry_before_override(tree: YamlNode, path: Sequence[str]) -> YamlNode | None:
+    """Return the entry with which a scenario sets the value under a path, or None if it has none."""
+    entries = (find_node_at_override_path(tree, equivalent) for equivalent in _list_paths_by_precedence(path))
+    return next((entry for entry in entries if entry is not None), None)
 
 
 def _list_paths_by_precedence(path: Sequence[str]) -> list[Sequence[str]]:

@@ -20,9 +20,11 @@ from pydantic import (
 from sim.evidence.custom_actors import resolve_country_overrides
 from sim.evidence.loader import Evidence, load_evidence
 from sim.evidence.region_builder import RANGE_KEYS
-from sim.evidence.what_if import WHAT_IF, apply_what_if_values_to_evidence
-from sim.policy.base import CountryName, Policy
+from sim.evidence.what_if import apply_what_if_values_to_evidence
+from sim.policy.base import CountryName, Policy, find_policy_index
 from sim.policy.builtin import SetParameter
+from sim.scenario.effective import EffectiveValues
+from sim.schema.manifest import OverrideEffect
 from sim.schema.metadata import CURRENT_EDITION
 
 OVERRIDE_SECTIONS = ("countries", "powers", "flashpoints", "institutions", "postures", "parameters")
@@ -37,6 +39,9 @@ NARRATIVE_KEYS = ("question", "label", "sentence", "events")
 DESCRIPTIVE_KEYS = ("name", "title", "description", "group", "game", *NARRATIVE_KEYS)
 """Keys that do not affect the simulation and are not inherited."""
 
+_RECORD_FIELDS = ("overrides", "effects", "notes")
+"""Fields of `Scenario` that say how it was loaded."""
+
 MAX_LABEL_LENGTH = 24  # fits on a button
 MAX_NAME_LENGTH = 80
 MAX_STEPS = 2000  # a thousand worlds of this length take about 4 GB
@@ -45,7 +50,10 @@ STEP_TOLERANCE = 1e-5  # accepts 0.333333 as a third of a year
 DEPRECATED_DRAWS = "posterior"
 """Deprecated synonym of `draws: prior`."""
 
-EntryValue = float | str | dict[str, float | str | dict[str, float]]
+RangeEntry = dict[str, float | list[float]]
+"""A range, with the keys of `ParameterUncertaintyRange`."""
+
+EntryValue = float | str | dict[str, float | str | list[float] | RangeEntry]
 """A value in an override section: a number, a string, numbers by country, or what-if values and ranges by name."""
 
 
@@ -66,7 +74,8 @@ class ScenarioOverride(NamedTuple):
 class Scenario(BaseModel):
     """A validated scenario: the countries, the horizon, the policies and the overrides of the evidence.
 
-    Scenarios that differ only in `question`, `label`, `sentence`, `events`, `overrides` or `notes` compare equal.
+    Scenarios that differ only in `question`, `label`, `sentence`, `events`, `overrides`, `effects` or `notes` compare
+    equal.
 
     Attributes:
         name: Identifier used in commands and tables.
@@ -91,9 +100,10 @@ class Scenario(BaseModel):
         flashpoints: Overrides and definitions of flashpoints, by id.
         institutions: Overrides of an institution's `depth`, by id.
         postures: Overrides of posture attributes and definitions of custom postures, by name.
-        parameters: Overrides of the model's coefficients, by name.
+        parameters: Values or ranges of the model's coefficients, by name.
         policies: The policies, in the order of the file.
         overrides: Record of the changes made from outside the file, which the other fields already include.
+        effects: What those changes did to the values that the scenario runs with, by path.
         notes: Warnings produced while the scenario was loaded.
     """
 
@@ -119,9 +129,10 @@ class Scenario(BaseModel):
     flashpoints: dict[str, dict[str, EntryValue]]
     institutions: dict[str, dict[str, float]]
     postures: dict[str, dict[str, float | str]]
-    parameters: dict[str, float]
+    parameters: dict[str, float | RangeEntry]
     policies: tuple[SerializeAsAny[Policy], ...]
     overrides: tuple[ScenarioOverride, ...] = ()
+    effects: dict[str, OverrideEffect] = {}
     notes: tuple[str, ...] = ()
     _evidence: Evidence | None = PrivateAttr(None)
 
@@ -129,7 +140,7 @@ class Scenario(BaseModel):
         return isinstance(other, Scenario) and self._get_compared_fields() == other._get_compared_fields()
 
     def _get_compared_fields(self) -> dict[str, Any]:
-        return {name: value for name, value in self if name not in ("overrides", "notes", *NARRATIVE_KEYS)}
+        return {name: value for name, value in self if name not in (*_RECORD_FIELDS, *NARRATIVE_KEYS)}
 
     @property
     def evidence(self) -> Evidence:
@@ -156,11 +167,10 @@ class Scenario(BaseModel):
     def what_if_ranges(self) -> dict[tuple[str, str], tuple[float, float, float]]:
         """The low end, value and high end of each what-if that is a range, by country and parameter."""
         ranges = {}
-        for code, entry in self.countries.items():
-            what_ifs = entry.get(WHAT_IF)
-            for name, value in what_ifs.items() if isinstance(what_ifs, dict) else ():
-                if isinstance(value, dict):
-                    ranges[code, name] = (value["low"], value["value"], value["high"])
+        for path, value in EffectiveValues(self).assigned.items():
+            if path.startswith("countries.") and value.is_range:
+                _, code, name = path.split(".")
+                ranges[code, name] = (value.low, value.value, value.high)
         return ranges
 
     def values_in(self, section: str) -> Mapping[str, Mapping[str, EntryValue]]:
@@ -171,6 +181,11 @@ class Scenario(BaseModel):
     def steps(self) -> int:
         """Number of steps in the horizon."""
         return round((self.end - self.start + 1) / self.step)
+
+    def find_policy(self, name: str) -> Policy | None:
+        """Return the policy with an id, an index or a type that no other has, or None."""
+        index = find_policy_index(name, [item.id for item in self.policies], [item.type for item in self.policies])
+        return None if index is None else self.policies[index]
 
     def absent(self, codes: Iterable[str]) -> tuple[str, ...]:
         """Return those of the given countries that an override or a policy names although they are not simulated."""
@@ -194,7 +209,7 @@ class Scenario(BaseModel):
 
         `sim.scenario.loader.scenario_from_resolved_dict` converts it back to an equal scenario.
         """
-        data = self.model_dump(exclude={"start", "end", "policies", "overrides", "notes"})
+        data = self.model_dump(exclude={"start", "end", "policies", *_RECORD_FIELDS})
         data["include"] = list(self.include)
         data["policies"] = [policy.model_dump(mode="json", exclude_none=True) for policy in self.policies]
         header = {name: data.pop(name) for name in ("name", "title", "description")}
@@ -239,11 +254,19 @@ class Horizon(ScenarioSectionSchema):
 class ParameterUncertaintyRange(ScenarioSectionSchema):
     """A parameter's central value and the bounds of the range that each run draws from."""
 
+    unclipped: Annotated[list[float], Field(min_length=3, max_length=3)] | None = Field(
+        None, description="written by a relative change: the lowest, median and highest draw before clipping"
+    )
+
     @model_validator(mode="after")
     def _check_order(self) -> ParameterUncertaintyRange:
         low, value, high = (getattr(self, name) for name in RANGE_KEYS)
         if not low <= value <= high:
             raise ValueError(f"{value:g} is outside [low, high] = [{low:g}, {high:g}]")
+        if self.unclipped is not None:
+            first, median, last = (min(max(number, low), high) for number in self.unclipped)
+            if (min(first, last), median, max(first, last)) != (low, value, high):
+                raise ValueError("'unclipped' does not match low, value and high; remove it")
         return self
 
 

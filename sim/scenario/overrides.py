@@ -3,24 +3,28 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Any, NamedTuple
 
 from sim.errors import InputError, InputProblem, SourceLocation, collect_input_errors, format_key_path
 from sim.evidence.canonical_names import canonicalize_names_within_scenario, canonicalize_setting_path
 from sim.evidence.loader import Evidence
+from sim.evidence.records import ALL_COUNTRIES, COUNTRY_GROUPS
+from sim.evidence.what_if import DEFINING_KEYS, WHAT_IF
 from sim.parsing.yaml_reader import MAX_DEPTH, parse_yaml
 from sim.parsing.yaml_tree import YamlNode, copy_yaml_tree_without_node, insert_yaml_node, yaml_node_from_data
 from sim.policy.base import find_policy_index
 from sim.scenario.defaults import complete_scenario_tree
+from sim.scenario.effective import is_range_entry
+from sim.scenario.groups import list_group_members, remove_country_value
 from sim.scenario.inheritance import (
     add_custom_countries_to_include_list,
     find_mutually_exclusive_fields,
     merge_child_into_parent_scenario,
 )
 from sim.scenario.models import DESCRIPTIVE_KEYS, MEMBERSHIP_KEYS, NARRATIVE_KEYS
-from sim.scenario.relative_changes import RELATIVE_OPERATORS, resolve_relative_change
+from sim.scenario.relative_changes import RELATIVE_OPERATORS, SettingPath, resolve_relative_change
 from sim.scenario.short_paths import build_implied_policy, expand_short_path, is_short_path
 from sim.scenario.tree_paths import convert_override_path_to_keys, list_ids_and_types
 from sim.schema.parameter_names import to_stored_parameter_name
@@ -44,27 +48,103 @@ class ParsedOverride(NamedTuple):
 
 def apply_overrides(
     tree: YamlNode, sets: Sequence[str], evidence: Evidence
-) -> tuple[YamlNode, dict[tuple[str, ...], Any], list[InputProblem]]:
+) -> tuple[YamlNode, dict[SettingPath, Any], list[InputProblem]]:
     """Apply overrides such as `path=value` and `path*=factor` to a scenario, in order.
+
+    A value for `all` or `allies` replaces what the scenario gives those countries. It does not replace what one of
+    these overrides gives a single country or a narrower group.
 
     Returns:
         The changed scenario, the new values by full path, and the errors in the overrides.
     """
     problems: list[InputProblem] = []
-    changes: dict[tuple[str, ...], Any] = {}
-    for text in sets:
+    changes: dict[SettingPath, Any] = {}
+    precedence: dict[SettingPath, int] = {}
+    for text in _put_countries_before_groups(sets):
         with collect_input_errors(problems):
             path, operator, value = parse_override(text, tree, evidence)
             if operator:
                 entries, notes = resolve_relative_change(tree, evidence, path, operator, value)
             else:
-                entries = {tuple(path): value}
+                entries = _split_group_mapping(tuple(path), value)
                 notes = list(_warn_about_plus_sign(text, value))
+                tree, entries = _make_room_for_group_values(tree, evidence, entries, precedence)
+                if not entries:
+                    notes.append(f"{value.value_location.file} changes nothing: it reaches no country")
             tree = replace(tree, notes=(*tree.notes, *notes))
             for entry_path, entry in entries.items():
                 tree = set_scenario_entry(tree, entry_path, entry)
-                changes[entry_path] = entry.data
+                changes[entry_path] = entry.data["value"] if operator and is_range_entry(entry.data) else entry.data
+                for value_path in _list_country_value_paths(entry_path, entry):
+                    precedence[value_path] = max(precedence.get(value_path, 0), _rank_owner(path))
     return _remove_outdated_narrative(tree, changes), changes, problems
+
+
+def selects_countries(text: str) -> bool:
+    """Return whether an override can change which countries are simulated, or define a country or posture."""
+    parts = [part.strip() for part in re.split(r"[.[]", text.partition("=")[0].rstrip("+-"))]
+    if parts[0] in (*MEMBERSHIP_KEYS, "edition", "postures"):
+        return True
+    is_whole_entry = len(parts) < 3 and parts[-1].casefold() not in COUNTRY_GROUPS
+    return parts[0] == "countries" and (is_whole_entry or parts[-1] in (*DEFINING_KEYS["countries"], "near"))
+
+
+def _put_countries_before_groups(sets: Sequence[str]) -> list[str]:
+    """Move overrides that select countries before the first that names a group, so that the group includes them."""
+    names_group = re.compile(rf"\s*(countries\.)?({'|'.join(COUNTRY_GROUPS)})\b", re.IGNORECASE)
+    first = next((index for index, text in enumerate(sets) if names_group.match(text)), len(sets))
+    return [*sets[:first], *sorted(sets[first:], key=lambda text: not selects_countries(text))]
+
+
+def _split_group_mapping(path: SettingPath, value: YamlNode) -> dict[SettingPath, YamlNode]:
+    """Return the entries of an override. A mapping for a group of countries is split into its values."""
+    if len(path) != 2 or path[0] != "countries" or path[1] not in COUNTRY_GROUPS or not value.is_mapping:
+        return {path: value}
+    values = canonicalize_names_within_scenario(value, path).get_mapping()
+    return {(*path, name): entry for name, entry in values.items()}
+
+
+def _make_room_for_group_values(
+    tree: YamlNode, evidence: Evidence, entries: Mapping[SettingPath, YamlNode], precedence: Mapping[SettingPath, int]
+) -> tuple[YamlNode, dict[SettingPath, YamlNode]]:
+    """Remove the countries' own values that a value for their group replaces, and give each ally an entry.
+
+    Args:
+        tree: The scenario after all earlier overrides.
+        evidence: The evidence.
+        entries: The values of one override, by path.
+        precedence: The rank of each country's value that an earlier override has set.
+    """
+    expanded = {}
+    for path, value in entries.items():
+        if len(path) != 3 or path[0] != "countries" or path[1] not in COUNTRY_GROUPS:
+            expanded[path] = value
+            continue
+        _, group, name = path
+        members = list_group_members(group, *complete_scenario_tree(tree, evidence, []))
+        codes = [code for code in members if precedence.get(("countries", code, name), 0) <= _rank_owner(path)]
+        if group == ALL_COUNTRIES:
+            expanded[path] = value
+            for code in codes:
+                tree = remove_country_value(tree, code, name)
+        else:
+            expanded |= {("countries", code, name): value for code in codes}
+    return tree, expanded
+
+
+def _rank_owner(path: Sequence[str]) -> int:
+    """Return the precedence of an override of a country's value: lowest for `all`, highest for a single country."""
+    owner = path[1] if len(path) > 1 else ""
+    return COUNTRY_GROUPS.index(owner) if owner in COUNTRY_GROUPS else len(COUNTRY_GROUPS)
+
+
+def _list_country_value_paths(path: SettingPath, entry: YamlNode) -> list[SettingPath]:
+    """Return the paths of the countries' parameters that an entry sets."""
+    if path[0] != "countries":
+        return []
+    if len(path) == 2:
+        return [(*path, to_stored_parameter_name(name)) for name in entry.get_mapping()]
+    return [tuple(part for part in path if part != WHAT_IF)]
 
 
 def _remove_outdated_narrative(tree: YamlNode, changed_paths: Iterable[tuple[str, ...]]) -> YamlNode:
@@ -95,6 +175,8 @@ def parse_override(text: str, tree: YamlNode, evidence: Evidence) -> ParsedOverr
     else:
         full_name = name
     path = split_override_path(full_name, location)
+    if path == ["horizon"] and value.strip().isdecimal():
+        path.append("end")
     if path[0] in ("extends", "name"):
         raise InputError([InputProblem(location, path[0], "cannot be set from the command line")])
 
@@ -132,6 +214,9 @@ def set_scenario_entry(tree: YamlNode, path: Sequence[str], entry: YamlNode) -> 
     """Return a scenario with the entry under a path replaced or added."""
     if path[0] == "policies" and len(path) > 1:
         return _set_policy_entry(tree, path, entry)
+    if path[0] == "countries" and len(path) == 3 and path[1] != ALL_COUNTRIES and is_range_entry(entry.data):
+        # Under the country's own key, a range would define its base year.
+        return _merge_entry_into_scenario(remove_country_value(tree, *path[1:]), (*path[:2], WHAT_IF, path[2]), entry)
     if path[0] == "policies" or (path[0] in MEMBERSHIP_KEYS and len(path) > 1):
         return _insert_entry(tree, convert_override_path_to_keys(tree, path, entry.value_location), entry)
     return _merge_entry_into_scenario(tree, path, entry)

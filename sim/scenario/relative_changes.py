@@ -1,26 +1,31 @@
-"""Convert relative overrides such as `KOR.trade_dependence*=0.5` to the values that they set."""
+"""Convert relative overrides such as `KOR.trade_dependence*=0.5` to the values that they set.
+
+A parameter that each run draws from a range stays a range: the change applies to every run's own value.
+"""
 
 from __future__ import annotations
 
 import math
 import operator
-from collections.abc import Callable, Mapping, Sequence
-from dataclasses import dataclass, replace
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from dataclasses import dataclass, field, replace
 from typing import Any
 
 from sim.errors import InputError, InputProblem, SourceLocation
 from sim.evidence.loader import Evidence
-from sim.evidence.records import ALL_COUNTRIES
+from sim.evidence.records import ALLIES, COUNTRY_GROUPS, SourcedParameter
+from sim.evidence.region_builder import RANGE_KEYS
 from sim.parsing.country_names import to_country_code
 from sim.parsing.scalars import coerce_scalar
 from sim.parsing.yaml_tree import YamlNode, yaml_node_from_data
 from sim.policy.base import get_field_unit
-from sim.policy.builtin import Tariff, find_policy_class, registry
+from sim.policy.builtin import TARIFF_LIMITS, Tariff, find_policy_class, registry
 from sim.scenario.defaults import complete_scenario_tree
+from sim.scenario.effective import EffectiveValue, is_range_entry
 from sim.scenario.file_schema import list_settable_parameters
-from sim.scenario.inheritance import get_yaml_list_values
-from sim.scenario.lookup import find_value_before_override
-from sim.scenario.short_paths import build_implied_policy
+from sim.scenario.groups import list_group_members
+from sim.scenario.lookup import find_entry_before_override, find_evidence_value, find_value_before_override
+from sim.scenario.short_paths import TARIFF, build_implied_policy
 from sim.scenario.tree_paths import convert_override_path_to_keys, find_node_at_override_path
 from sim.utils.formatting import join_words
 
@@ -42,9 +47,9 @@ SettingPath = tuple[str, ...]
 def resolve_relative_change(
     tree: YamlNode, evidence: Evidence, path: Sequence[str], symbol: str, operand: YamlNode
 ) -> tuple[dict[SettingPath, YamlNode], list[str]]:
-    """Return the absolute values that a relative override sets, by path, and warnings about it.
+    """Return the values and ranges that a relative override sets, by path, and warnings about it.
 
-    A value that stays the same is not set, so that a parameter keeps its uncertainty range.
+    A value that stays the same is not set.
 
     Args:
         tree: The scenario after all earlier overrides.
@@ -55,11 +60,8 @@ def resolve_relative_change(
     """
     location = operand.value_location
     change = _RelativeChange(*complete_scenario_tree(tree, evidence, []), symbol, operand.data, location)
-    notes: list[str] = []
-    if tuple(path[:2]) == ("countries", ALL_COUNTRIES) and len(path) == 3:
-        values, notes = change.apply_to_all_countries(path[2])
-    else:
-        values = change.apply(tuple(path))
+    values = change.apply(tuple(path))
+    notes = change.describe_clipping()
     if not values:
         notes.append(f"{location.file} changes nothing")
     entries = {key: replace(yaml_node_from_data(value, location), alias=operand.alias) for key, value in values.items()}
@@ -68,68 +70,109 @@ def resolve_relative_change(
 
 @dataclass(frozen=True)
 class _RelativeChange:
-    """An operator and its operand, with the scenario that they apply to."""
+    """An operator and its operand, with the scenario that they apply to.
+
+    Attributes:
+        clipped: The countries whose result passed a limit, by the limit and by whether the central value did. The name
+            of any other value is empty.
+    """
 
     tree: YamlNode
     evidence: Evidence
     symbol: str
     operand: Any
     location: SourceLocation
+    clipped: dict[tuple[float, bool], list[str]] = field(default_factory=dict)
 
     def apply(self, path: SettingPath) -> dict[SettingPath, Any]:
-        """Return the new value under its path, or nothing if it equals the old one."""
-        if self._is_unset_tariff_rate(path):
-            return self._add_tariff_points(path)
+        """Return the new values by path, without those that equal the old ones."""
+        match path:
+            case ("countries", group, name) if group in COUNTRY_GROUPS and name in self.evidence.definitions:
+                paths = [("countries", code, name) for code in list_group_members(group, self.tree, self.evidence)]
+                return self._change_values(paths, clip=True)
+            case ("policies", _, "rate") if self._is_tariff(path[1]):
+                return self._change_tariff(path)
+        return self._change_values([path], clip=False)
+
+    def describe_clipping(self) -> list[str]:
+        """Return a warning for each limit that results have passed."""
+        notes = []
+        for (limit, is_central), names in self.clipped.items():
+            runs = "" if is_central else " in some runs"
+            countries = f" for {join_words(names)}" if all(names) else ""
+            notes.append(f"{self.location.file} is clipped to the limit of {limit:g}{runs}{countries}")
+        return notes
+
+    def _change_values(self, paths: Iterable[SettingPath], *, clip: bool) -> dict[SettingPath, Any]:
+        """Change some entries. Unless `clip` is set, a central value beyond its limit is left to validation."""
+        values = {}
+        for path in paths:
+            current = self._find_current_value(path)
+            if current is None:
+                values[path] = self._reject_unset_value(path)
+                continue
+            if isinstance(current, list | tuple):
+                current = [self._to_list_item(item) for item in current]
+                result = self._change_list(current)
+            else:
+                current = self._coerce_numbers(current, self._find_unit(path))
+                result = self._change_number_or_range(path, current, clip=clip)
+            if result != current:
+                values[path] = result
+        return values
+
+    def _find_current_value(self, path: SettingPath) -> Any:
+        """Return the entry that the scenario runs with so far, as a range if runs draw it; None if it is unset."""
+        is_drawn = path[0] == "parameters" or (path[0] == "countries" and len(path) == 3)
+        if is_drawn and find_entry_before_override(self.tree, path) is None:
+            parameter = find_evidence_value(path, self.evidence)
+            if isinstance(parameter, SourcedParameter):
+                return EffectiveValue.from_parameter(parameter).to_entry()
         current = find_value_before_override(self.tree, path, self.evidence)
-        if isinstance(current, Mapping):
-            current = current.get("value")  # the centre of a range
-        if current is None:
-            current = self._get_implicit_value(path)
-        if current is None:
-            return {path: self._reject_unset_value(path)}
+        return self._get_implicit_value(path) if current is None else current
 
-        if isinstance(current, list | tuple):
-            current = [self._to_list_item(item) for item in current]
-            result: Any = self._change_list(current)
-        else:
-            unit = self._find_unit(path)
-            current = coerce_scalar(current, "float", unit)
-            result = self._change_number(current, unit)
-        return {} if result == current else {path: result}
+    def _coerce_numbers(self, entry: Any, unit: str) -> Any:
+        """Convert a number or a range that is written as text, such as `40%`."""
+        coerced = coerce_scalar(entry, "float", unit)
+        numbers = [coerced]
+        if is_range_entry(entry):
+            coerced = {**entry, **{key: coerce_scalar(entry[key], "float", unit) for key in RANGE_KEYS}}
+            numbers = [coerced[key] for key in RANGE_KEYS]
+        if not all(map(_is_number, numbers)):
+            raise self._make_error(f"{self.symbol}= needs a number to change, but the value is '{entry}'; use =")
+        return coerced
 
-    def apply_to_all_countries(self, name: str) -> tuple[dict[SettingPath, Any], list[str]]:
-        """Change each simulated country's own value. Results outside the unit's bounds are clipped, with a warning."""
-        unit = list_settable_parameters(self.evidence).get(f"countries.{ALL_COUNTRIES}.{name}")
-        if unit is None:
-            return self.apply(("countries", ALL_COUNTRIES, name)), []
-        values: dict[SettingPath, Any] = {}
-        clipped: dict[float, list[str]] = {}
-        for code in self._list_simulated_countries():
-            for path, value in self.apply(("countries", code, name)).items():
-                values[path] = min(max(value, unit.minimum), unit.maximum)
-                if values[path] != value:
-                    clipped.setdefault(values[path], []).append(self.evidence.countries[code].name)
-        notes = [
-            f"{self.location.file} is clipped to the limit of {limit:g} for {join_words(names)}"
-            for limit, names in clipped.items()
-        ]
-        return values, notes
+    def _change_number_or_range(self, path: SettingPath, current: Any, *, clip: bool) -> Any:
+        operation = self._build_operation(self._find_unit(path))
+        before = EffectiveValue.from_entry(current)
+        central = operation(before.value)
+        minimum, maximum = self._find_limits(path)
+        if not clip and not (before.is_range and minimum <= central <= maximum):
+            return int(central) if isinstance(current, int) and central.is_integer() else central
 
-    def _list_simulated_countries(self) -> list[str]:
-        included = get_yaml_list_values(self.tree, "include") or set(self.evidence.countries)
-        included = (included | get_yaml_list_values(self.tree, "add")) - get_yaml_list_values(self.tree, "drop")
-        return [code for code in self.evidence.countries if code in included]
+        after = before.transform(operation, minimum, maximum)
+        name = self.evidence.countries[path[1]].name if path[0] == "countries" else ""
+        for end in map(operation, (before.low, before.high)):
+            if not minimum <= end <= maximum:
+                limit = minimum if end < minimum else maximum
+                names = self.clipped.setdefault((limit, after.value == limit != central), [])
+                names += [] if name in names else [name]
+        return after.to_entry()
 
-    def _change_number(self, current: Any, unit: str) -> float:
-        if not _is_number(current):
-            raise self._make_error(f"{self.symbol}= needs a number to change, but the value is '{current}'; use =")
+    def _build_operation(self, unit: str) -> Callable[[float], float]:
+        """Return the function that changes a number in some unit."""
         amount = coerce_scalar(self.operand, "float", "multiplier" if self.symbol in "*/" else unit)
         if not _is_number(amount):
             raise self._make_error(f"{self.symbol}= must be followed by a number, such as 0.5")
         if self.symbol == "/" and amount == 0:
             raise self._make_error("cannot divide by zero")
-        result = float(f"{_OPERATIONS[self.symbol](current, amount):.{_SIGNIFICANT_DIGITS}g}")
-        return int(result) if isinstance(current, int) and result.is_integer() else result
+        return lambda number: float(f"{_OPERATIONS[self.symbol](number, amount):.{_SIGNIFICANT_DIGITS}g}") + 0.0
+
+    def _find_limits(self, path: SettingPath) -> tuple[float, float]:
+        if path[0] == "policies":
+            return TARIFF_LIMITS  # no other field of a policy is clipped
+        unit = list_settable_parameters(self.evidence).get(".".join(path))
+        return (unit.minimum, unit.maximum) if unit else (-math.inf, math.inf)
 
     def _change_list(self, current: list[Any]) -> list[Any]:
         """Add items to a list or remove them from it."""
@@ -178,19 +221,37 @@ class _RelativeChange:
                 return self.operand
         raise self._make_error(f"{'.'.join(path)} has no value in this scenario for {self.symbol}= to change; use =")
 
-    def _is_unset_tariff_rate(self, path: SettingPath) -> bool:
-        if len(path) != 3 or (path[0], path[2]) != ("policies", "rate"):
-            return False
-        policy = self._get_policy(path[1])
+    def _is_tariff(self, name: str) -> bool:
+        policy = self._get_policy(name)
         if policy is None:
-            return (build_implied_policy(path[1]) or {}).get("type") == "tariff"
-        return find_policy_class(policy) is Tariff and policy.child("rate") is None
+            return (build_implied_policy(name) or {}).get("type") == TARIFF
+        return find_policy_class(policy) is Tariff
 
-    def _add_tariff_points(self, path: SettingPath) -> dict[SettingPath, Any]:
-        """Change a tariff that has no single rate by adding points to each country's own."""
-        if self.symbol not in "+-":
+    def _change_tariff(self, path: SettingPath) -> dict[SettingPath, Any]:
+        """Change a tariff's rate, or add points to each country's own rate if it has none."""
+        policy = self._get_policy(path[1])
+        if policy is not None and policy.child("rate") is not None:
+            values = self._change_values([path], clip=True)
+        elif self.symbol in "+-":
+            values = self._change_values([(*path[:2], "change")], clip=False)
+        else:
             raise self._make_error("tariff rates differ by country; add points with +=, or set one rate with =")
-        return self.apply((*path[:2], "change"))
+        return values | self._change_values(self._list_narrower_rates(path[1]), clip=True)
+
+    def _list_narrower_rates(self, name: str) -> list[SettingPath]:
+        """Return the rates that overrides have given to some of a tariff's countries, which it would not change."""
+        policy = self._get_policy(name) or yaml_node_from_data(build_implied_policy(name), self.location)
+        countries = policy.data.get("countries")
+        if countries == ALLIES:
+            countries = list_group_members(ALLIES, self.tree, self.evidence)
+        paths: list[SettingPath] = []
+        for other in (self.tree.child("policies") or policy.with_items([])).child_nodes():
+            entry = other.data if other.is_mapping else {}
+            if not (entry.get("exclusive") and "rate" in entry and entry.get("id")) or entry["id"] == name:
+                continue
+            if countries is None or (entry.get("countries") and set(entry["countries"]) <= set(countries)):
+                paths.append(("policies", entry["id"], "rate"))
+        return paths
 
     def _get_policy(self, name: str) -> YamlNode | None:
         return find_node_at_override_path(self.tree, ("policies", name))

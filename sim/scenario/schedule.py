@@ -13,12 +13,15 @@ from numpy.typing import NDArray
 from sim.errors import InputError, InputProblem, suggest_similar_name
 from sim.evidence.loader import Evidence
 from sim.policy.base import Policy
-from sim.policy.builtin import Decision
-from sim.policy.levers import LEVER_SHAPES, Levers, SecurityInstitution, TimeGrid
+from sim.policy.builtin import TARIFF_LIMITS, Decision
+from sim.policy.levers import LEVER_SHAPES, Floats, Levers, SecurityInstitution, TimeGrid
 from sim.policy.plugins import find_plugin_defining_policy
 from sim.scenario.models import Scenario
 
 ADMINISTRATIONS = ("america_first", "internationalist")
+
+_CLOSED_MARKET = -1.0
+"""The relative change of market access at which no exports remain."""
 
 
 def build_time_grid(evidence: Evidence, scenario: Scenario) -> TimeGrid:
@@ -51,11 +54,45 @@ def list_security_institutions(
 
 
 def apply_policies_to_neutral_levers(policies: Sequence[Policy], grid: TimeGrid) -> Levers:
-    """Apply policies to neutral levers and return the result.
+    """Apply policies to neutral levers and return the result. Sums beyond a lever's limits are clipped.
 
     Raises:
         InputError: If a custom policy raises an exception or leaves the levers in an invalid state.
     """
+    levers = _sum_policies(policies, grid)
+    lowest, highest = _find_added_tariff_limits(grid)
+    tariff = levers.tariff.clip(lowest, highest)
+    paid = levers.tariff[:, None] - levers.waiver
+    paid_within_limits = paid.clip(lowest, highest)
+    is_clipped = (tariff != levers.tariff)[:, None] | (paid_within_limits != paid)
+    levers.waiver = np.where(is_clipped, tariff[:, None] - paid_within_limits, levers.waiver)
+    levers.tariff = tariff
+    levers.access = levers.access.clip(_CLOSED_MARKET, None)
+    levers.challenger_access = levers.challenger_access.clip(_CLOSED_MARKET, None)
+    return levers
+
+
+def find_clipped_levers(policies: Sequence[Policy], grid: TimeGrid) -> dict[str, list[str]]:
+    """Return the countries for which the sum of some policies passes a limit, by a description of the limit."""
+    levers = _sum_policies(policies, grid)
+    lowest, highest = _find_added_tariff_limits(grid)
+    access = np.minimum(levers.access, levers.challenger_access)
+    excesses = {
+        f"the tariff is clipped to the limit of {TARIFF_LIMITS[0]:g}%": lowest - levers.tariff,
+        f"the tariff is clipped to the limit of {TARIFF_LIMITS[1]:g}%": levers.tariff - highest,
+        "market access is clipped to a closed market": _CLOSED_MARKET - access,
+    }
+    clipped = {limit: np.flatnonzero((excess > 1e-9).any(axis=0)) for limit, excess in excesses.items()}
+    return {limit: [grid.countries[row] for row in rows] for limit, rows in clipped.items() if rows.size}
+
+
+def _find_added_tariff_limits(grid: TimeGrid) -> tuple[Floats, Floats]:
+    """Return the fewest and the most points that can be added to each country's tariff, shape (N,)."""
+    duties = np.array(grid.duties)
+    return TARIFF_LIMITS[0] - duties, TARIFF_LIMITS[1] - duties
+
+
+def _sum_policies(policies: Sequence[Policy], grid: TimeGrid) -> Levers:
     levers = Levers.neutral(grid)
     for policy in _sort_policies(policies):
         for part in policy.except_for(policies, grid.countries):
@@ -154,6 +191,13 @@ def _check_decision_is_possible(
             if not offers[:, grid.rows([code])].any():
                 advice = "name it under 'invited' or 'open_to' of a formal_pact"
                 yield field, f"no pact is on offer to {code} by then; {advice}"
+
+
+def list_pact_candidates(scenario: Scenario) -> list[str]:
+    """Return the countries to which a scenario offers a pact or a new alliance at some time."""
+    grid = build_time_grid(scenario.evidence, scenario)
+    offers = _find_pact_offers(apply_policies_to_neutral_levers(scenario.policies, grid))
+    return [code for row, code in enumerate(grid.countries) if offers[:, row].any()]
 
 
 def _find_pact_offers(levers: Levers) -> NDArray[np.bool_]:

@@ -3,20 +3,29 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from typing import Any
 
 from sim.evidence.canonical_names import canonicalize_setting_path
 from sim.evidence.loader import Evidence
 from sim.evidence.records import (
     ALL_COUNTRIES,
+    COORDINATES,
+    COUNTRY_GROUPS,
     FLASHPOINT_MAPS,
     FLASHPOINT_PARAMETERS,
     INSTITUTION_DEPTH,
     POSTURE_ATTRIBUTES,
 )
+from sim.evidence.region_builder import MAP_PARAMETERS
 from sim.parsing.country_names import to_country_code
-from sim.policy.base import COEFFICIENT_NAME_PREFIX, Policy, find_policy_index, parameter_name_to_path
+from sim.policy.base import (
+    COEFFICIENT_NAME_PREFIX,
+    IMPLIED_TARIFF_ID,
+    Policy,
+    find_policy_index,
+    parameter_name_to_path,
+)
 from sim.policy.builtin import registry
 from sim.scenario.models import OVERRIDE_SECTIONS, Scenario, ScenarioFileSchema
 from sim.schema.parameter_names import to_stored_parameter_name
@@ -26,9 +35,11 @@ PolicyEntries = Sequence[Mapping[str, Any]]
 
 TARIFF = "tariff"
 
+_TARIFF_ON_ALL = f"policies.{TARIFF}_{ALL_COUNTRIES}.rate"
+
 _TOP_LEVEL_KEYS = frozenset({*ScenarioFileSchema.model_fields, *OVERRIDE_SECTIONS})
-_IMPLIED_TARIFF_ID = re.compile(rf"{TARIFF}_([A-Z]{{3}}|{ALL_COUNTRIES})")
-"""The id of the tariff that `Japan.tariff=25` adds: `tariff_JPN`."""
+_OTHER_COUNTRY_FIELDS = (TARIFF, "posture", "treaty", *MAP_PARAMETERS["countries"], *COORDINATES)
+"""What a country has besides its parameters. A policy whose id is a country's name does not hide these."""
 
 
 def is_short_path(path: str) -> bool:
@@ -38,12 +49,16 @@ def is_short_path(path: str) -> bool:
 
 def expand_path_for_scenarios(path: str, scenarios: Sequence[Scenario]) -> str:
     """Return the full, canonical form of a path, as the first scenario that understands it reads it."""
-    expanded = canonicalize_setting_path(path)
-    for scenario in scenarios:
-        expanded = expand_short_path(path, scenario.evidence, scenario.resolved()["policies"])
-        if not is_short_path(expanded):
-            break
-    return expanded
+    expansions = (expand_short_path(path, scenario.evidence, scenario.resolved()["policies"]) for scenario in scenarios)
+    understood = [expanded for expanded in expansions if not is_short_path(expanded)]
+    if _TARIFF_ON_ALL in understood:
+        return _TARIFF_ON_ALL  # one scenario has no general tariff whose rate could be set
+    return understood[0] if understood else canonicalize_setting_path(path)
+
+
+def sort_general_tariff_first(overrides: Iterable[str]) -> list[str]:
+    """Put overrides that add a country's tariff last, so that `policies.tariff` cannot be taken to mean that one."""
+    return sorted(overrides, key=lambda override: override.startswith(f"policies.{TARIFF}_"))
 
 
 def expand_short_path(path: str, evidence: Evidence, policies: PolicyEntries = ()) -> str:
@@ -71,9 +86,9 @@ def build_implied_policy(name: str) -> dict[str, Any] | None:
     """Return the policy that setting one of its fields adds to a scenario: that of a type, or a country's tariff."""
     if name in registry():
         return {"type": name}
-    if match := _IMPLIED_TARIFF_ID.fullmatch(name):
+    if match := IMPLIED_TARIFF_ID.fullmatch(name):
         countries = {} if match[1] == ALL_COUNTRIES else {"countries": [match[1]]}
-        return {"id": name, "type": TARIFF, **countries}
+        return {"id": name, "type": TARIFF, "exclusive": True, **countries}
     return None
 
 
@@ -111,7 +126,7 @@ def _expand_owned_path(owner: str, fields: list[str], evidence: Evidence, polici
             return [section, key, *rest]
 
     is_country_parameter = to_stored_parameter_name(field) in evidence.definitions
-    if policy_name and not is_country_parameter:
+    if policy_name and not is_country_parameter and field not in _OTHER_COUNTRY_FIELDS:
         return ["policies", policy_name, *rest]
     if actor := _find_actor(owner, evidence):
         return _expand_actor_path(*actor, rest, policies)
@@ -133,15 +148,16 @@ def _expand_actor_path(section: str, code: str, fields: list[str], policies: Pol
     """Return the path of a parameter of a country or power. A country's `tariff` is a policy."""
     if section != "countries" or fields != [TARIFF]:
         return [section, code, *fields]
-    name = _name_general_tariff(policies) if code == ALL_COUNTRIES else f"{TARIFF}_{code}"
-    return ["policies", name, "rate"]
+    if code == ALL_COUNTRIES and _has_at_most_general_tariff(policies):
+        return ["policies", _name_general_tariff(policies), "rate"]
+    return ["policies", f"{TARIFF}_{code}", "rate"]
 
 
 def _find_actor(name: str, evidence: Evidence) -> tuple[str, str] | None:
     """Return the section and the code of the country or power with a name, code or role."""
     key = name.casefold()
-    if key == ALL_COUNTRIES:
-        return "countries", ALL_COUNTRIES
+    if key in COUNTRY_GROUPS:
+        return "countries", key
     codes = {text.casefold(): actor.iso3 for actor in evidence.actors for text in (actor.name, actor.iso3)}
     codes |= {power.role: power.iso3 for power in evidence.powers.values() if power.role != "other"}
     code = codes.get(key.replace("_", " ")) or to_country_code(name.replace("_", " "))
@@ -173,18 +189,30 @@ def _name_general_tariff(policies: PolicyEntries) -> str:
     tariffs = {index: policy for index, policy in enumerate(policies) if policy.get("type") == TARIFF}
     on_all_goods = {index: policy for index, policy in tariffs.items() if policy.get("coverage", 1) == 1}
     general = [index for index, policy in on_all_goods.items() if policy.get("countries") is None]
-    has_implied_tariff = any(_IMPLIED_TARIFF_ID.fullmatch(str(policy.get("id"))) for policy in tariffs.values())
+    has_implied_tariff = any(IMPLIED_TARIFF_ID.fullmatch(str(policy.get("id"))) for policy in tariffs.values())
     if not tariffs or (len(tariffs) == 1 and on_all_goods and not has_implied_tariff):
         return TARIFF
-    if not general:
+    if not general or any(policy.get("id") == f"{TARIFF}_{ALL_COUNTRIES}" for policy in tariffs.values()):
         return f"{TARIFF}_{ALL_COUNTRIES}"
     return _name_policy(general[0], policies) if len(general) == 1 else TARIFF  # an error lists the ids of several
+
+
+def _has_at_most_general_tariff(policies: PolicyEntries) -> bool:
+    """Return whether a scenario's own tariffs on all goods are none, or one that applies to all countries."""
+    tariffs = [
+        policy
+        for policy in policies
+        if policy.get("type") == TARIFF and policy.get("coverage", 1) == 1 and not policy.get("exclusive")
+    ]
+    return len(tariffs) < 2 and all(policy.get("countries") is None for policy in tariffs)
 
 
 def _name_policy(index: int, policies: PolicyEntries) -> str:
     """Return a policy's id, else its type if that is unique, else its index."""
     policy = policies[index]
-    is_only_one_of_type = [other.get("type") for other in policies].count(policy.get("type")) == 1
+    ids = [other.get("id") for other in policies]
+    types = [other.get("type") for other in policies]
+    is_only_one_of_type = find_policy_index(str(policy.get("type")), ids, types) == index
     return str(policy.get("id") or (policy.get("type") if is_only_one_of_type else index))
 
 

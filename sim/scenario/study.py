@@ -7,16 +7,21 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from pathlib import Path
 from string import ascii_uppercase
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from sim.errors import InputError, InputProblem, SourceLocation, collect_input_errors, suggest_similar_name
-from sim.evidence.custom_actors import entry_adds_country
+from sim.evidence.custom_actors import iter_added_countries
 from sim.evidence.loader import Evidence
+from sim.evidence.records import ALL_COUNTRIES
 from sim.evidence.what_if import WHAT_IF
+from sim.parsing.yaml_tree import YamlNode, insert_yaml_node
 from sim.policy.base import find_policy_index
+from sim.scenario.defaults import complete_scenario_tree
+from sim.scenario.groups import list_group_members
+from sim.scenario.inheritance import add_custom_countries_to_include_list
 from sim.scenario.loader import DEFAULT_SCENARIO_NAME, ScenarioSource, UnvalidatedScenario, read_unvalidated_scenario
 from sim.scenario.models import DESCRIPTIVE_KEYS, MEMBERSHIP_KEYS, Scenario, ScenarioFileSchema
-from sim.scenario.overrides import apply_overrides, parse_override
+from sim.scenario.overrides import apply_overrides, parse_override, selects_countries
 from sim.scenario.short_paths import build_implied_policy, is_short_path
 from sim.scenario.tree_paths import list_ids_and_types
 from sim.scenario.variants import derive_name_from_title, disambiguate_scenario_names
@@ -80,6 +85,8 @@ def load_and_harmonise_scenarios(
         with collect_input_errors(problems):
             _assign_override_to_scenarios(override, pending, evidence)
 
+    if len(pending) > 1:
+        _share_custom_countries_and_postures(pending, evidence)
     scenarios = _build_scenarios(pending, evidence, problems)
     if len({scenario.include for scenario in scenarios}) > 1 and _share_list_of_countries(pending):
         scenarios = _build_scenarios(pending, evidence, problems)
@@ -99,7 +106,7 @@ def restrict_overrides_to_second_scenario(sets: Sequence[str]) -> list[str]:
 def _build_scenarios(
     pending: Sequence[_ScenarioWithOverrides], evidence: Evidence, problems: list[InputProblem]
 ) -> tuple[Scenario, ...]:
-    """Validate the scenarios and give them the same custom actors. Raise their errors together with `problems`."""
+    """Validate the scenarios. Raise their errors together with `problems`."""
     scenarios = []
     for item in pending:
         with collect_input_errors(problems):
@@ -108,7 +115,7 @@ def _build_scenarios(
             scenarios.append(scenario.model_copy(update={"notes": (*scenario.notes, *notes)}) if notes else scenario)
     if problems:
         raise InputError(problems)
-    return tuple(share_custom_countries_and_postures(scenarios))
+    return tuple(scenarios)
 
 
 def _selects_no_countries(draft: UnvalidatedScenario) -> bool:
@@ -200,8 +207,9 @@ def _select_scenarios(
 ) -> list[_ScenarioWithOverrides]:
     """Return the scenarios that `name` refers to, by name, by file, or by position as A, B, C and so on."""
     selected = [item for item in pending if name in (item.draft.name, item.source)]
-    if not selected:
-        selected = [item for index, item in enumerate(pending) if name == ascii_uppercase[index : index + 1]]
+    by_position = [item for index, item in enumerate(pending) if name == ascii_uppercase[index : index + 1]]
+    if by_position and len(selected) != 1:  # a scenario called B may be compared with itself
+        selected = by_position
     if not selected:
         suggestion = suggest_similar_name(name, [item.draft.name for item in pending])
         raise InputError([InputProblem(location, "", f"'{name}' is not one of the scenarios", suggestion)])
@@ -252,41 +260,35 @@ def unify_random_draw_settings(scenarios: Sequence[Scenario]) -> tuple[Scenario,
     return tuple(shared)
 
 
-def share_custom_countries_and_postures(scenarios: Sequence[Scenario]) -> Iterator[Scenario]:
-    """Yield each scenario extended by the custom countries and postures that the other scenarios define."""
-    # Each value is the name of the defining scenario and the definition.
-    added_countries: dict[str, tuple[str, Mapping[str, Any]]] = {}
-    added_postures: dict[str, tuple[str, Mapping[str, Any]]] = {}
-    for scenario in scenarios:
-        for code, country in scenario.countries.items():
-            if code in scenario.include and entry_adds_country(country):
-                definition = {name: value for name, value in country.items() if name != WHAT_IF}
-                added_countries[code] = (scenario.name, definition)
-        for name, posture in scenario.postures.items():
-            if "after" in posture:
-                added_postures[name] = (scenario.name, posture)
+def _share_custom_countries_and_postures(pending: Sequence[_ScenarioWithOverrides], evidence: Evidence) -> None:
+    """Add to each scenario the custom countries and postures that the others define, before any value is overridden."""
+    readable = [item for item in pending if item.draft.tree is not None]
+    trees = [_apply_selection_of_countries(item, evidence) for item in readable]
+    definitions = {}
+    for item, (tree, included) in zip(readable, trees, strict=True):
+        for code in iter_added_countries(tree):
+            if code in included:
+                definitions["countries", code] = item.draft.name, tree.get_mapping("countries")[code]
+        for name, posture in tree.get_mapping("postures").items():
+            if posture.child("after") is not None:
+                definitions["postures", name] = item.draft.name, posture
 
-    for scenario in scenarios:
-        new_countries = {}
-        new_postures = {}
-        notes = []
-        for code, (origin, entry) in added_countries.items():
-            if code not in scenario.countries and code not in scenario.include:
-                new_countries[code] = entry
-                notes.append(f"{code} is also included in {scenario.name}, because {origin} adds it")
-        for name, (origin, entry) in added_postures.items():
-            if name not in scenario.postures:
-                new_postures[name] = entry
-                notes.append(f"the posture {name} is also available in {scenario.name}, because {origin} adds it")
-        if not notes:
-            yield scenario
-            continue
-        extended = scenario.model_copy(
-            update={
-                "countries": {**scenario.countries, **new_countries},
-                "include": tuple(sorted({*scenario.include, *new_countries})),
-                "postures": {**scenario.postures, **new_postures},
-                "notes": (*scenario.notes, *notes),
-            }
-        )
-        yield extended.on(extended.evidence.for_scenarios(extended))
+    for item, (tree, included) in zip(readable, trees, strict=True):
+        for (section, key), (origin, entry) in definitions.items():
+            draft = item.draft.tree
+            assert draft is not None
+            if section == "postures" and draft.get((section, key)) is None and not tree.get((section, key, "after")):
+                item.notes.append(f"the posture {key} is also available in {item.draft.name}, because {origin} adds it")
+            elif section == "countries" and key not in included and draft.get((section, key)) is None:
+                item.notes.append(f"{key} is also included in {item.draft.name}, because {origin} adds it")
+            else:
+                continue
+            extended = insert_yaml_node(draft, (section, key), entry.without_keys(WHAT_IF))
+            item.draft = item.draft.add_entries(add_custom_countries_to_include_list(extended))
+
+
+def _apply_selection_of_countries(item: _ScenarioWithOverrides, evidence: Evidence) -> tuple[YamlNode, list[str]]:
+    """Return a scenario after the overrides that select or define countries, and the countries that it simulates."""
+    assert item.draft.tree is not None
+    tree, _, _ = apply_overrides(item.draft.tree, list(filter(selects_countries, item.overrides)), evidence)
+    return tree, list_group_members(ALL_COUNTRIES, *complete_scenario_tree(tree, evidence, []))

@@ -8,7 +8,7 @@ from typing import Any
 
 from pydantic import BaseModel, ValidationError
 
-from sim.errors import InputError, InputProblem, KeyPath, format_key_path
+from sim.errors import InputError, InputProblem, KeyPath, SourceLocation, format_key_path
 from sim.evidence.custom_actors import entry_adds_country, iter_added_countries
 from sim.evidence.loader import Evidence
 from sim.evidence.retired import describe_deprecated_parameter
@@ -17,14 +17,16 @@ from sim.parsing.yaml_tree import YamlNode
 from sim.policy.builtin import SetParameter
 from sim.scenario.contradictions import find_scenario_contradictions
 from sim.scenario.defaults import complete_scenario_tree
+from sim.scenario.effective import EffectiveValues
 from sim.scenario.error_messages import describe_validation_error, validate_with_coercion
 from sim.scenario.file_schema import (
     build_model_without_overrides,
     build_policy_pydantic_context,
     build_scenario_pydantic_model,
 )
+from sim.scenario.lookup import find_entry_before_override
 from sim.scenario.models import DEPRECATED_DRAWS, OVERRIDE_SECTIONS, Scenario, ScenarioFileSchema
-from sim.scenario.schedule import find_impossible_decisions
+from sim.scenario.schedule import find_impossible_decisions, list_pact_candidates
 from sim.scenario.unit_warnings import find_likely_unit_mistakes
 
 
@@ -73,6 +75,7 @@ def validate_scenario(tree: YamlNode, name: str, evidence: Evidence, problems: l
     notes = [*coerced.notes, *find_likely_unit_mistakes(tree, evidence)]
     scenario = _build_scenario(result, name, evidence, notes)
     _reject_impossible_decisions(scenario, coerced, evidence)
+    _reject_members_without_pact(scenario, coerced)
     return scenario
 
 
@@ -92,6 +95,25 @@ def _reject_impossible_decisions(scenario: Scenario, tree: YamlNode, evidence: E
         problems.append(InputProblem(entry.value_location, f"policies[{index}].{field}", message))
     if problems:
         raise InputError(problems)
+
+
+def _reject_members_without_pact(scenario: Scenario, tree: YamlNode) -> None:
+    """Raise an `InputError` if a country starts as a member of a pact that the scenario does not offer to it."""
+    evidence = scenario.evidence
+    values = EffectiveValues(scenario)
+    members = [code for code in scenario.include if evidence.postures[values.find_status(code)[0]].needs == "pact"]
+    offered = list_pact_candidates(scenario) if members else []
+    alternatives = ", ".join(name for name, posture in evidence.postures.items() if posture.needs != "pact")
+    problems: dict[SourceLocation, InputProblem] = {}
+    for code in members:
+        if code not in offered:
+            entry = find_entry_before_override(tree, ("countries", code, "posture")) or tree
+            reason = f"the pact is not offered to {code}" if offered else "the scenario has no pact"
+            message = f"cannot be that of a pact member, because {reason}"
+            problem = InputProblem(entry.value_location, f"countries.{code}.posture", f"{message}; use {alternatives}")
+            problems.setdefault(entry.value_location, problem)
+    if problems:
+        raise InputError(problems.values())
 
 
 def _build_scenario(content: ScenarioFileSchema, name: str, evidence: Evidence, notes: Sequence[str]) -> Scenario:

@@ -14,6 +14,7 @@ from sim.scenario.description import (
     describe_policy_start,
     label_setting,
 )
+from sim.scenario.effective import EffectiveValues
 from sim.scenario.models import MAX_LABEL_LENGTH, MAX_NAME_LENGTH, Scenario, ScenarioOverride
 from sim.schema.override_groups import (
     find_common_operation,
@@ -143,7 +144,12 @@ def _describe_change_in_many_countries(scenario: Scenario, overrides: Sequence[S
     group, *other_groups = group_overrides_by_parameter(overrides)
     if other_groups:
         return ""
-    possessive = "every country's" if len(group) == len(scenario.include) else f"{len(group)} countries'"
+    codes = {override.path.split(".")[1] for override in group}
+    possessive = f"{len(group)} countries'"
+    if codes == set(scenario.include):
+        possessive = "every country's"
+    elif codes == set(EffectiveValues(scenario).list_allies()):
+        possessive = "allies'"
     code = group[0].path.split(".")[1]
     powers = build_great_power_metadata(scenario.evidence)
     setting = label_setting(group[0].path, scenario.resolved(), powers, {code: possessive})

@@ -57,18 +57,41 @@ class ManifestPluginEntry(ManifestBaseModel):
     types: tuple[str, ...]
 
 
+class ValueChange(ManifestBaseModel):
+    """The lowest, central and highest value that runs take before and after an override."""
+
+    before: tuple[float, float, float]
+    after: tuple[float, float, float]
+
+
+class OverrideEffect(ManifestBaseModel):
+    """What an override changed in the simulation, which can differ from the value that was written.
+
+    Attributes:
+        values: The change of a parameter, or of the tariff paid, by country. The key of a coefficient is empty.
+        left_out: The countries that the override names but does not reach, because they have a value of their own.
+        remarks: Conditions under which the new values do not hold, such as an exemption from a tariff.
+    """
+
+    values: dict[str, ValueChange]
+    left_out: tuple[str, ...] = ()
+    remarks: tuple[str, ...] = ()
+
+
 class ManifestOverrideEntry(ManifestBaseModel):
     """Manifest entry for a scenario setting that was overridden, for example with `--set`.
 
     Attributes:
         path: Dotted path of the setting.
         before: Previous value, or None if it was not set.
-        after: New value.
+        after: New value. After a relative change, this is the new central value.
+        effect: The values simulated; None for other settings than parameters and tariffs, and before version 0.4.2.
     """
 
     path: str
     before: Any = None
     after: Any
+    effect: OverrideEffect | None = None
 
 
 class ParentStudyLink(ManifestBaseModel):
@@ -101,6 +124,7 @@ class Manifest(ManifestBaseModel):
         scenarios: Resolved scenarios by name, starting with the baseline. Empty if a network was read from files.
         overrides: Settings that differ from the scenario files, by scenario. `scenarios` already includes them.
         modes: Changes to the evidence, under `what_if` and `recalibrated`. Empty before version 0.3.0.
+        replaced_ranges: The parameters that a scenario file or a sweep fixes, instead of drawing them from a range.
         varies: The study that this one was derived from, unless it is an exact repetition.
         seed: Random seed.
         replicates: Number of worlds requested for each scenario.
@@ -134,6 +158,7 @@ class Manifest(ManifestBaseModel):
     scenarios: dict[str, dict[str, Any]]
     overrides: dict[str, tuple[ManifestOverrideEntry, ...]] = Field(default_factory=dict)
     modes: dict[ChangeMode, list[str]] = Field(default_factory=dict)
+    replaced_ranges: tuple[str, ...] = ()
     varies: ParentStudyLink | None = None
     seed: int
     replicates: Annotated[int, Field(ge=1)]

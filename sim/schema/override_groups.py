@@ -36,11 +36,17 @@ def path_to_name_part(path: str) -> str:
     return strip_setting_path_section(path).replace(".", "_")
 
 
+def list_overrides_not_in(overrides: Iterable[RecordT], others: Iterable[RecordT]) -> list[RecordT]:
+    """Return the overrides for which another scenario has none with the same path and values."""
+    known = [(other.path, other.before, other.after) for other in others]
+    return [override for override in overrides if (override.path, override.before, override.after) not in known]
+
+
 def list_variant_overrides(
     baseline_name: str, baseline_overrides: Sequence[RecordT], name: str, overrides: Sequence[RecordT]
 ) -> list[RecordT]:
     """Return the overrides that turn the baseline into a scenario; none unless it is a variant named after them."""
-    own = [override for override in overrides if override not in baseline_overrides]
+    own = list_overrides_not_in(overrides, baseline_overrides)
     if not own or not name.startswith(f"{baseline_name}_"):
         return []
     suffix = name.removeprefix(f"{baseline_name}_")

@@ -9,7 +9,7 @@ from sim.model.base_year import calibrate_base_year
 from sim.model.batch_model import BatchModel, copy_calibrated_model
 from sim.model.draws import RandomDraws
 from sim.model.inputs import ScenarioArrays, ValuesByName
-from sim.model.parameters import ParameterValues, select_recalibrating_overrides
+from sim.model.parameters import RECALIBRATING_PREFIXES, ParameterValues
 from sim.scenario.models import Scenario
 
 MAX_CACHED_BATCHES = 2
@@ -54,8 +54,13 @@ class SampledBatch:
 
 def _have_same_calibration(first: ScenarioArrays, second: ScenarioArrays) -> bool:
     """Return whether two scenarios with the same evidence have the same calibrated base year."""
-    same_model = select_recalibrating_overrides(first) == select_recalibrating_overrides(second)
+    same_model = _select_recalibrating_overrides(first) == _select_recalibrating_overrides(second)
     return same_model and first.grid.step == second.grid.step
+
+
+def _select_recalibrating_overrides(arrays: ScenarioArrays) -> dict[str, object]:
+    overrides = {**arrays.overrides, **arrays.override_ranges}
+    return {name: value for name, value in overrides.items() if name.startswith(RECALIBRATING_PREFIXES)}
 
 
 class ModelCache:

@@ -18,13 +18,14 @@ from numpy.typing import NDArray
 from sim.errors import InputError
 from sim.evidence.custom_actors import resolve_country_overrides
 from sim.evidence.loader import Evidence, load_evidence
-from sim.evidence.records import ALL_COUNTRIES, SourcedParameter
-from sim.evidence.region_builder import MAP_PARAMETERS, RANGE_KEYS
+from sim.evidence.records import ALL_COUNTRIES, ALLIES, SourcedParameter
+from sim.evidence.region_builder import MAP_PARAMETERS
 from sim.evidence.what_if import DEFINING_KEYS, apply_what_if_values_to_evidence
 from sim.model.draws import sample_parameter_values
 from sim.model.inputs import ScenarioArrays, ValueRange
 from sim.policy.base import find_policy_index, get_field_unit, parameter_name_to_path, path_to_parameter_name
 from sim.policy.builtin import registry
+from sim.scenario.effective import EffectiveValue, is_range_entry
 from sim.scenario.file_schema import list_settable_parameters
 from sim.scenario.loader import scenario_from_resolved_dict
 from sim.scenario.lookup import find_evidence_value
@@ -76,12 +77,7 @@ def get_scenario_value(scenario: ResolvedScenario, path: str) -> Any:
     A country without its own value gets the one under `countries.all`. Lists are joined with `+`, as in the points of
     a sweep.
     """
-    value: Any = dict(scenario)
-    for section in DEFINING_KEYS:
-        value[section] = apply_what_if_values_to_evidence(scenario.get(section) or {})
-    for key in path.split("."):
-        value = _get_by_key_or_policy(value, key)
-
+    value = _get_scenario_entry(scenario, path)
     section, _, rest = path.partition(".")
     if value is None and section == "countries":
         _, _, parameter = rest.partition(".")
@@ -91,6 +87,17 @@ def get_scenario_value(scenario: ResolvedScenario, path: str) -> Any:
     if isinstance(value, list) and not any(isinstance(item, Mapping) for item in value):
         return "+".join(map(str, value)) or "none"
     return value if isinstance(value, int | float | str) else None
+
+
+def _get_scenario_entry(scenario: ResolvedScenario, path: str) -> Any:
+    """Return whatever a resolved scenario holds at a path, preferring a what-if; None if it holds nothing."""
+    section, *keys = path.split(".")
+    entry = scenario.get(section)
+    if section in DEFINING_KEYS:
+        entry = apply_what_if_values_to_evidence(entry or {})
+    for key in keys:
+        entry = _get_by_key_or_policy(entry, key)
+    return entry
 
 
 def _get_by_key_or_policy(parent: Any, key: str) -> Any:
@@ -121,7 +128,7 @@ def _iter_leaf_paths(values: Mapping[str, Any], prefix: str) -> Iterator[str]:
     """Yield the dotted path of each leaf of a nested mapping. A range counts as one leaf."""
     for key, value in values.items():
         path = f"{prefix}.{key}"
-        if isinstance(value, Mapping) and set(value) != set(RANGE_KEYS):
+        if isinstance(value, Mapping) and not is_range_entry(value):
             yield from _iter_leaf_paths(value, path)
         else:
             yield path
@@ -140,6 +147,7 @@ def get_parameter_unit_and_meaning(
     """
     if path in _TIME_SETTINGS:
         return _TIME_SETTINGS[path]
+    path = path.replace(f"countries.{ALLIES}.", f"countries.{ALL_COUNTRIES}.")
     section, *keys = path.split(".")
     if section == "policies" and len(keys) > 1:
         return _describe_policy_field(keys[0], keys[1], scenarios, short=short)
@@ -201,8 +209,8 @@ def build_parameter_rows(factory: ModelFactory, extra_paths: Iterable[str] = ())
             if value_range is not None:
                 ranges[path] = value_range
 
-        named_ranges = [(full_names[path], value_range) for path, value_range in ranges.items()]
-        first_values = sample_parameter_values(factory.scenarios[0].seed, FIRST_WORLD, named_ranges)[0]
+        named_ranges = [(full_names[path], path, resolved, value_range) for path, value_range in ranges.items()]
+        first_values = _sample_ranges(factory.scenarios[0].seed, FIRST_WORLD, named_ranges)[0]
         for (path, (low, central, high)), first_value in zip(ranges.items(), first_values.tolist(), strict=True):
             name = full_names[path]
             policy_values = [settings[name] for settings in arrays.settings if name in settings]  # one per time step
@@ -251,7 +259,27 @@ def _get_sampled_ranges(factory: ModelFactory, arrays: ScenarioArrays) -> Mappin
     """Return the ranges from which a scenario samples, by full parameter name."""
     if factory.uses_central_values:
         return {name: (value, value, value) for name, value in arrays.overrides.items()}
-    return {**arrays.evidence.ranges, **arrays.override_ranges}
+    overridden = {name: (item.low, item.value, item.high) for name, item in arrays.override_ranges.items()}
+    return {**arrays.evidence.ranges, **overridden}
+
+
+def _sample_ranges(
+    seed: int, ids: NDArray[np.int64], ranges: Sequence[tuple[str, str, ResolvedScenario, ValueRange]]
+) -> NDArray[np.float64]:
+    """Return the values of some worlds, given each parameter's full name, path, scenario and range.
+
+    The range in the table is clipped after a relative change. The scenario then has the one that worlds draw from.
+    """
+    named_ranges = []
+    limits = np.tile([-np.inf, np.inf], (len(ranges), 1))
+    for index, (name, path, scenario, value_range) in enumerate(ranges):
+        low, _, high = value_range
+        entry = _get_scenario_entry(scenario, path) if low < high else None
+        if entry and is_range_entry(entry) and (unclipped := EffectiveValue.from_entry(entry).unclipped):
+            value_range = unclipped
+            limits[index] = low, high
+        named_ranges.append((name, value_range))
+    return np.clip(sample_parameter_values(seed, ids, named_ranges), limits[:, 0], limits[:, 1])
 
 
 def _find_parameter_range(
@@ -332,7 +360,8 @@ def _resample_parameter_values(study: StoredStudy, ids: NDArray[np.int64], table
     # Random streams are keyed by the name at the time of the study, so renamed parameters must not be updated here.
     names = (str(path).replace("parameters.", "law.", 1) for path in table["path"])
     ranges = table[list(RANGE_COLUMNS)].itertuples(index=False, name=None)
-    return sample_parameter_values(study.manifest.seed, ids, list(zip(names, ranges, strict=True)))
+    scenarios = (study.manifest.scenarios[name] for name in table["scenario"])
+    return _sample_ranges(study.manifest.seed, ids, list(zip(names, table["path"], scenarios, ranges, strict=True)))
 
 
 def _rebuild_legacy_parameter_rows(study: StoredStudy) -> list[Row]:

@@ -5,9 +5,10 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from sim.evidence.records import ALL_COUNTRIES, SourcedParameter
+from sim.evidence.records import ALL_COUNTRIES, ALLIES, SourcedParameter
 from sim.policy.base import Policy, find_policy_index
 from sim.policy.builtin import registry
+from sim.scenario.effective import EffectiveValues
 from sim.scenario.lookup import find_evidence_value
 from sim.scenario.models import Scenario
 from sim.scenario.short_paths import build_implied_policy
@@ -36,6 +37,8 @@ def find_default_values(path: str, scenario: Scenario) -> ValueRange | list[Any]
             return _find_policy_field_values(name, field, scenario)
         case ["countries", code, name] if code == ALL_COUNTRIES:
             paths = [("countries", country, name) for country in scenario.include]
+        case ["countries", code, name] if code == ALLIES:
+            paths = [("countries", country, name) for country in EffectiveValues(scenario).list_allies()]
         case parts:
             paths = [tuple(parts)]
     return _span_evidence_ranges(paths, scenario)

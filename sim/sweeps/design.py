@@ -15,9 +15,10 @@ from typing import Any, Literal
 import numpy as np
 import pyarrow as pa
 from numpy.typing import NDArray
-from pydantic import BaseModel, ConfigDict, Field, model_validator
+from pydantic import BaseModel, ConfigDict, Field, SerializerFunctionWrapHandler, model_serializer, model_validator
 
 from sim.errors import InputError, suggest_similar_name
+from sim.evidence.records import COUNTRY_GROUPS
 from sim.evidence.retired import describe_deprecated_parameter
 from sim.model.numerics import range_quantile
 from sim.parsing.csv_reader import InputTable
@@ -101,6 +102,8 @@ class SweepDimension(BaseModel):
         central: The value while another dimension is varied one at a time; None keeps the scenario's value.
         unit: Unit for tables and figures.
         meaning: Description for tables and figures.
+        countries: For a path that names a group other than all countries: the countries varied, by base scenario.
+        left_out: The countries that the path names but does not vary, by base scenario.
     """
 
     model_config = ConfigDict(frozen=True, extra="forbid")
@@ -118,6 +121,13 @@ class SweepDimension(BaseModel):
     central: float | None = None
     unit: str = ""
     meaning: str = ""
+    countries: dict[str, tuple[str, ...]] = {}
+    left_out: dict[str, tuple[str, ...]] = {}
+
+    @model_serializer(mode="wrap")
+    def _omit_empty_groups(self, serialize: SerializerFunctionWrapHandler) -> dict[str, Any]:
+        """Leave out empty fields that older versions lack, so that their unfinished sweeps keep their fingerprint."""
+        return {key: value for key, value in serialize(self).items() if value or key not in ("countries", "left_out")}
 
     @property
     def recalibrates(self) -> bool:
@@ -185,6 +195,22 @@ class SweepDimension(BaseModel):
         if cell in cells:
             value = self.values[cells.index(cell)]
         return f"{self.path}={json.dumps(value)}"
+
+    def list_overrides(self, cell: float | str | None, scenario: Mapping[str, Any]) -> list[str]:
+        """Return the overrides that give a resolved scenario the value of a cell of the dimension's column."""
+        override = self.format_override(cell)
+        if override is None or not self.applies_to(scenario):
+            return []
+        if scenario["name"] not in self.countries:
+            return [override]
+        _, _, assignment = override.split(".", 2)
+        return [f"countries.{code}.{assignment}" for code in self.list_countries(scenario)]
+
+    def list_countries(self, scenario: Mapping[str, Any]) -> Sequence[str]:
+        """Return the countries of a resolved scenario that a dimension for a group varies; none for any other."""
+        if not self.path.startswith(tuple(f"countries.{group}." for group in COUNTRY_GROUPS)):
+            return ()
+        return self.countries.get(scenario["name"], tuple(scenario["include"]))
 
 
 def is_missing_cell(cell: object) -> bool:

@@ -10,7 +10,7 @@ from typing import Any, Literal
 from sim.errors import InputError, InputProblem, SourceLocation, collect_input_errors, suggest_similar_name
 from sim.evidence.loader import Evidence
 from sim.evidence.records import ALL_COUNTRIES, MeasurementUnit, SourcedParameter
-from sim.evidence.retired import describe_deprecated_parameter
+from sim.evidence.retired import describe_deprecated_parameter, suggest_current_path
 from sim.model.catalog import ParameterCatalog, can_vary_by_world
 from sim.parsing.scalars import coerce_scalar
 from sim.parsing.yaml_tree import YamlNode, yaml_node_from_data
@@ -264,7 +264,7 @@ class SweepDimensionReader:
         advice = "needs 'low' and 'high', or a list of values"
         if entry.path in self.units:
             return entry.make_error(f"has no range in the evidence; {advice}")
-        suggestion = None if entry.path.startswith("policies.") else suggest_similar_name(entry.path, self.units)
+        suggestion = None if entry.path.startswith("policies.") else suggest_current_path(entry.path, self.units)
         return entry.make_error(f"is not a parameter in the evidence; {advice}", suggestion)
 
     def _find_unit_warnings(self, dimension: SweepDimension) -> Iterator[str]:

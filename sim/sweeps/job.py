@@ -10,6 +10,8 @@ from datetime import UTC, datetime
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
+from pydantic_core import to_jsonable_python
+
 from sim.errors import InputError, Interrupted, RunFailed
 from sim.evidence.loader import Evidence
 from sim.parsing.files import display_path
@@ -242,6 +244,7 @@ def _build_sweep_manifest(plan: SweepPlan, evidence: Evidence) -> Manifest:
         **plan.model_dump(mode="json", include=copied_fields),
         "design": plan.design.model_dump(mode="json", exclude_none=True),
         "dimensions": [dimension.path for dimension in plan.dimensions],
+        "left_out": to_jsonable_python({item.path: item.left_out for item in plan.dimensions if item.left_out}),
         "points": plan.points,
     }
     return Manifest(
@@ -252,6 +255,7 @@ def _build_sweep_manifest(plan: SweepPlan, evidence: Evidence) -> Manifest:
         scenarios=plan.bases,
         overrides=plan.overrides,
         modes=plan.changes_by_mode(evidence),
+        replaced_ranges=plan.replaced_ranges,
         seed=plan.seed,
         replicates=plan.replicates,
         seeds_fingerprint=evidence.fingerprint,

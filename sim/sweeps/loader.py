@@ -16,11 +16,13 @@ from sim.parsing.country_names import to_country_code
 from sim.parsing.csv_reader import InputTable
 from sim.parsing.yaml_reader import read_yaml
 from sim.parsing.yaml_tree import YamlNode, yaml_node_from_data
+from sim.scenario.calibration_mode import list_replaced_ranges
 from sim.scenario.error_messages import validate_yaml_node
 from sim.scenario.files import locate_scenario_file
 from sim.scenario.input_warnings import describe_input_warnings
-from sim.scenario.loader import build_override_records, load_inline_scenario, load_scenario
+from sim.scenario.loader import load_inline_scenario, load_scenario
 from sim.scenario.models import Scenario
+from sim.scenario.override_records import build_override_records
 from sim.scenario.study import load_and_harmonise_scenarios
 from sim.schema.manifest import MODEL_VERSION
 from sim.schema.outcome_catalogue import build_outcome_catalogue
@@ -38,9 +40,19 @@ from sim.sweeps.design import (
 )
 from sim.sweeps.dimension_reader import SweepDimensionReader
 from sim.sweeps.file_schema import SweepFileSchema
-from sim.sweeps.ineffective import iter_discarded_override_warnings, iter_ineffective_dimension_warnings
+from sim.sweeps.ineffective import (
+    iter_combined_value_warnings,
+    iter_discarded_override_warnings,
+    iter_ineffective_dimension_warnings,
+    remove_discarded_overrides,
+)
 from sim.sweeps.outcomes import resolve_swept_outcome_name
 from sim.sweeps.plan import PreparedSweep, SweepCommandLineOverrides, SweepPlan, SweepScenarioVariants
+from sim.sweeps.reach import (
+    describe_countries_left_out,
+    limit_dimensions_to_their_countries,
+    list_levers_that_replace_ranges,
+)
 from sim.sweeps.scenario_builder import ScenarioVariantBuilder
 from sim.sweeps.unit_size import MAX_WORLDS_PER_UNIT, choose_worlds_per_unit
 from sim.sweeps.vary import VaryArgument
@@ -146,11 +158,12 @@ def _prepare_sweep(
     table = None
     if path is not None and design.type == "table":
         table = read_design_csv(path.parent / str(design.file), [dimension.path for dimension in dimensions], bases)
-        reader.notes += table.notes
         dimensions, points = _read_design_table_points(table, dimensions, reader)
+        reader.notes += table.notes
     else:
         points = generate_design_points(design, dimensions, seed)
     dimensions = _apply_sparse_columns_by_scenario(dimensions, points)
+    dimensions = limit_dimensions_to_their_countries(dimensions, bases, changes.sets, [item.path for item in arguments])
 
     default_replicates = DEFAULT_REPLICATES if path else _choose_quick_replicates(len(bases) * len(points))
     replicates = changes.replicates or content.replicates or default_replicates
@@ -182,7 +195,10 @@ def _prepare_sweep(
         version=program_version(),
         levers=list_plugin_dependencies(bases),
         show=tuple(content.show),
-        overrides=build_override_records(bases),
+        overrides=build_override_records(remove_discarded_overrides(base, dimensions, points) for base in bases),
+        replaced_ranges=tuple(
+            dict.fromkeys([*list_levers_that_replace_ranges(dimensions, bases), *list_replaced_ranges(bases)])
+        ),
         definition={"title": title, **reader.sections, **other_settings},
     )
     _validate_design_point_scenarios(plan, points, table, scenario_evidence)
@@ -191,8 +207,11 @@ def _prepare_sweep(
     notes = (
         *describe_input_warnings(bases, evidence),
         *reader.notes,
+        *describe_countries_left_out(dimensions, bases),
+        *(warning for argument in arguments for warning in argument.list_warnings(bases)),
         *iter_discarded_override_warnings(bases, dimensions, changes.sets, {"seed": seed, "replicates": replicates}),
         *iter_ineffective_dimension_warnings(bases, dimensions, points),
+        *iter_combined_value_warnings(bases, dimensions, points),
     )
     return PreparedSweep(plan, points, tuple(dict.fromkeys(notes)))
 
@@ -419,15 +438,15 @@ def _read_design_table_points(
     table.raise_if_invalid()
     for dimension, column in parsed:
         if dimension.recalibrates:
-            _check_design_table_values(table, dimension, column, reader)
+            _check_design_table_numbers(table, dimension)
+        if dimension.number is not None and not dimension.is_categorical:
+            _check_design_table_bounds(table, dimension, column, reader)
     table.raise_if_invalid()
     return [dimension for dimension, _ in parsed], SweepDesignPoints([column for _, column in parsed])
 
 
-def _check_design_table_values(
-    table: InputTable, dimension: SweepDimension, column: DimensionColumn, reader: SweepDimensionReader
-) -> None:
-    """Report the cells of a recalibrating dimension that are empty, not numbers, or out of range."""
+def _check_design_table_numbers(table: InputTable, dimension: SweepDimension) -> None:
+    """Report the cells of a recalibrating dimension that are empty or not numbers."""
     path = dimension.path
     cells = [table.get_cell(row, path) for row in table.rows]
     if "" in cells:
@@ -436,11 +455,16 @@ def _check_design_table_values(
         for row, cell in zip(table.rows, cells, strict=True):
             if cell:
                 table.read_number(row, path, "the value")  # reports the cell unless it is a number
-        return
+
+
+def _check_design_table_bounds(
+    table: InputTable, dimension: SweepDimension, column: DimensionColumn, reader: SweepDimensionReader
+) -> None:
+    """Report the cells that are out of range in a dimension whose values no scenario validates."""
     for bound in {dimension.low, dimension.high} - {None}:
         row = table.rows[column.tolist().index(bound)]
         for message in reader.check_range(dimension.model_copy(update={"low": bound, "high": None})):
-            table.report_cell(row, path, message)
+            table.report_cell(row, dimension.path, message)
 
 
 def _apply_sparse_columns_by_scenario(

@@ -21,7 +21,17 @@ from sim.schema.manifest import ChangeMode, ManifestOverrideEntry, ManifestPlugi
 from sim.storage.layout import make_study_name
 from sim.sweeps.design import DimensionColumn, SweepDesign, SweepDesignPoints, SweepDimension
 
-PRESENTATION_FIELDS = ("title", "question", "claims", "file", "changes", "show", "overrides", "definition")
+PRESENTATION_FIELDS = (
+    "title",
+    "question",
+    "claims",
+    "file",
+    "changes",
+    "show",
+    "overrides",
+    "replaced_ranges",
+    "definition",
+)
 """Fields of a plan that affect neither its result tables nor its checkpoint."""
 
 
@@ -76,6 +86,7 @@ class SweepPlan(BaseModel):
         levers: The files that define custom policy types.
         show: The outcomes that the user asked to see, as columns of the `worlds` table.
         overrides: What the command line changed in each base scenario.
+        replaced_ranges: The parameters that a lever or a base scenario fixes, instead of drawing them from a range.
         definition: The content of an equivalent sweep file, without its scenarios, design, replicates and seed.
     """
 
@@ -105,6 +116,7 @@ class SweepPlan(BaseModel):
     levers: tuple[ManifestPluginEntry, ...]
     show: tuple[str, ...] = ()
     overrides: dict[str, tuple[ManifestOverrideEntry, ...]] = {}
+    replaced_ranges: tuple[str, ...] = ()
     definition: dict[str, Any] = {}
 
     @property
@@ -280,12 +292,7 @@ class SweepScenarioVariants:
     def list_overrides(self, code: int, base: Mapping[str, Any]) -> list[str]:
         """Return the `path=value` overrides that turn a resolved base scenario into a variant."""
         point = self.first_points[code]
-        overrides = [
-            dimension.format_override(column[point])
-            for dimension, column in self.dimensions
-            if dimension.applies_to(base)
-        ]
-        return [override for override in overrides if override is not None]
+        return [text for dimension, column in self.dimensions for text in dimension.list_overrides(column[point], base)]
 
 
 def _dense_rank(values: NDArray[Any]) -> NDArray[np.int64]:

@@ -10,7 +10,6 @@ from dataclasses import dataclass, replace
 from functools import cached_property
 from io import BytesIO
 from pathlib import Path
-from typing import Any
 
 import numpy as np
 import pyarrow as pa
@@ -20,8 +19,7 @@ from numpy.typing import NDArray
 from sim.errors import InputError, RunFailed
 from sim.evidence.loader import Evidence, load_evidence
 from sim.evidence.records import ALL_COUNTRIES
-from sim.evidence.region_builder import RANGE_KEYS
-from sim.evidence.what_if import WHAT_IF, list_countries_without_override
+from sim.model.inputs import ScenarioArrays
 from sim.parsing.files import display_path
 from sim.policy.base import path_to_parameter_name
 from sim.policy.plugins import get_loaded_plugins, load_plugins
@@ -110,7 +108,6 @@ class SweepUnitRunner:
         """
         codes, variant_of_world = np.unique(self.variants.codes[points], return_inverse=True)
         builder = ScenarioVariantBuilder(self.plan.bases[base_name], self.evidence)
-        recalibrated_paths = self._collect_recalibrated_paths(base_name)
         scenarios: list[Scenario] = []
         scenario_indices = np.full(len(codes), -1)
         errors = np.full(len(codes), None, dtype=object)
@@ -121,8 +118,11 @@ class SweepUnitRunner:
                 errors[variant] = error.problems[0].sentence
             else:
                 scenario_indices[variant] = len(scenarios)
-                scenarios.append(_unset_scenario_parameters(scenario, recalibrated_paths))
+                scenarios.append(scenario)
         factory = ModelFactory(self.evidence, tuple(scenarios))
+        recalibrated = {path_to_parameter_name(path) for path in self._collect_recalibrated_paths(base_name)}
+        arrays = tuple(_unset_parameters(arrays, recalibrated) for arrays in factory.scenario_arrays)
+        factory = replace(factory, prebuilt_arrays=arrays)
         return factory, scenario_indices[variant_of_world], errors[variant_of_world]
 
     def _collect_recalibrated_paths(self, base_name: str) -> dict[str, DimensionColumn]:
@@ -133,8 +133,8 @@ class SweepUnitRunner:
                 continue
             if dimension.path.startswith(f"countries.{ALL_COUNTRIES}."):
                 parameter = dimension.path.rpartition(".")[2]
-                for code in list_countries_without_override(self.plan.bases[base_name], parameter):
-                    paths.setdefault(f"countries.{code}.{parameter}", column)
+                for code in dimension.list_countries(self.plan.bases[base_name]):
+                    paths[f"countries.{code}.{parameter}"] = column
             else:
                 paths[dimension.path] = column
         return paths
@@ -197,30 +197,13 @@ class SweepUnitRunner:
         return buffer.getvalue()
 
 
-def _unset_scenario_parameters(scenario: Scenario, paths: Collection[str]) -> Scenario:
-    """Return a copy of a scenario that does not fix the given parameters, so that each world can have its own value."""
-    sections: dict[str, Any] = {}
-    for path in paths:
-        section, *keys = path.split(".")
-        original = scenario.parameters if section == "parameters" else scenario.values_in(section)
-        entries: dict[str, Any] = sections.get(section, original)
-        if len(keys) == 1:
-            sections[section] = {name: value for name, value in entries.items() if name != keys[0]}
-            continue
-        code, name = keys[:2]
-        value = entries.get(code, {}).get(name)
-        if isinstance(value, float):
-            # A custom actor's definition needs the parameter. A range keeps it defined without fixing it.
-            sections[section] = {**entries, code: {**entries[code], name: dict.fromkeys(RANGE_KEYS, value)}}
-
-    # `values_in` has merged the what-ifs with the other values, but a range counts only as a what-if.
-    for (code, name), value_range in scenario.what_if_ranges.items():
-        countries = sections.setdefault("countries", dict(scenario.by_country))
-        what_ifs = dict(countries[code].get(WHAT_IF, {}))
-        if f"countries.{code}.{name}" not in paths:
-            what_ifs[name] = dict(zip(RANGE_KEYS, value_range, strict=True))
-        countries[code] = {**countries[code], WHAT_IF: what_ifs}
-    return scenario.model_copy(update=sections)
+def _unset_parameters(arrays: ScenarioArrays, names: Collection[str]) -> ScenarioArrays:
+    """Return a scenario that does not set some parameters, so that each world can have its own base-year value."""
+    if not names:
+        return arrays
+    overrides = {name: value for name, value in arrays.overrides.items() if name not in names}
+    ranges = {name: value for name, value in arrays.override_ranges.items() if name not in names}
+    return replace(arrays, overrides=overrides, override_ranges=ranges)
 
 
 def _iter_batchable_world_indices(factory: ModelFactory, scenario_indices: Indices) -> Iterator[Indices]:

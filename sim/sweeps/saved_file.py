@@ -5,12 +5,17 @@ from __future__ import annotations
 import csv
 import io
 import math
+from collections.abc import Mapping
+from typing import Any
 
 import yaml
 
+from sim.errors import SourceLocation
+from sim.parsing.yaml_tree import yaml_node_from_data
+from sim.scenario.groups import remove_country_value
 from sim.scenario.models import OVERRIDE_SECTIONS
 from sim.sweeps.design import is_missing_cell
-from sim.sweeps.plan import PreparedSweep
+from sim.sweeps.plan import PreparedSweep, SweepPlan
 
 SWEEP_FILE = "sweep.yaml"
 DESIGN_FILE = "sweep_points.csv"
@@ -30,7 +35,11 @@ def render_sweep_files(sweep: PreparedSweep) -> dict[str, str]:
         design["file"] = DESIGN_FILE
         files[DESIGN_FILE] = _render_design_table(sweep)
     bases = [
-        {key: value for key, value in base.items() if value or key not in OVERRIDE_SECTIONS}
+        {
+            key: value
+            for key, value in _remove_varied_values(base, plan).items()
+            if value or key not in OVERRIDE_SECTIONS
+        }
         for base in plan.bases.values()
     ]
     content = {**plan.definition, "design": design, "replicates": plan.replicates, "seed": plan.seed, "base": bases}
@@ -42,6 +51,15 @@ def render_sweep_files(sweep: PreparedSweep) -> dict[str, str]:
     header = "".join(f"# {comment}\n" for comment in comments)
     body = yaml.safe_dump(content, sort_keys=False, allow_unicode=True, default_flow_style=None, width=math.inf)
     return {SWEEP_FILE: header + body, **files}
+
+
+def _remove_varied_values(base: Mapping[str, Any], plan: SweepPlan) -> dict[str, Any]:
+    """Return a base scenario without the countries' own values that `--vary` replaces. In a file they would stay."""
+    tree = yaml_node_from_data(dict(base), SourceLocation(SWEEP_FILE))
+    for dimension in plan.dimensions:
+        for code in dimension.list_countries(base):
+            tree = remove_country_value(tree, code, dimension.path.rpartition(".")[2])
+    return {**base, "countries": tree.data["countries"]}
 
 
 def _render_design_table(sweep: PreparedSweep) -> str:

@@ -75,12 +75,12 @@ def _needs_batch_per_value(
     dimension: SweepDimension, column: DimensionColumn, builders: Iterable[ScenarioVariantBuilder]
 ) -> bool:
     """Return whether two typical values of a dimension cannot share a batch in some scenario."""
-    overrides = [dimension.format_override(cell) for cell in _select_two_values(column)]
+    cells = _select_two_values(column)
     for builder in builders:
         if not dimension.applies_to(builder.resolved):
             continue
         try:
-            scenarios = tuple(builder.build([override] if override else []) for override in overrides)
+            scenarios = tuple(builder.build(dimension.list_overrides(cell, builder.resolved)) for cell in cells)
             arrays = ModelFactory(builder.evidence, scenarios).scenario_arrays
         except InputError:
             return True  # the value is valid only together with other dimensions; assume the slower case

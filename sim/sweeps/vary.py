@@ -3,17 +3,21 @@
 from __future__ import annotations
 
 import math
+import re
 from collections.abc import Sequence
 from dataclasses import dataclass
 from decimal import Decimal
 from typing import Any, NoReturn
 
 from sim.errors import InputError, SourceLocation
+from sim.evidence.records import SourcedParameter
 from sim.parsing.scalars import coerce_scalar
 from sim.parsing.yaml_reader import parse_yaml
+from sim.scenario.lookup import find_evidence_value
 from sim.scenario.models import Scenario
 from sim.scenario.relative_changes import RELATIVE_OPERATORS
 from sim.scenario.short_paths import expand_path_for_scenarios
+from sim.utils.formatting import join_words
 
 RANGE_SEPARATOR = ":"
 VALUES_SYNTAX = "LOW:HIGH, LOW:HIGH:STEP or a list such as 0,10,25"
@@ -63,6 +67,8 @@ class VaryArgument:
         text = self.values
         if text is None or (RANGE_SEPARATOR in text and "," not in text and not text.startswith("{")):
             return text
+        if re.search(r"\d,0\d\d\b(?![.%])", text):
+            self.reject("commas separate values; write numbers without thousands separators, as in 3000,4500")
         try:
             items = parse_yaml(f"[{text}]", self.location.file).data
         except InputError:
@@ -74,6 +80,25 @@ class VaryArgument:
         if len(items) < 2:
             self.reject(f"needs at least two values: {VALUES_SYNTAX}; to fix one value, use --set")
         return items
+
+    def list_warnings(self, scenarios: Sequence[Scenario]) -> list[str]:
+        """Return warnings about values that may have been meant differently: as increases, or as thousands."""
+        text = self.values or ""
+        warnings = []
+        if re.search(r"(^|[,:\[])\s*\+[\d.]", text) and not self.path.endswith(".change"):
+            warnings.append(f"{self.location.file} gives the values themselves, not increases; only --set accepts +=")
+        if re.fullmatch(r"\d{1,3}(,\d{1,3})+", text):
+            numbers = [int(item) for item in text.split(",")]
+            is_ordered = numbers in (sorted(numbers), sorted(numbers, reverse=True))
+            has_thousands = re.search(r",\d{3}", text) and (not is_ordered or self._is_in_thousands(scenarios))
+            if has_thousands or (not is_ordered and len(numbers) % 2 == 0):
+                advice = "write numbers without thousands separators, and decimals with a point"
+                warnings.append(f"{self.location.file} has the values {join_words(text.split(','))}; {advice}")
+        return warnings
+
+    def _is_in_thousands(self, scenarios: Sequence[Scenario]) -> bool:
+        parameters = (find_evidence_value(self.path.split("."), scenario.evidence) for scenario in scenarios)
+        return any(isinstance(parameter, SourcedParameter) and parameter.value >= 1000 for parameter in parameters)
 
 
 @dataclass(frozen=True)

@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from textwrap import wrap
 from typing import Any
 
 from sim.evidence.loader import Evidence
 from sim.evidence.provenance import ESTIMATED
 from sim.evidence.records import TREATY_STATES
+from sim.policy.builtin import Tariff
 from sim.scenario.country_table.columns import (
     KEY_PARAMETERS,
     STATUS_COLUMNS,
@@ -16,25 +17,33 @@ from sim.scenario.country_table.columns import (
     label_parameter_unit,
     list_editable_parameters,
 )
-from sim.scenario.country_table.values import CHANGED, CountryValue, collect_scenario_values
+from sim.scenario.country_table.values import CHANGED, CountryValue, collect_evidence_values, collect_scenario_values
 from sim.scenario.description import build_great_power_metadata
+from sim.scenario.effective import EffectiveValues
 from sim.scenario.files import find_scenario_files
 from sim.scenario.models import Scenario
+from sim.scenario.short_paths import TARIFF
+from sim.scenario.tariffs import EffectiveTariffs
 from sim.schema.labels import fill_power_name_placeholders, label_posture
+from sim.schema.manifest import OverrideEffect
+from sim.schema.override_notes import append_remarks, remark_on_effects
 from sim.schema.parameter_names import to_display_parameter_name
+from sim.text.compact_layout import keep_together, wrap_lines
 
 _LINE_WIDTH = 80
 _MARKS = {ESTIMATED: "*", CHANGED: "!"}
 _ESTIMATE_NOTE = "model-labelled estimate, not reviewed by a subject expert"
+_TARIFF = "hub_tariff"
 _KEY_HEADERS = {
-    "hub_trust": ("Trust in", "{hub}", "0-1"),
+    "hub_trust": ("Trust", "in {hub}", "0-1"),
     "export_share_challenger": ("Exports", "to {challenger}", "%"),
     "export_share_hub": ("Exports", "to {hub}", "%"),
     "working_age_change": ("Workforce", "change", "%"),
     "median_age": ("Median", "age", "years"),
     "defence_effort": ("Defence", "spending", "% GDP"),
+    _TARIFF: ("{hub}", "tariff", "%"),
 }
-"""The three header lines of each key parameter in the overview."""
+"""The three header lines of each column of numbers in the overview."""
 
 
 def format_country_overview(scenario: Scenario) -> list[str]:
@@ -43,7 +52,7 @@ def format_country_overview(scenario: Scenario) -> list[str]:
     powers = build_great_power_metadata(evidence)
     headers = [
         [fill_power_name_placeholders(line, powers).replace("the ", "") for line in _KEY_HEADERS[name]]
-        for name in KEY_PARAMETERS
+        for name in (*KEY_PARAMETERS, _TARIFF)
     ]
     # The space after a header stands above the marks.
     rows = [
@@ -52,12 +61,13 @@ def format_country_overview(scenario: Scenario) -> list[str]:
     ]
     for code in scenario.include:
         values = collect_scenario_values(scenario, code)
-        posture = label_posture(_find_initial_posture(values, evidence), powers)
-        mark = _MARKS[CHANGED] if _has_changed_status(values, evidence, code) else ""
+        posture, _ = EffectiveValues(scenario).find_status(code)
+        mark = _MARKS[CHANGED] if posture != evidence.countries[code].posture.value else ""
         cells = [_format_key_value(name, values[name]) for name in KEY_PARAMETERS]
-        rows.append([evidence.countries[code].name, posture + mark, *cells])
+        cells.append(_format_key_value(_TARIFF, _get_base_year_tariff(evidence, code)))
+        rows.append([evidence.countries[code].name, label_posture(posture, powers) + mark, *cells])
 
-    numeric_columns = range(2, 2 + len(KEY_PARAMETERS))
+    numeric_columns = range(2, 2 + len(headers))
     table = _align_columns(rows, numeric_columns)
     if max(map(len, table)) > _LINE_WIDTH:
         for row, code in zip(rows[-len(scenario.include) :], scenario.include, strict=True):
@@ -70,8 +80,9 @@ def format_country_overview(scenario: Scenario) -> list[str]:
         lines.append("! Changed by the scenario, --countries or --set.")
     if others := [code for code in evidence.countries if code not in scenario.include]:
         lines += wrap(f"Not in this scenario: {', '.join(others)} (--set add+={others[0]}).", _LINE_WIDTH)
+    lines += format_tariff_changes(scenario, scenario.include)
     lines += ["", "The columns, by the names that --set and --vary take:"]
-    lines += _format_meanings(KEY_PARAMETERS, evidence, indent="  ")
+    lines += _format_definitions(_list_meanings(KEY_PARAMETERS, evidence) | _describe_tariff(scenario), indent="  ")
 
     example = "JPN" if "JPN" in scenario.include else scenario.include[0]
     return [
@@ -83,16 +94,39 @@ def format_country_overview(scenario: Scenario) -> list[str]:
     ]
 
 
-def _find_initial_posture(values: Mapping[str, CountryValue], evidence: Evidence) -> str:
-    """Return the posture that a country starts with. An ally whose treaty is not in force starts as a partner."""
-    posture = str(values["posture"].value)
-    if evidence.postures[posture].needs == "treaty" and values["treaty"].value != "in_force":
-        return [name for name, candidate in evidence.postures.items() if candidate.needs == "none"][-1]
-    return posture
+def _get_base_year_tariff(evidence: Evidence, code: str) -> CountryValue:
+    """Return the tariff that a country pays in the base year. Runs use its central value."""
+    return collect_evidence_values(evidence.countries[code])[_TARIFF]._replace(bounds=None)
 
 
-def _has_changed_status(values: Mapping[str, CountryValue], evidence: Evidence, code: str) -> bool:
-    return _find_initial_posture(values, evidence) != evidence.countries[code].posture.value
+def _describe_tariff(scenario: Scenario) -> dict[str, str]:
+    powers = build_great_power_metadata(scenario.evidence)
+    meaning = fill_power_name_placeholders("average rate that {hub} levies in the base year", powers)
+    return {TARIFF: f"{meaning} [%]"}
+
+
+def format_tariff_changes(scenario: Scenario, codes: Collection[str]) -> list[str]:
+    """Format the base-year and the new rate of some countries, for each year in which a tariff takes full effect."""
+    policies = [policy for policy in scenario.policies if isinstance(policy, Tariff)]
+    if not policies:
+        return []
+    tariffs = EffectiveTariffs(scenario)
+    codes_by_step: dict[int, set[str]] = {}
+    for policy in policies:
+        codes_by_step.setdefault(tariffs.find_first_step(policy), set()).update(policy.select_countries(codes))
+
+    hub = fill_power_name_placeholders("{hub}", build_great_power_metadata(scenario.evidence)).removeprefix("the ")
+    lines = []
+    for step, concerned in sorted(codes_by_step.items()):
+        changes = [
+            f"{scenario.evidence.countries[code].name} {duty:.4g}% -> {tariffs.get_rate(code, step):.4g}%"
+            for code, duty in zip(tariffs.grid.countries, tariffs.grid.duties, strict=True)
+            if code in concerned
+        ]
+        if changes:
+            text = f"{hub} tariffs in {int(tariffs.grid.starts[step])}: {', '.join(map(keep_together, changes))}"
+            lines += wrap_lines(text, indent=2)
+    return lines
 
 
 def _format_key_value(name: str, value: CountryValue) -> str:
@@ -108,8 +142,9 @@ def format_country_details(scenario: Scenario, codes: Sequence[str], *, with_mea
     lines = []
     for code in codes:
         values = collect_scenario_values(scenario, code)
-        posture = label_posture(_find_initial_posture(values, evidence), powers)
-        treaty = str(values["treaty"].value).replace("_", " ")
+        posture, has_treaty = EffectiveValues(scenario).find_status(code)
+        posture = label_posture(posture, powers)
+        treaty = "in force" if has_treaty else str(values["treaty"].value).replace("_", " ")
         absent = "" if code in scenario.include else f"; not in {scenario.name}"
         lines.append(f"{evidence.countries[code].name} ({code}), {scenario.start}: {posture}; treaty: {treaty}{absent}")
         rows = [["parameter", "value", "range", "unit", "provenance"]]
@@ -118,10 +153,12 @@ def format_country_details(scenario: Scenario, codes: Sequence[str], *, with_mea
             bounds = "{:g} to {:g}".format(*value.bounds) if value.bounds else "fixed"
             unit = label_parameter_unit(name, evidence)
             rows.append([to_display_parameter_name(name), f"{value.value:g}", bounds, unit, value.provenance])
-        lines += [*_align_columns(rows, right_aligned=[1], gap=2), ""]
+        tariff = _get_base_year_tariff(evidence, code)
+        rows.append([TARIFF, f"{tariff.value:g}", "fixed", "%", tariff.provenance])
+        lines += [*_align_columns(rows, right_aligned=[1], gap=2), *format_tariff_changes(scenario, [code]), ""]
 
     if with_meanings:
-        lines += [*_format_meanings(parameters, evidence), ""]
+        lines += [*_format_definitions(_list_meanings(parameters, evidence) | _describe_tariff(scenario)), ""]
     return [
         *lines,
         "Each run draws its value from the range. Estimates and built-in ranges are",
@@ -163,10 +200,6 @@ def _list_meanings(parameters: Iterable[str], evidence: Evidence) -> dict[str, s
     return meanings
 
 
-def _format_meanings(parameters: Iterable[str], evidence: Evidence, indent: str = "") -> list[str]:
-    return _format_definitions(_list_meanings(parameters, evidence), indent)
-
-
 def _format_definitions(entries: Mapping[str, str], indent: str = "") -> list[str]:
     """Format names with their wrapped definitions beside them."""
     width = len(indent) + max(map(len, entries)) + 2
@@ -197,14 +230,27 @@ def format_country_changes(scenario: Scenario) -> list[str]:
     evidence = scenario.evidence
     lines = []
     for path, before, after in scenario.overrides:
+        effect = scenario.effects.get(path)
         match path.split("."):
             case ["countries", code, name] if code in evidence.countries and name in STATUS_COLUMNS:
                 lines.append(f"  {code}.{name}: {before} -> {after}")
             case ["countries", code, name] if code in evidence.countries and name in evidence.definitions:
-                change = f"{_format_entry(before)} -> {_format_entry(after)}"
-                unit = label_parameter_unit(name, evidence)
-                lines.append(f"  {code}.{to_display_parameter_name(name)}: {change} [{unit}]")
+                lines += _format_parameter_change(evidence, code, name, (before, after), effect)
+            case ["countries", _, name] if effect:
+                for code, change in effect.values.items():
+                    own_effect = effect.model_copy(update={"values": {code: change}})
+                    lines += _format_parameter_change(evidence, code, name, (change.before[1], after), own_effect)
     return lines
+
+
+def _format_parameter_change(
+    evidence: Evidence, code: str, name: str, entries: tuple[Any, Any], effect: OverrideEffect | None
+) -> list[str]:
+    before, after = entries
+    unit = label_parameter_unit(name, evidence)
+    text = f"{code}.{to_display_parameter_name(name)}: {_format_entry(before)} -> {_format_entry(after)} [{unit}]"
+    remarks = [] if isinstance(after, Mapping) else remark_on_effects([effect], "{:g}".format)
+    return wrap(append_remarks(text, remarks), _LINE_WIDTH, initial_indent="  ", subsequent_indent="    ")
 
 
 def _format_entry(entry: Any) -> str:
@@ -233,6 +279,7 @@ def build_country_json(scenario: Scenario, codes: Sequence[str]) -> dict[str, An
                 "country": code,
                 "name": evidence.countries[code].name,
                 **{name: values[name].value for name in STATUS_COLUMNS},
+                TARIFF: _get_base_year_tariff(evidence, code).value,
                 "parameters": {shown: _value_to_dict(values[name]) for shown, name in names.items()},
             }
         )

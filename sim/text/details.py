@@ -6,7 +6,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import replace
 
 from sim.analysis.results import StudyResults
-from sim.scenario.calibration_mode import describe_calibration_modes
+from sim.scenario.calibration_mode import describe_calibration_modes, describe_replaced_ranges
 from sim.schema.override_notes import describe_overrides
 from sim.text.assumptions import describe_key_assumptions
 from sim.text.compact_layout import format_compact_table, split_header
@@ -28,6 +28,7 @@ def build_details_page(results: StudyResults) -> TerminalPage:
     """Build the full list of changes and, for each scenario, the remaining sentences and the full tables."""
     overview = format_overview_answer(results)
     changes = [*describe_overrides(results.manifest), *describe_calibration_modes(results.manifest.modes)]
+    changes += describe_replaced_ranges(results.manifest.replaced_ranges)
     page: TerminalPage = [("", [_drop_printed_sentences(changes, overview)])]
     for scenario in list_scenarios_needing_own_answer(results):
         blocks: list[Sequence[str] | TextTable] = [

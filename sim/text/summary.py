@@ -11,7 +11,7 @@ from itertools import chain
 from pathlib import Path
 
 from sim.analysis.results import StudyResults, dataframe_to_dicts
-from sim.scenario.calibration_mode import describe_calibration_modes
+from sim.scenario.calibration_mode import describe_calibration_modes, describe_replaced_ranges
 from sim.schema.labels import replace_roles_with_power_names
 from sim.schema.override_notes import describe_overrides
 from sim.schema.provenance import format_study_provenance
@@ -201,6 +201,7 @@ def describe_study_design(results: StudyResults) -> list[str]:
     if "levels" in results.tables:
         sentences.append(MONTE_CARLO_NOTE)
     sentences += describe_calibration_modes(manifest.modes)
+    sentences += describe_replaced_ranges(manifest.replaced_ranges)
     if results.partial_paths_note:
         sentences.append(results.partial_paths_note)
     if manifest.failures:

@@ -8,7 +8,7 @@ from dataclasses import replace
 from itertools import chain, islice, zip_longest
 
 from sim.analysis.results import Row, StudyResults
-from sim.scenario.calibration_mode import describe_calibration_modes
+from sim.scenario.calibration_mode import describe_calibration_modes, describe_replaced_ranges
 from sim.schema.labels import replace_roles_with_power_names
 from sim.schema.manifest import find_common_year_range
 from sim.sweeps.differences import describe_where_scenarios_beat_baseline
@@ -149,11 +149,10 @@ def _describe_findings(results: StudyResults, main: SweptOutcome, *, responds_mo
 
 def _list_caveats(results: StudyResults, *, details: bool) -> list[str]:
     """Return what a reader must know about the intervals and the base year."""
-    modes = results.manifest.modes
-    if details:
-        return [*describe_calibration_modes(modes), "Intervals show Monte Carlo error, not model error."]
-    recalibrated = describe_calibration_modes({"recalibrated": modes.get("recalibrated", ())})
-    return [*recalibrated, "Intervals show Monte Carlo error, not model error. More outcomes: --details"]
+    manifest = results.manifest
+    caveats = [*describe_calibration_modes(manifest.modes), *describe_replaced_ranges(manifest.replaced_ranges)]
+    intervals = "Intervals show Monte Carlo error, not model error."
+    return [*caveats, intervals if details else f"{intervals} More outcomes: --details"]
 
 
 # --- Markdown ---

@@ -30,6 +30,7 @@ from sim.scenario.loader import load_scenario
 from sim.scenario.models import Scenario
 from sim.scenario.study import STUDY_WIDE_SETTINGS, load_and_harmonise_scenarios
 from sim.scenario.table_references import COUNTRIES_FILE
+from sim.scenario.value_warnings import describe_combined_values
 from sim.schema.manifest import Manifest
 from sim.schema.outcomes import ALL
 from sim.schema.tables import CONQUERED
@@ -239,7 +240,7 @@ def _describe_unused_settings(request: AnswerRequest, scenario: Scenario) -> Ite
     for key in request:
         if key not in REQUEST_KEYS:
             yield f"'{key}' has no effect: a request takes {', '.join(REQUEST_KEYS)}; put settings in the scenario"
-    yield from map(str, (*scenario.notes, *find_ineffective_settings(scenario)))
+    yield from map(str, (*scenario.notes, *describe_combined_values(scenario), *find_ineffective_settings(scenario)))
 
 
 # --- Writing the answer ----------------------------------------------------------------------------------------------

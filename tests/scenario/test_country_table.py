@@ -20,7 +20,6 @@ from sim.scenario.lookup import get_numeric_scenario_setting
 from sim.scenario.models import Scenario
 from sim.scenario.templates import build_scenario_json_schema, render_copied_scenario_file
 from sim.simulation.factory import ModelFactory
-from sim.sweeps.runner import _unset_scenario_parameters
 
 FIJI = {"like": "PNG", "near": "NZL", "hub_trust": {"low": 0.2, "value": 0.3, "high": 0.4}}
 WARY = {"name": "wary", "extends": "status_quo", "countries": {"JPN": {"hub_trust": 0.2}, "all": {"regime": 0.5}}}
@@ -176,18 +175,10 @@ def test_each_run_draws_from_a_range_with_the_usual_random_draw() -> None:
     assert drawn.argsort().tolist() == sample_trust(sim.load_scenario("status_quo"), "JPN").argsort().tolist()
 
 
-@pytest.mark.parametrize(
-    ("override", "value"), [("JPN.trust_in_us=0.7", 0.7), ("JPN.trust_in_us*=2", 0.3), ("draws=central", 0.15)]
-)
+@pytest.mark.parametrize(("override", "value"), [("JPN.trust_in_us=0.7", 0.7), ("draws=central", 0.15)])
 def test_later_override_replaces_a_range(override: str, value: float) -> None:
     scenario = load("country,trust_in_us\nJPN,0.1..0.2\n", sets=[override])
     assert set(sample_trust(scenario, "JPN")) == {value}
-
-
-def test_range_survives_a_sweep_over_another_uncertainty() -> None:
-    scenario = load("country,trust_in_us\nJPN,0.1..0.2\nKOR,0.1..0.2\nAUS,0.3\n")
-    swept = _unset_scenario_parameters(scenario, ["countries.AUS.hub_trust", "countries.KOR.hub_trust"])
-    assert swept.what_if_ranges == {("JPN", "hub_trust"): (0.1, 0.15, 0.2)}
 
 
 def test_narrow_range_is_a_what_if_like_a_number() -> None:

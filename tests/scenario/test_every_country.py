@@ -32,14 +32,14 @@ def test_all_equals_an_entry_for_each_country() -> None:
         assert with_all.table(name).equals(with_each.table(name))
 
 
-def test_country_entry_overrides_all_in_any_order(write: Callable[[str, str], Path]) -> None:
+def test_country_entry_overrides_all_in_files_and_among_overrides(write: Callable[[str, str], Path]) -> None:
     write("parent.yaml", "include: [AUS, JPN, KOR]\ncountries: {JPN: {hub_trust: 0.8}, all: {hub_trust: 0.3}}\n")
     child = write("child.yaml", "extends: parent\ncountries: {all: {hub_trust: 0.4}, KOR: {posture: hedge}}\n")
     assert trust(child) == {"AUS": 0.4, "JPN": 0.8, "KOR": 0.4}
     sets = ("countries.KOR.hub_trust=0.6", "countries.all.hub_trust=20 %")
-    assert trust(child, *sets) == {"AUS": 0.2, "JPN": 0.8, "KOR": 0.6}
+    assert trust(child, *sets) == {"AUS": 0.2, "JPN": 0.2, "KOR": 0.6}
     loaded = load_scenario(child)
-    assert trust(loaded, "countries.all.hub_trust=0.1") == {"AUS": 0.1, "JPN": 0.8, "KOR": 0.1}  # it is still one entry
+    assert trust(loaded, "countries.all.hub_trust=0.1") == {"AUS": 0.1, "JPN": 0.1, "KOR": 0.1}
     assert scenario_from_resolved_dict(loaded.resolved()) == loaded
 
 

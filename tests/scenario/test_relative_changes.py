@@ -5,15 +5,35 @@ from __future__ import annotations
 import pytest
 
 from sim.evidence.loader import Evidence
+from sim.scenario.effective import EffectiveValues
 from sim.scenario.loader import load_scenario, scenario_from_resolved_dict
 
 
-def test_relative_change_starts_from_the_evidence(evidence: Evidence) -> None:
-    share = evidence.countries["KOR"].parameters["export_share_challenger"].value
+def test_relative_change_applies_to_the_range_of_the_evidence(evidence: Evidence) -> None:
+    share = evidence.countries["KOR"].parameters["export_share_challenger"]
     halved = load_scenario("asian_nato", ["KOR.trade_dependence*=0.5"], evidence)
-    assert halved.overrides == (("countries.KOR.export_share_challenger", share, share / 2),)
-    assert halved == load_scenario("asian_nato", [f"KOR.trade_dependence={share / 2}"], evidence)
+    assert halved.overrides == (("countries.KOR.export_share_challenger", share.value, share.value / 2),)
+    assert halved.what_if_ranges == {
+        ("KOR", "export_share_challenger"): (share.low / 2, share.value / 2, share.high / 2)
+    }
     assert scenario_from_resolved_dict(halved.resolved(), evidence) == halved
+
+
+def test_relative_change_applies_to_a_range_from_a_table(write, evidence: Evidence) -> None:
+    write("mine.csv", "country,trust_in_us\nJapan,0.2..0.4\n")
+    scenario = load_scenario("status_quo", ["countries_file=mine.csv", "Japan.trust_in_us+=0.1"], evidence)
+    assert scenario.what_if_ranges == {("JPN", "hub_trust"): (0.3, 0.4, 0.5)}
+
+
+def test_relative_change_applies_to_the_range_of_a_coefficient(evidence: Evidence) -> None:
+    heed = evidence.law["heed"]
+    scenario = load_scenario("status_quo", ["heed*=2"], evidence)
+    assert scenario.parameters == {"heed": {"low": 2 * heed.low, "value": 2 * heed.value, "high": 2 * heed.high}}
+    assert scenario_from_resolved_dict(scenario.resolved(), evidence) == scenario
+
+
+def test_coefficient_that_runs_do_not_draw_stays_a_number(evidence: Evidence) -> None:
+    assert load_scenario("status_quo", ["reliability_gap-=1"], evidence).parameters == {"reliability_gap": -1}
 
 
 @pytest.mark.parametrize(
@@ -37,14 +57,19 @@ def test_relative_change_equals_absolute(relative: list[str], absolute: list[str
 
 def test_relative_change_uses_the_scenarios_edition(evidence: Evidence) -> None:
     scenario = load_scenario("history_1990", ["Japan.gdp*=2"], evidence)
-    assert scenario.countries["JPN"]["gdp"] == 2 * evidence.for_edition(1990).countries["JPN"].parameters["gdp"].value
+    assert (
+        EffectiveValues(scenario)["countries.JPN.gdp"].value
+        == 2 * evidence.for_edition(1990).countries["JPN"].parameters["gdp"].value
+    )
 
 
 def test_all_changes_each_countrys_own_value_and_states_the_clip(evidence: Evidence) -> None:
     scenario = load_scenario("status_quo", ["Japan.trust_in_us=0.9", "all.trust_in_us+=0.2"], evidence)
     own = {code: evidence.countries[code].parameters["hub_trust"].value for code in scenario.include}
     expected = {code: value + 0.2 for code, value in own.items()} | {"JPN": 1}
-    assert {code: entry["hub_trust"] for code, entry in scenario.countries.items()} == pytest.approx(expected)
+    assert {code: EffectiveValues(scenario)[f"countries.{code}.hub_trust"].value for code in own} == pytest.approx(
+        expected
+    )
     assert scenario.notes == ("--set all.trust_in_us+=0.2 is clipped to the limit of 1 for Japan",)
 
 

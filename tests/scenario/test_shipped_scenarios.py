@@ -20,7 +20,7 @@ from sim.policy.levers import Levers
 from sim.scenario.catalogue import list_scenarios
 from sim.scenario.loader import load_scenario, scenario_from_resolved_dict
 from sim.scenario.models import Scenario
-from sim.scenario.study import share_custom_countries_and_postures
+from sim.scenario.study import load_and_harmonise_scenarios
 from sim.simulation.batches import simulate_world_batch
 from sim.simulation.factory import ModelFactory
 from sim.simulation.request import check_scenarios_comparable
@@ -125,7 +125,7 @@ def test_list_filters_comparable_scenarios(evidence: Evidence) -> None:
     def alike(one: Scenario, other: Scenario) -> bool:
         try:
             check_scenarios_comparable(
-                tuple(share_custom_countries_and_postures([one, other.model_copy(update={"name": "other"})]))
+                load_and_harmonise_scenarios([one, other.model_copy(update={"name": "other"})], [], evidence)
             )
         except InputError:
             return False

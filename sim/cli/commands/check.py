@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from pathlib import Path
 from pkgutil import resolve_name
@@ -17,7 +16,6 @@ from sim.pipeline.options import CountriesOption, JsonOption, LeversOption, Seed
 
 if TYPE_CHECKING:
     from sim.evidence.loader import Evidence
-    from sim.model.inputs import ScenarioArrays
     from sim.scenario.models import Scenario
 
 EXAMPLES = {
@@ -30,7 +28,7 @@ EXAMPLES = {
     ),
 }
 _LINE_WIDTH = 80
-_TABLE_SUFFIXES = (".csv", ".tsv", ".xlsx", ".xls", ".ods")
+_TABLE_SUFFIXES = (".csv", ".tsv", ".xlsx", ".xls", ".ods", ".zip", ".gz", ".dta", ".parquet")
 
 
 class ValidatedFileSummary(NamedTuple):
@@ -150,12 +148,12 @@ def _validate_and_summarise_scenario(name: str, sets: Sequence[str], evidence: E
     from sim.scenario.description import get_or_generate_scenario_texts
     from sim.scenario.input_warnings import describe_scenario_warnings
     from sim.scenario.loader import load_scenario
-    from sim.text.country_parameters import format_country_changes
+    from sim.text.country_parameters import format_country_changes, format_tariff_changes
 
     scenario = load_scenario(name, sets, evidence)
     print_warnings(describe_scenario_warnings([scenario], evidence))
     evidence = scenario.evidence
-    arrays = ScenarioArrays.from_scenario(evidence, scenario)  # applying the policies can reveal further errors
+    ScenarioArrays.from_scenario(evidence, scenario)  # applying the policies can reveal further errors
     resolved = scenario.resolved()
     description = get_or_generate_scenario_texts(resolved)
     if not resolved.get("label"):
@@ -172,7 +170,7 @@ def _validate_and_summarise_scenario(name: str, sets: Sequence[str], evidence: E
     country_notes = evidence.custom_country_notes
     lines.extend(fill(country_notes[code], _LINE_WIDTH) for code in scenario.include if code in country_notes)
     lines.extend(format_country_changes(scenario))
-    lines.extend(_describe_tariffs(scenario, evidence, arrays))
+    lines.extend(format_tariff_changes(scenario, scenario.include))
     lines.extend(fill(line, _LINE_WIDTH) for line in _describe_changes(scenario))
     lines.append(fill(f"{description.question} {description.sentence}", _LINE_WIDTH))
     if "events" in resolved:
@@ -200,15 +198,19 @@ def _describe_changes(scenario: Scenario) -> Iterator[str]:
     from sim.scenario.calibration_mode import (
         TRUST_IS_A_BELIEF,
         describe_calibration_modes,
+        describe_replaced_ranges,
         group_changes_by_calibration_mode,
+        list_replaced_ranges,
     )
     from sim.scenario.description import build_great_power_metadata
+    from sim.scenario.effective import EffectiveValues
     from sim.schema.labels import replace_roles_with_power_names
 
     evidence = scenario.evidence
     changes = group_changes_by_calibration_mode([scenario.resolved()], evidence.root)
     yield from describe_calibration_modes(changes)
-    is_separate = scenario.parameters.get("separate_reliability", evidence.law["separate_reliability"].value) > 0
+    yield from describe_replaced_ranges(list_replaced_ranges([scenario]))
+    is_separate = EffectiveValues(scenario)["parameters.separate_reliability"].value > 0
     if is_separate and any(path.endswith(".hub_trust") for path in changes["what_if"]):
         yield replace_roles_with_power_names(TRUST_IS_A_BELIEF, build_great_power_metadata(evidence))
 
@@ -222,28 +224,6 @@ def _warn_about_long_title(scenario: Scenario) -> None:
         truncated = truncate_text(scenario.title, MAX_SCENARIO_TITLE_LENGTH)
         advice = f"give it a label of at most {MAX_LABEL_LENGTH} characters (label: ...)"
         print_warnings([f"{scenario.name}: charts show its title as '{truncated}'; {advice}"])
-
-
-def _describe_tariffs(scenario: Scenario, evidence: Evidence, arrays: ScenarioArrays) -> Iterator[str]:
-    """Yield the baseline and resulting tariff rates for each year in which a tariff policy takes full effect."""
-    from sim.policy.builtin import Tariff
-    from sim.utils.formatting import format_percent
-
-    grid = arrays.grid
-    rows_by_step: dict[int, set[int]] = defaultdict(set)
-    for policy in scenario.policies:
-        if isinstance(policy, Tariff):
-            step = int(grid.cover(policy.span).argmax())  # the first step with the greatest coverage
-            rows_by_step[step].update(grid.rows(policy.countries))
-
-    for step, rows in rows_by_step.items():
-        changes = []
-        for row in sorted(rows):
-            country_name = evidence.countries[grid.countries[row]].name
-            before = format_percent(grid.duties[row] / 100)
-            after = format_percent((grid.duties[row] + arrays.levers.tariff[step, row]) / 100)
-            changes.append(f"{country_name} {before} \N{RIGHTWARDS ARROW} {after}")
-        yield _format_list_with_heading(f"US tariffs in {int(grid.starts[step])}", changes)
 
 
 def _validate_and_summarise_sweep(path: Path, sets: Sequence[str], evidence: Evidence) -> ValidatedFileSummary:

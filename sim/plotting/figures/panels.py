@@ -149,7 +149,7 @@ def format_sweep_title(results: StudyResults, scenario: str | None) -> str:
     title = str(results.manifest.options["title"])
     if scenario and len(results.scenarios) > 1:
         title += f": {results.scenario_title(scenario)}"
-    if changes := describe_changes(results):
+    if changes := describe_changes(results, with_ranges=False):
         title += f" ({'; '.join(changes) if len(changes) <= _MAX_LISTED_CHANGES else f'{len(changes)} changed values'})"
     return title if title.endswith((".", "?", "!")) else f"{title}."
 

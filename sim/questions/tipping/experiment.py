@@ -13,7 +13,11 @@ from numpy.typing import NDArray
 from sim.analysis.conditions import ExpressionNameResolver, OutcomeThresholdCondition, parse_outcome_condition
 from sim.errors import InputError, InputProblem, RunFailed, SourceLocation, collect_input_errors
 from sim.evidence.loader import Evidence
-from sim.questions.tipping.parameters import TippingSearchParameter, parse_varied_parameter
+from sim.questions.tipping.parameters import (
+    TippingSearchParameter,
+    limit_groups_to_their_countries,
+    parse_varied_parameter,
+)
 from sim.questions.tipping.search import TippingResponseCurve, TippingResponsePoint, find_tipping_thresholds
 from sim.scenario.models import Scenario
 from sim.scenario.paths import setting_overwrites_earlier
@@ -152,7 +156,12 @@ class TippingConditionEvaluator:
 
 
 def build_tipping_experiment(
-    scenario: Scenario, evidence: Evidence, until: str, vary: Sequence[str], baseline: Scenario | None = None
+    scenario: Scenario,
+    evidence: Evidence,
+    until: str,
+    vary: Sequence[str],
+    baseline: Scenario | None = None,
+    sets: Sequence[str] = (),
 ) -> TippingConditionEvaluator:
     """Parse and validate the command's arguments without simulating anything.
 
@@ -162,6 +171,7 @@ def build_tipping_experiment(
         until: The argument of `--until`.
         vary: The arguments of `--vary`.
         baseline: The scenario given by `--against`, if any.
+        sets: The overrides that the scenario includes, as the user wrote them.
 
     Raises:
         InputError: With all problems found in the arguments.
@@ -175,6 +185,7 @@ def build_tipping_experiment(
     for argument in vary:
         with collect_input_errors(problems):
             parameters.append(parse_varied_parameter(argument, scenario, evidence))
+    parameters = limit_groups_to_their_countries(parameters, scenario, sets)
     if not 1 <= len(vary) <= 2:
         add_problem("--vary", f"expected one parameter, or two for a frontier, but got {len(vary)}")
     if len(parameters) == 2 and setting_overwrites_earlier(parameters[1].path, parameters[0].path, scenario):

@@ -12,7 +12,7 @@ import numpy as np
 
 from sim.errors import InputError, SourceLocation, suggest_similar_name
 from sim.evidence.loader import Evidence
-from sim.evidence.records import ALL_COUNTRIES
+from sim.evidence.records import ALL_COUNTRIES, ALLIES, COUNTRY_GROUPS
 from sim.evidence.retired import load_deprecated_parameters, suggest_current_path
 from sim.model.catalog import ParameterCatalog
 from sim.policy.base import Policy, find_policy_index, path_to_parameter_name
@@ -24,9 +24,11 @@ from sim.scenario.lookup import get_numeric_scenario_setting
 from sim.scenario.models import Scenario
 from sim.scenario.paths import setting_overwrites_earlier
 from sim.scenario.short_paths import build_implied_policy
+from sim.scenario.value_warnings import describe_combined_values
 from sim.schema.parameter_names import find_parameters_by_search_word, to_display_path
 from sim.simulation.factory import ModelFactory
 from sim.sweeps.default_values import YEAR_FIELDS, find_allowed_field_range
+from sim.sweeps.reach import describe_left_out, list_members, list_overridden_paths, select_varied_members
 from sim.sweeps.vary import ValueRange, VaryArgument
 from sim.utils.formatting import DIMENSIONLESS_UNITS, MINUS, attach_unit, humanize_unit, join_words
 
@@ -52,6 +54,7 @@ class TippingSearchParameter:
         description: A phrase that describes the parameter.
         current_value: The value in the unmodified scenario; None if it is not set.
         sampled_range: The range from which the unmodified scenario samples it; None if it is the same in all worlds.
+        countries: For a parameter of a group of countries, those that are varied; None for any other.
     """
 
     path: str
@@ -62,6 +65,7 @@ class TippingSearchParameter:
     description: str = ""
     current_value: float | None = None
     sampled_range: Range | None = None
+    countries: tuple[str, ...] | None = None
 
     @property
     def is_policy_field(self) -> bool:
@@ -113,8 +117,11 @@ class TippingSearchParameter:
             InputError: If the value makes the scenario invalid.
         """
         override = f"{self.path}={int(value) if self.is_integer else value!r}"
+        overrides = [override]
+        if self.countries is not None:
+            overrides = [f"countries.{code}.{override.split('.', 2)[2]}" for code in self.countries]
         try:
-            return override_resolved_scenario(scenario.resolved(), [override], evidence)
+            return override_resolved_scenario(scenario.resolved(), overrides, evidence)
         except InputError as error:
             hint = f"; the range is {self.low:g} to {self.high:g}; change it with --vary {self.path}=LOW:HIGH"
             location = SourceLocation(f"--vary {override}")
@@ -137,14 +144,49 @@ class TippingSearchParameter:
         }
 
 
+def limit_groups_to_their_countries(
+    parameters: Sequence[TippingSearchParameter], scenario: Scenario, sets: Sequence[str]
+) -> list[TippingSearchParameter]:
+    """Make a parameter of a group leave out the countries that `--set` or the other parameter names."""
+    paths = [*(parameter.path for parameter in parameters), *list_overridden_paths(sets, [scenario])]
+    limited = []
+    for parameter in parameters:
+        match parameter.path.split("."):
+            case ["countries", group, name] if group in COUNTRY_GROUPS:
+                countries = select_varied_members(group, name, scenario, paths, is_argument=True)
+                parameter = replace(parameter, countries=tuple(countries))
+        limited.append(parameter)
+    return limited
+
+
+def _describe_reach(parameter: TippingSearchParameter, scenario: Scenario) -> Iterator[str]:
+    """Yield warnings about the countries that a parameter of a group leaves out, and the overrides that it replaces."""
+    if parameter.countries is None:
+        return
+    _, group, name = parameter.path.split(".")
+    if left_out := [code for code in list_members(group, scenario) if code not in parameter.countries]:
+        yield describe_left_out(parameter.path, left_out, scenario)
+    replaced = {f"countries.{code}.{name}" for code in parameter.countries}
+    for override in scenario.overrides:
+        if override.path in replaced:
+            yield f"the change of {to_display_path(override.path)} has no effect, because it is varied"
+
+
 def describe_ineffective_parameters(parameters: Sequence[TippingSearchParameter], scenario: Scenario) -> Iterator[str]:
-    """Yield a warning for each varied parameter that has no effect at either end of its range."""
+    """Yield warnings about varied parameters that have no effect at the ends of their range, or a limited one."""
+    for parameter in parameters:
+        yield from _describe_reach(parameter, scenario)
     at_low = scenario
     for parameter in parameters:
         at_low = parameter.apply_value(at_low, scenario.evidence, parameter.low)
     at_high = scenario
     for parameter in parameters:
         at_high = parameter.apply_value(at_high, scenario.evidence, parameter.high)
+
+    known = set(describe_combined_values(scenario))
+    for end, varied_scenario in (("lower", at_low), ("upper", at_high)):
+        warnings = (warning for warning in describe_combined_values(varied_scenario) if warning not in known)
+        yield from (f"at the {end} end of the range, {warning}" for warning in warnings)
 
     varied_paths = [parameter.path for parameter in parameters]
     ineffective_at_low = {setting.path: setting for setting in find_ineffective_settings(at_low, varied_paths)}
@@ -283,7 +325,8 @@ def _resolve_evidence_parameter(
 ) -> TippingSearchParameter:
     """Resolve the path of an evidence parameter. The range defaults to its uncertainty range in the evidence."""
     units = list_settable_parameters(evidence)
-    if path not in units:
+    unit_path = path.replace(f"countries.{ALLIES}.", f"countries.{ALL_COUNTRIES}.")
+    if unit_path not in units:
         if retired := _resolve_retired_parameter(path, value_range):
             return retired
         message = "is neither a parameter of the evidence nor a policy field (policies.ID.FIELD)"
@@ -291,12 +334,12 @@ def _resolve_evidence_parameter(
             message += f"; related parameters are {join_words(related)}, as in Japan.{related[0]} or all.{related[0]}"
         _reject_vary_argument(argument, message, None if related else suggest_current_path(path, units))
     section, code = path.split(".")[:2]
-    if section == "countries" and code not in (ALL_COUNTRIES, *scenario.include):
+    if section == "countries" and code not in (*COUNTRY_GROUPS, *scenario.include):
         _reject_vary_argument(
             argument, f"{code} is not included in {scenario.name}", suggest_similar_name(code, scenario.include)
         )
 
-    unit = units[path]
+    unit = units[unit_path]
     name = path_to_parameter_name(path)
     estimate = ParameterCatalog.from_evidence(evidence).parameters.get(name)
     if value_range is None:

@@ -93,7 +93,9 @@ def find_tipping_points(
     scenarios = session.load_scenarios(scenario, against, replicates=replicates)
     varied_scenario = scenarios[0]
     baseline = scenarios[1] if len(scenarios) > 1 else None
-    experiment = build_tipping_experiment(varied_scenario, varied_scenario.evidence, until, vary, baseline)
+    experiment = build_tipping_experiment(
+        varied_scenario, varied_scenario.evidence, until, vary, baseline, session.sets
+    )
     _warn_about_arguments(session, experiment)
 
     curves = _compute_curves_with_progress(session, experiment, points, lines or DEFAULT_CURVES)

@@ -8,11 +8,12 @@ from pathlib import Path
 
 from sim.errors import InputError, InputProblem
 from sim.evidence.loader import Evidence
-from sim.evidence.records import ALL_COUNTRIES
+from sim.evidence.records import ALL_COUNTRIES, ALLIES
 from sim.evidence.what_if import WHAT_IF
 from sim.parsing.scalars import is_percent_unit
 from sim.parsing.yaml_tree import YamlNode, yaml_node_from_data
 from sim.scenario.country_table.reader import CountryTableReader, DifferingValue
+from sim.scenario.effective import EffectiveValues
 from sim.scenario.models import Scenario, ScenarioOverride
 from sim.scenario.overrides import set_scenario_entry
 from sim.scenario.table_references import CountryTableReference
@@ -89,12 +90,13 @@ def _select_changes(
     absent: list[DifferingValue] = []
     overruled: list[DifferingValue] = []
     changes: list[DifferingValue] = []
+    allies = EffectiveValues(scenario).list_allies()
     for value in reader.read_differing_values():
         if value.is_default:
             defaults.append(value)
         elif value.code not in scenario.evidence.countries:
             absent.append(value)
-        elif _is_set_in_any(value, reference.later_countries):
+        elif _is_set_in_any(value, reference.later_countries, allies):
             overruled.append(value)
         else:
             changes.append(value)
@@ -112,9 +114,11 @@ def _select_changes(
     return changes, notes
 
 
-def _is_set_in_any(value: DifferingValue, sections: Iterable[YamlNode]) -> bool:
-    """Return whether any of some `countries` sections sets a parameter, for its country or for all."""
+def _is_set_in_any(value: DifferingValue, sections: Iterable[YamlNode], allies: Sequence[str]) -> bool:
+    """Return whether any of some `countries` sections sets a parameter, for its country or for a group with it."""
     paths = [(value.code, value.name), (value.code, WHAT_IF, value.name), (ALL_COUNTRIES, value.name)]
+    if value.code in allies:
+        paths.append((ALLIES, value.name))
     return any(section.get(path) is not None for section in sections for path in paths)
 
 
@@ -129,8 +133,6 @@ def _set_country_value(tree: YamlNode, change: DifferingValue, evidence: Evidenc
     """Return a scenario in which a country has a new value or range, as a what-if."""
     entry = change.after.to_scenario_entry()
     path = ["countries", change.code, change.name]
-    if isinstance(entry, dict):
-        path.insert(2, WHAT_IF)
-    elif isinstance(entry, float) and abs(entry) < 1 and is_percent_unit(evidence.definitions[change.name].unit):
+    if isinstance(entry, float) and abs(entry) < 1 and is_percent_unit(evidence.definitions[change.name].unit):
         entry = f"{entry:.12f}%"  # the reader has checked the unit, so the scenario need not warn about it
     return set_scenario_entry(tree, path, yaml_node_from_data(entry, change.location))

@@ -9,6 +9,7 @@ from sim.evidence.records import CountryRecord
 from sim.evidence.region_builder import RANGE_KEYS
 from sim.evidence.what_if import WHAT_IF, defines_new_actor_or_flashpoint
 from sim.scenario.country_table.columns import STATUS_COLUMNS
+from sim.scenario.effective import EffectiveValues
 from sim.scenario.lookup import resolve_country_argument
 from sim.scenario.models import Scenario
 
@@ -51,8 +52,7 @@ def collect_evidence_values(country: CountryRecord) -> dict[str, CountryValue]:
         status = getattr(country, name)
         values[name] = CountryValue(status.value, None, status.provenance or CHANGED)
     for name, parameter in country.parameters.items():
-        is_sampled = parameter.low < parameter.high and parameter.draw != "held"
-        bounds = (parameter.low, parameter.high) if is_sampled else None
+        bounds = (parameter.low, parameter.high) if parameter.is_sampled else None
         values[name] = CountryValue(parameter.value, bounds, parameter.provenance)
     return values
 
@@ -65,13 +65,13 @@ def collect_scenario_values(scenario: Scenario, code: str) -> dict[str, CountryV
     what_ifs = entry.get(WHAT_IF, {})
     assert isinstance(what_ifs, dict)
 
-    for name, value in scenario.by_country.get(code, {}).items():
+    assigned = EffectiveValues(scenario).assigned
+    for name, stated in scenario.by_country.get(code, {}).items():
         is_in_evidence = name in definition and name not in what_ifs
         if name not in values or is_in_evidence:
             continue
-        if isinstance(value, dict):
-            low, central, high = scenario.what_if_ranges[code, name]
-            values[name] = CountryValue(central, (low, high))
+        if value := assigned.get(f"countries.{code}.{name}"):
+            values[name] = CountryValue(value.value, (value.low, value.high) if value.is_range else None)
         else:
-            values[name] = CountryValue(value)
+            values[name] = CountryValue(str(stated))
     return values

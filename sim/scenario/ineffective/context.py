@@ -11,6 +11,7 @@ import numpy as np
 
 from sim.evidence.records import SANCTIONING_POWER, Projections
 from sim.policy.base import path_to_parameter_name
+from sim.scenario.effective import EffectiveValues
 from sim.scenario.models import Scenario
 from sim.scenario.schedule import apply_policies_to_neutral_levers, build_time_grid
 from sim.schema.parameter_names import to_display_path
@@ -50,34 +51,26 @@ class IneffectiveSettingContext:
         self.evidence = scenario.evidence
         self.grid = build_time_grid(self.evidence, scenario)
         self.levers = apply_policies_to_neutral_levers(scenario.policies, self.grid)
-
-    @cached_property
-    def _country_values(self) -> Any:
-        return self.scenario.by_country
+        self.values = EffectiveValues(scenario)
 
     def _list_dated_values(self, path: str) -> list[float]:
         return [value for name, value, _ in self.levers.numbers if name == path_to_parameter_name(path)]
 
-    def country_range(self, code: str, name: str) -> tuple[float, float]:
-        """Return the lowest and highest value that a country's parameter can take during a run."""
-        parameter = self.evidence.countries[code].parameters[name]
-        override = self._country_values.get(code, {}).get(name)
-        value_range = self.scenario.what_if_ranges.get((code, name), (parameter.low, parameter.high))
-        values = [override] if isinstance(override, float) else list(value_range)
-        values += self._list_dated_values(f"countries.{code}.{name}")
+    def _find_range(self, path: str) -> tuple[float, float]:
+        values = [self.values[path].low, self.values[path].high, *self._list_dated_values(path)]
         return min(values), max(values)
 
+    def country_range(self, code: str, name: str) -> tuple[float, float]:
+        """Return the lowest and highest value that a country's parameter can take during a run."""
+        return self._find_range(f"countries.{code}.{name}")
+
     def coefficient(self, name: str) -> float:
-        """Return the scenario's value of a coefficient, or the central value in the evidence."""
-        return self.scenario.parameters.get(name, self.evidence.law[name].value)
+        """Return the central value of a coefficient in the scenario."""
+        return self.values[f"parameters.{name}"].value
 
     def coefficient_range(self, name: str) -> tuple[float, float]:
         """Return the lowest and highest value that a coefficient can take during a run."""
-        coefficient = self.evidence.law[name]
-        override = self.scenario.parameters.get(name)
-        values = [coefficient.low, coefficient.high] if override is None else [override]
-        values += self._list_dated_values(f"parameters.{name}")
-        return min(values), max(values)
+        return self._find_range(f"parameters.{name}")
 
     def is_switched_on(self, name: str) -> bool:
         """Return whether a coefficient can be above 0 during a run."""
@@ -86,22 +79,19 @@ class IneffectiveSettingContext:
     def changes_parameter(self, section: str, code: str, name: str) -> bool:
         """Return whether a parameter of a country or power can differ from the value that calibrates the base year."""
         parameter = getattr(self.evidence, section)[code].parameters[name]
-        override = self.scenario.values_in(section).get(code, {}).get(name)
-        values = [override] if isinstance(override, float) else list(self.scenario.what_if_ranges.get((code, name), ()))
-        values += self._list_dated_values(f"{section}.{code}.{name}")
+        path = f"{section}.{code}.{name}"
+        values = self._list_dated_values(path)
+        if assigned := self.values.assigned.get(path):
+            values += [assigned.low, assigned.high]
         return any(not parameter.low == value == parameter.high for value in values)
 
     def starting_posture(self, code: str) -> str:
         """Return the name of the posture that a country starts in."""
-        return str(self._country_values.get(code, {}).get("posture", self.evidence.countries[code].posture.value))
+        return self.values.find_status(code)[0]
 
     def starts_with_treaty(self, code: str) -> bool:
         """Return whether a country starts with a treaty in force."""
-        overrides = self._country_values.get(code, {})
-        if "treaty" in overrides:
-            return bool(overrides["treaty"] == "in_force")
-        is_ally = self.evidence.postures[self.starting_posture(code)].needs == "treaty"
-        return is_ally or self.evidence.countries[code].treaty.value == "in_force"
+        return self.values.find_status(code)[1]
 
     def select_flagged_countries(self, flags: Any) -> set[str]:
         """Return the codes of the countries for which a mask of shape (T, N) is set in any step after the first."""
@@ -132,7 +122,7 @@ class IneffectiveSettingContext:
     @cached_property
     def changes_troops(self) -> bool:
         """Whether the hub's troops in some country differ from those of the base year."""
-        is_set = any("hub_troops" in entry for entry in self._country_values.values())
+        is_set = any(path.endswith(".hub_troops") for path in self.values.assigned)
         is_dated = any(name.endswith(".hub_troops") for name, *_ in self.levers.numbers)
         return is_set or is_dated or bool((self.levers.troops != 1).any())
 

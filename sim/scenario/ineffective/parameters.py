@@ -11,6 +11,7 @@ from sim.evidence.retired import describe_deprecated_parameter
 from sim.evidence.what_if import DEFINING_KEYS, WHAT_IF, list_new_entity_codes
 from sim.policy.base import path_to_parameter_name
 from sim.policy.levers import AGEING_THRESHOLD
+from sim.scenario.effective import is_range_entry
 from sim.scenario.ineffective.coefficients import NO_PACT, explain_ineffective_coefficient
 from sim.scenario.ineffective.context import IneffectiveSetting, IneffectiveSettingContext, format_no_effect_warning
 from sim.scenario.paths import resolve_setting_path_aliases
@@ -54,6 +55,8 @@ def explain_ineffective_parameter(path: str, value: Any, context: IneffectiveSet
     """Return why setting a path to a value has no effect, to be read after the path; empty if it can have one."""
     if describe_deprecated_parameter(path):
         return ""  # reported as obsolete
+    if is_range_entry(value):
+        value = value["high"]
     match path.split("."):
         case ["parameters", name]:
             return explain_ineffective_coefficient(name, value, context)
@@ -111,9 +114,6 @@ def _explain_ineffective_country_value(code: str, name: str, value: Any, context
     row = context.grid.countries.index(code)
     in_pact = code in context.pact_candidates
     no_pact = f"no pact is offered to {code}" if context.pact_candidates else NO_PACT
-
-    if isinstance(value, dict):
-        value = value["high"]  # of a range
 
     def highest(parameter: str) -> float:
         return context.country_range(code, parameter)[1]

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from sim.analysis.results import StudyResults
-from sim.scenario.calibration_mode import MODE_HEADINGS, describe_calibration_modes
+from sim.scenario.calibration_mode import MODE_HEADINGS, describe_calibration_modes, describe_replaced_ranges
 from sim.text.changes import describe_changes, is_before_after
 from sim.text.compact_layout import SCREEN_WIDTH, keep_together, shorten_to_width, wrap_lines
 from sim.text.overview.sections import OverviewSection, SectionPriority
@@ -100,7 +100,7 @@ def list_changed_countries(results: StudyResults) -> list[str]:
 
 
 def build_calibration_section(results: StudyResults) -> OverviewSection:
-    """Say whether changed values are a what-if or a new calibration of the base year."""
+    """Say whether changed values are a what-if or a new calibration of the base year, and which replace a range."""
     modes = {mode: paths for mode, paths in results.manifest.modes.items() if paths}
     has_changes = bool(describe_changes(results))
     if has_changes:
@@ -113,8 +113,12 @@ def build_calibration_section(results: StudyResults) -> OverviewSection:
     else:
         sentences = describe_calibration_modes(modes)
     lines = [line for sentence in sentences for line in wrap_lines(sentence, indent=2)]
-    priority = SectionPriority.ESSENTIAL if has_changes else SectionPriority.MEDIUM
-    return OverviewSection([lines], priority, is_attached=True)
+    fixed = [
+        line
+        for text in describe_replaced_ranges(results.manifest.replaced_ranges)
+        for line in wrap_lines(text, indent=2)
+    ]
+    return OverviewSection([lines + fixed, lines] if fixed else [lines], SectionPriority.ESSENTIAL, is_attached=True)
 
 
 def build_premise_section(results: StudyResults) -> OverviewSection:

@@ -111,6 +111,7 @@ def build_explorer_controls(evidence: Evidence, include: Sequence[str], baseline
         "telling": main_sliders,
         "policies": policies,
         "numbers": _build_parameter_slider_specs(evidence, include, metadata),
+        "held": [f"parameters.{name}" for name, coefficient in evidence.law.items() if not coefficient.is_sampled],
         "mainParameters": list(MAIN_COUNTRY_PARAMETERS),
         "argued": COUNTRY_TAB_PARAMETERS,
         "searchWords": _list_search_words_by_parameter(),

@@ -7,7 +7,7 @@
 import { countryNames, data } from "./data.js";
 import { joinWithCommas, message } from "./messages.js";
 import { formatQuantity, formatQuantityPair } from "./quantities.js";
-import { getStartYear } from "./scenario.js";
+import { getCentralValue, getStartYear } from "./scenario.js";
 
 /** @import { FieldSpec, Message, Phrase, Policy } from "./types.js" */
 
@@ -99,9 +99,10 @@ function formatSettingValue(value, field) {
 export function describeParameterChange(path, before, after) {
   const spec = Object.hasOwn(data.controls.numbers, path) ? data.controls.numbers[path] : undefined;
   const field = { name: path, unit: spec?.[5] ?? "" };
+  const [oldNumber, newNumber] = [before, after].map(getCentralValue);
   const values =
-    spec && typeof before === "number" && typeof after === "number"
-      ? formatQuantityPair([before, after], field.unit)
+    spec && typeof oldNumber === "number" && typeof newNumber === "number" && oldNumber !== newNumber
+      ? formatQuantityPair([oldNumber, newNumber], field.unit)
       : { before: formatSettingValue(before, field), after: formatSettingValue(after, field) };
   return spec
     ? describeSettingChange(spec[0], values, findParameterCountry(path))

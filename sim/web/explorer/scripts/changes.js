@@ -84,6 +84,16 @@ function setNestedValue(section, [key, ...rest], value) {
 }
 
 /**
+ * Return whether runs draw a parameter from a range unless a scenario sets it.
+ * @param {string} path
+ */
+function isSampled(path) {
+  if (!Object.hasOwn(data.controls.numbers, path) || data.controls.held.includes(path)) return false;
+  const [, , , , , , , evidenceLow, evidenceHigh] = data.controls.numbers[path];
+  return evidenceLow < evidenceHigh;
+}
+
+/**
  * List the parameters and other settings that differ between two scenarios.
  * @param {Scenario} start
  * @param {Scenario} current
@@ -107,7 +117,8 @@ function compareSettings(start, current) {
         if (oldSetting) setNestedValue(draft, oldSetting.keys, oldSetting.value);
       });
     const kind = Object.hasOwn(assumed, path) ? "assumption" : "policy";
-    return [{ id: path, kind, message: describeParameterChange(path, before, after), undo }];
+    const replacesRange = typeof after === "number" && (oldSetting ? typeof before === "object" : isSampled(path));
+    return [{ id: path, kind, replacesRange, message: describeParameterChange(path, before, after), undo }];
   });
 }
 
@@ -284,9 +295,10 @@ export function listChanges() {
 }
 
 /**
- * Say which of the two compared scenarios a change applies to.
+ * Say which of the two compared scenarios a change applies to, and whether it fixes a value that runs would draw.
  * @param {Change} change
  */
-export function describeScope({ kind }) {
+export function describeScope({ kind, replacesRange }) {
+  if (replacesRange && kind === "assumption") return "Both scenarios; replaces the range";
   return { assumption: "Both scenarios", policy: "Scenario only", baseline: "Baseline only" }[kind];
 }

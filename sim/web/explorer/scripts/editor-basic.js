@@ -4,7 +4,7 @@ import { countryNames, data } from "./data.js";
 import { element } from "./dom.js";
 import { checkboxGroup, radioGroup, slider } from "./form-controls.js";
 import { currentScenario, editScenario, prefetchEdit } from "./live-results.js";
-import { ensurePact, findPolicy, getParameter, getStartYear, setParameter } from "./scenario.js";
+import { ensurePact, findPolicy, getCentralValue, getParameter, getStartYear, setParameter } from "./scenario.js";
 
 /** @import { Policy, PolicySliderSpec, ScenarioDraft, SliderSpec } from "./types.js" */
 
@@ -123,7 +123,7 @@ export function parameterSlider(path, id = `slider-${path}`, overrides = {}) {
   return slider(
     id,
     { title, low, high, step, unit, about, evidence, ...overrides },
-    () => getParameter(currentScenario(), path),
+    () => getCentralValue(getParameter(currentScenario(), path)),
     createSliderListeners((draft, newValue) => setParameter(draft, path, newValue)),
   );
 }

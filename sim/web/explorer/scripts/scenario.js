@@ -68,7 +68,7 @@ function splitPath(path) {
 }
 
 /**
- * Return the value of a parameter in a scenario.
+ * Return the value of a parameter in a scenario. A file may give a range instead of a number.
  * @param {Scenario} scenario
  * @param {string} path
  * @returns {number}
@@ -77,6 +77,14 @@ export function getParameter(scenario, path) {
   const { sectionKeys, name } = splitPath(path);
   const section = sectionKeys.reduce((parent, key) => parent?.[key], scenario);
   return section?.what_if?.[name] ?? section?.[name] ?? getDefaultValue(path);
+}
+
+/**
+ * Return a number, or the central value of a range.
+ * @param {any} value
+ */
+export function getCentralValue(value) {
+  return value?.constructor === Object && "low" in value ? value.value : value;
 }
 
 /**
@@ -96,6 +104,10 @@ export function setParameter(scenario, path, value) {
   if (section.name || section.like) {
     section.what_if ??= {};
     section = section.what_if;
+  } else if (section.what_if) {
+    // A range is stored there, and would take precedence over the new value.
+    delete section.what_if[name];
+    if (!Object.keys(section.what_if).length) delete section.what_if;
   }
   if (value === getDefaultValue(path)) delete section[name];
   else section[name] = value;

@@ -256,6 +256,8 @@ export interface Controls {
   policies: Record<string, PolicySpec>;
   /** By path, such as `countries.JPN.hub_trust`. */
   numbers: Record<string, ParameterSpec>;
+  /** The paths of the coefficients that are the same in every run, whatever their range. */
+  held: string[];
   /** The country parameters whose sliders are always in view, and those in the tab "A country". */
   mainParameters: string[];
   argued: string[];
@@ -405,6 +407,8 @@ export interface Change {
   id: string;
   /** An assumption applies to both scenarios, and a policy to the one that is compared with the baseline. */
   kind: "assumption" | "policy" | "baseline";
+  /** Whether the new value is the same in every run, although the old one was drawn from a range. */
+  replacesRange?: boolean;
   /** One whole sentence with the old and the new value. */
   message: Message;
   undo: () => void;

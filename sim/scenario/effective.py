@@ -1,0 +1,174 @@
+"""The values that a scenario runs with, after its files, country tables and overrides have been combined.
+
+The model, the warnings and every description of a change read `EffectiveValues`, so they cannot disagree.
+`sim.scenario.tariffs` does the same for tariff rates, which depend on the year.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from dataclasses import dataclass
+from functools import cached_property
+from typing import TYPE_CHECKING, Any
+
+from sim.evidence.loader import Evidence
+from sim.evidence.records import SourcedParameter
+from sim.evidence.region_builder import RANGE_KEYS
+from sim.evidence.what_if import WHAT_IF
+
+if TYPE_CHECKING:
+    from sim.scenario.models import Scenario
+
+Quantiles = tuple[float, float, float]
+"""The values that a run takes if it draws the quantile 0, 0.5 or 1."""
+
+UNCLIPPED = "unclipped"
+"""The key of a range that holds `EffectiveValue.unclipped`."""
+
+
+@dataclass(frozen=True)
+class EffectiveValue:
+    """A fixed value, or the range from which each run draws.
+
+    Attributes:
+        low: The lowest value that a run can take.
+        value: The central value, which is the median.
+        high: The highest value that a run can take.
+        unclipped: After a relative change that passes a limit or reverses the order of the runs: the quantiles that
+            runs draw from, before their values are clipped to `low` and `high`.
+    """
+
+    low: float
+    value: float
+    high: float
+    unclipped: Quantiles | None = None
+
+    @classmethod
+    def from_entry(cls, entry: float | Mapping[str, Any]) -> EffectiveValue:
+        """Convert a number or a range, as they are written in a scenario."""
+        if not isinstance(entry, Mapping):
+            return cls(float(entry), float(entry), float(entry))
+        low, value, high = (float(entry[key]) for key in RANGE_KEYS)
+        if UNCLIPPED not in entry:
+            return cls(low, value, high)
+        first, median, last = entry[UNCLIPPED]
+        return cls(low, value, high, (first, median, last))
+
+    @classmethod
+    def from_parameter(cls, parameter: SourcedParameter) -> EffectiveValue:
+        """Convert a parameter of the evidence. Its range counts only if runs draw from it."""
+        if not parameter.is_sampled:
+            return cls.from_entry(parameter.value)
+        return cls(parameter.low, parameter.value, parameter.high)
+
+    @property
+    def is_range(self) -> bool:
+        """Whether the value differs between runs."""
+        return self.low < self.high
+
+    @property
+    def quantiles(self) -> Quantiles:
+        """The quantiles that runs draw from, before clipping."""
+        return self.unclipped or (self.low, self.value, self.high)
+
+    def to_entry(self) -> float | dict[str, Any]:
+        """Return the number or the range as it is written in a scenario."""
+        if not self.is_range:
+            return self.value
+        entry: dict[str, Any] = {"low": self.low, "value": self.value, "high": self.high}
+        return entry | {UNCLIPPED: list(self.unclipped)} if self.unclipped else entry
+
+    def transform(self, operation: Callable[[float], float], minimum: float, maximum: float) -> EffectiveValue:
+        """Return the result of applying a linear operation to each run's value and clipping it to two limits."""
+
+        def clip(number: float) -> float:
+            return float(min(max(operation(number), minimum), maximum))
+
+        low, high = sorted((clip(self.low), clip(self.high)))
+        value = clip(self.value)
+        first, median, last = map(operation, self.quantiles)
+        if low == high or (first, median, last) == (low, value, high):
+            return EffectiveValue(low, value, high)
+        return EffectiveValue(low, value, high, (first, median, last))
+
+
+def is_range_entry(entry: object) -> bool:
+    """Return whether an entry of a scenario is a range."""
+    return isinstance(entry, Mapping) and all(key in entry for key in RANGE_KEYS)
+
+
+class EffectiveValues:
+    """The value or range of every parameter of a scenario, by path, such as `countries.JPN.hub_trust`.
+
+    These are the values at the start. A `set_parameter` policy can replace one from a later date.
+    """
+
+    def __init__(self, scenario: Scenario) -> None:
+        self._scenario = scenario
+        self._countries = scenario.by_country
+
+    @cached_property
+    def assigned(self) -> dict[str, EffectiveValue]:
+        """The values that the scenario sets. A value for all countries is listed for each that takes it."""
+        return {path: self._apply_draws(EffectiveValue.from_entry(entry)) for path, entry in self._iter_entries()}
+
+    def __getitem__(self, path: str) -> EffectiveValue:
+        """Return the value of a coefficient, or of a parameter of a country or power."""
+        if path in self.assigned:
+            return self.assigned[path]
+        evidence = self._scenario.evidence
+        match path.split("."):
+            case ["parameters", name]:
+                return self._apply_draws(EffectiveValue.from_parameter(evidence.law[name]))
+            case ["countries", code, name]:
+                return self._apply_draws(EffectiveValue.from_parameter(evidence.countries[code].parameters[name]))
+            case ["powers", code, name]:
+                return EffectiveValue.from_entry(evidence.powers[code].parameters[name].value)
+        raise KeyError(path)
+
+    def find_status(self, code: str) -> tuple[str, bool]:
+        """Return the posture that a country starts in, and whether it starts with a treaty."""
+        return _resolve_initial_status(self._countries.get(code, {}), code, self._scenario.evidence)
+
+    def list_allies(self) -> list[str]:
+        """Return the simulated countries that start as allies of the hub."""
+        return select_allies(self._scenario.include, self._countries, self._scenario.evidence)
+
+    def _iter_entries(self) -> Iterator[tuple[str, Any]]:
+        scenario = self._scenario
+        for name, entry in scenario.parameters.items():
+            yield f"parameters.{name}", entry
+        for section in ("countries", "powers", "postures", "flashpoints", "institutions"):
+            entries = self._countries if section == "countries" else scenario.values_in(section)
+            for key, values in entries.items():
+                # Any other range defines an added country, and is part of the scenario's evidence.
+                what_ifs = getattr(scenario, section).get(key, {}).get(WHAT_IF, ())
+                for name, value in values.items():
+                    if isinstance(value, int | float) or (name in what_ifs and is_range_entry(value)):
+                        yield f"{section}.{key}.{name}", value
+
+    def _apply_draws(self, value: EffectiveValue) -> EffectiveValue:
+        return EffectiveValue.from_entry(value.value) if self._scenario.draws == "central" else value
+
+
+def select_allies(codes: Iterable[str], entries: Mapping[str, Mapping[str, Any]], evidence: Evidence) -> list[str]:
+    """Return the countries that start in a posture that needs a treaty or a pact, given what a scenario sets."""
+    allied_postures = [name for name, posture in evidence.postures.items() if posture.needs != "none"]
+    postures = {code: _resolve_initial_status(entries.get(code, {}), code, evidence)[0] for code in codes}
+    return [code for code, posture in postures.items() if posture in allied_postures]
+
+
+def _resolve_initial_status(entry: Mapping[str, Any], code: str, evidence: Evidence) -> tuple[str, bool]:
+    """Return a country's initial posture and whether it has a treaty, given what a scenario sets for it.
+
+    An ally has a treaty. If the scenario says that it has none, it starts in the closest posture that needs none.
+    """
+    country = evidence.countries[code]
+    posture = str(entry.get("posture", country.posture.value))
+    needs_treaty = posture in evidence.postures and evidence.postures[posture].needs == "treaty"
+    if "treaty" not in entry:
+        return posture, needs_treaty or country.treaty.value == "in_force"
+    has_treaty = entry["treaty"] == "in_force"
+    if needs_treaty and not has_treaty:
+        posture = [name for name, candidate in evidence.postures.items() if candidate.needs == "none"][-1]
+    return posture, has_treaty

@@ -1,0 +1,103 @@
+"""Warn where settings that are valid alone combine to a value that is impossible, or other than the stated one."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+
+from sim.evidence.records import ALL_COUNTRIES
+from sim.policy.builtin import SetParameter, Tariff
+from sim.scenario.effective import EffectiveValues
+from sim.scenario.models import Scenario
+from sim.scenario.schedule import build_time_grid, find_clipped_levers
+from sim.scenario.tariffs import EffectiveTariffs
+from sim.schema.parameter_names import to_display_parameter_name
+from sim.utils.formatting import join_words
+
+_EXPORT_SHARES = ("export_share_challenger", "export_share_hub")
+_MAX_LISTED_COUNTRIES = 4
+
+
+def describe_combined_values(scenario: Scenario) -> Iterator[str]:
+    """Yield all warnings about the effective values of a scenario, except what the records of its overrides state."""
+    yield from _warn_about_countries_with_own_value(scenario)
+    yield from warn_about_export_shares(scenario)
+    yield from warn_about_clipped_policies(scenario)
+    yield from warn_about_added_tariffs(scenario)
+
+
+def warn_about_export_shares(scenario: Scenario) -> Iterator[str]:
+    """Yield a warning if countries send more than all their exports to the two powers."""
+    values = EffectiveValues(scenario)
+    dated = [policy for policy in scenario.policies if isinstance(policy, SetParameter)]
+    totals = {}
+    for code in scenario.include:
+        totals[code] = max(
+            sum(_find_value_in_year(values, dated, code, name, year) for name in _EXPORT_SHARES)
+            for year in (scenario.start, *(policy.span[0] for policy in dated))
+        )
+    excessive = {code: f"{total:.4g}%" for code, total in totals.items() if total > 100 + 1e-9}
+    if excessive:
+        shares = " and ".join(map(to_display_parameter_name, _EXPORT_SHARES))
+        yield f"{shares} add up to more than 100% of exports for {_list_countries(scenario, excessive)}; lower one"
+
+
+def _find_value_in_year(
+    values: EffectiveValues, policies: Iterable[SetParameter], code: str, name: str, year: float
+) -> float:
+    """Return the central value of a country's parameter at a time, after the policies that set it."""
+    in_force = {policy.parameter: policy.value for policy in policies if policy.span[0] <= year < policy.span[1]}
+    path = f"countries.{code}.{name}"
+    return in_force.get(path, in_force.get(f"countries.{ALL_COUNTRIES}.{name}", values[path].value))
+
+
+def warn_about_clipped_policies(scenario: Scenario) -> Iterator[str]:
+    """Yield a warning for each quantity that policies together would push beyond its limit."""
+    grid = build_time_grid(scenario.evidence, scenario)
+    for limit, codes in find_clipped_levers(scenario.policies, grid).items():
+        yield f"{limit} for {_list_countries(scenario, dict.fromkeys(codes, ''))}"
+
+
+def warn_about_added_tariffs(scenario: Scenario) -> Iterator[str]:
+    """Yield a warning for each tariff rate to which other tariffs add."""
+    overridden = {path.split(".")[1] for path in scenario.effects if path.startswith("policies.")}
+    rates = [
+        policy
+        for policy in scenario.policies
+        if isinstance(policy, Tariff) and policy.rate is not None and overridden.isdisjoint((policy.id, policy.type))
+    ]
+    if not rates:
+        return
+    tariffs = EffectiveTariffs(scenario)
+    for tariff in rates:
+        if tariffs.grid.cover(tariff.span).max() < 1 - 1e-9:
+            continue  # no step shows the rate, only a mean
+        if paid := {code: f"{rate:.4g}%" for code, rate in tariffs.list_other_rates(tariff).items()}:
+            yield f"other tariffs add to the rate of {tariff.rate:g}% for {_list_countries(scenario, paid)}"
+
+
+def _warn_about_countries_with_own_value(scenario: Scenario) -> Iterator[str]:
+    """Yield a warning for each value under `countries.all` in a file that some countries do not take."""
+    countries = scenario.by_country
+    for name, value in scenario.countries.get(ALL_COUNTRIES, {}).items():
+        if f"countries.{ALL_COUNTRIES}.{name}" in scenario.effects:
+            continue
+        left_out = [
+            code
+            for code in scenario.include
+            if countries[code][name] != value and f"countries.{code}.{name}" not in scenario.effects
+        ]
+        if left_out and len(left_out) < len(scenario.include):
+            names = _list_countries(scenario, dict.fromkeys(left_out, ""))
+            path = f"countries.{ALL_COUNTRIES}.{to_display_parameter_name(name)}"
+            yield f"{path} does not apply to {names}: a country's own entry takes precedence"
+
+
+def _list_countries(scenario: Scenario, remarks: dict[str, str]) -> str:
+    """List countries by name, each with its remark in parentheses, or give their number after the first few."""
+    if len(remarks) == len(scenario.include) and not any(remarks.values()):
+        return "all countries"
+    countries = scenario.evidence.countries
+    names = [countries[code].name + (f" ({remark})" if remark else "") for code, remark in remarks.items()]
+    if len(names) > _MAX_LISTED_COUNTRIES and any(remarks.values()):
+        names[_MAX_LISTED_COUNTRIES - 1 :] = [f"{len(names) - _MAX_LISTED_COUNTRIES + 1} other countries"]
+    return join_words(names)

@@ -1,0 +1,65 @@
+"""Test what the commands say about overridden values."""
+
+from __future__ import annotations
+
+import json
+
+import pytest
+
+import sim
+
+QUICK = ("--runs", "3", "--until", "2029", "--no-figures")
+
+
+def read_text(output) -> str:
+    assert output.code == 0, output.err
+    return " ".join(output.out.split())
+
+
+@pytest.mark.parametrize(
+    ("scenario", "override", "line"),
+    [
+        ("status_quo", "Japan.tariff=10", "Tariff on Japan from 2027: 13.1% -> 10%"),
+        ("tariffs_rise", "Japan.tariff=0", "Tariff on Japan from 2027: 28.1% -> 0%"),
+        ("status_quo", "tariff-=30", "Tariff on all countries from 2027: 5.5% to 15.3% -> 0%"),
+        ("status_quo", "Japan.trust_in_us=0.3", "Japan trust_in_us: 0.48 -> 0.30 (replaces the range 0.15 to 0.65)"),
+        ("status_quo", "Japan.trust_in_us+=0.1", "Japan trust_in_us: 0.48 -> 0.58 (range 0.25 to 0.75)"),
+        ("status_quo", "allies.defence_effort=3.5", "Australia, Japan, South Korea and Philippines defence_effort"),
+    ],
+)
+def test_changed_line_gives_the_old_and_the_new_value(inside, scenario: str, override: str, line: str) -> None:
+    assert f"Changed: {line}" in read_text(inside("run", scenario, "--set", override, *QUICK))
+
+
+def test_summary_and_manifest_have_the_rate_paid(inside, tmp_path) -> None:
+    output = inside("run", "car_tariffs", "--set", "Japan.tariff=25", *QUICK, "--json")
+    folder = tmp_path / json.loads(output.out)["path"]
+    assert "tariff paid: 17.35% -> 29.25%" in (folder / "summary.md").read_text(encoding="utf-8")
+    overrides = json.loads((folder / "manifest.json").read_text(encoding="utf-8"))["overrides"]["car_tariffs"]
+    assert overrides[0]["effect"]["values"] == {"JPN": {"before": [17.35] * 3, "after": [29.25] * 3}}
+
+
+def test_run_and_sweep_report_the_mode_and_the_replaced_range(inside, tmp_path) -> None:
+    (tmp_path / "mine.yaml").write_text("extends: asian_nato\ncountries: {Japan: {trust_in_us: 0.4}}\n", "utf-8")
+    for command in (("run", "mine.yaml"), ("sweep", "asian_nato", "--vary", "Japan.trust_in_us=0.2,0.5")):
+        text = read_text(inside(*command, *QUICK))
+        assert "Treated as a what-if" in text
+        assert "Set to one value instead of a range: countries.JPN.trust_in_us" in text
+
+
+def test_countries_shows_todays_tariff(inside) -> None:
+    assert " tariff 13.1 fixed % " in read_text(inside("countries", "Japan"))
+    assert "US tariffs in 2027: Japan 13.1% -> 10%" in read_text(inside("countries", "--set", "Japan.tariff=10"))
+    (japan,) = json.loads(inside("countries", "Japan", "--json").out)["countries"]
+    assert japan["tariff"] == 13.1
+
+
+def test_tidy_table_has_each_runs_clipped_value(caplog) -> None:
+    study = sim.compare("status_quo", sets=["Japan.trust_in_us-=0.3", "heed*=0.5"], replicates=30, until=2028)
+    assert "clipped to the limit of 0 in some runs for Japan" in caplog.text
+    tidy = study.table("tidy")
+    before, after = (tidy[tidy["scenario"] == name].reset_index() for name in study.scenarios)
+    expected = (before["countries.JPN.hub_trust"] - 0.3).clip(0)
+    assert after["countries.JPN.hub_trust"].to_list() == pytest.approx(expected.to_list())
+    assert 0 < (expected == 0).sum() < 30
+    assert after["parameters.heed"].to_list() == pytest.approx((before["parameters.heed"] / 2).to_list())
