@@ -19,13 +19,17 @@ from pydantic import ValidationError
 from sim.errors import InputError, InputProblem, RunFailed, SourceLocation
 from sim.parsing.files import display_path
 from sim.schema import migrations
-from sim.storage.layout import MANIFEST_FILE, UNFINISHED_FILE
+from sim.storage.layout import (
+    CHECKPOINT_PART_NAME,
+    CHECKPOINT_PARTS_FOLDER,
+    CHECKPOINT_POINTS_FILE,
+    MANIFEST_FILE,
+    UNFINISHED_FILE,
+)
 from sim.storage.output_files import describe_os_error, write_atomically
 from sim.storage.studies import describe_how_to_resume
 from sim.sweeps.design import SweepDesignPoints
 from sim.sweeps.plan import PreparedSweep, SweepPlan
-
-POINTS_FILE = "points.parquet"
 
 ERROR_COLUMN = "error"
 """Column of a unit's table that holds the error message of each failed world."""
@@ -50,7 +54,7 @@ class SweepCheckpoint:
         content = {migrations.FORMAT_VERSION_KEY: migrations.FORMAT_VERSION, **plan_fields}
         with checkpoint._report_write_errors("the study could not be set up"):
             checkpoint._units_folder.mkdir(parents=True, exist_ok=True)
-            pq.write_table(sweep.points.to_table(plan.dimensions), checkpoint.folder / POINTS_FILE)
+            pq.write_table(sweep.points.to_table(plan.dimensions), checkpoint.folder / CHECKPOINT_POINTS_FILE)
             with suppress(ValueError):  # the sweep has no file, or its file is on another drive
                 content["file"] = os.path.relpath(plan.file, checkpoint.folder)
             # The plan is written last, because its presence marks the folder as a checkpoint.
@@ -86,7 +90,7 @@ class SweepCheckpoint:
 
     def read_points(self) -> SweepDesignPoints:
         """Read the design's points and check that they match the plan."""
-        path = self.folder / POINTS_FILE
+        path = self.folder / CHECKPOINT_POINTS_FILE
         try:
             points = SweepDesignPoints.from_table(pq.read_table(path), self.plan.dimensions)
         except (OSError, KeyError, pa.ArrowException):
@@ -96,11 +100,12 @@ class SweepCheckpoint:
         return points
 
     def find_finished_units(self) -> set[int]:
-        """Return the indices of the finished units, and delete damaged or foreign files."""
+        """Return the indices of the finished units, and delete those that are damaged or of another plan."""
         units = set()
         for path in sorted(self._units_folder.iterdir()):
-            is_unit_file = path.stem.isdigit() and path.suffix == ".parquet"
-            if is_unit_file and self._is_valid_unit(int(path.stem)):
+            if not CHECKPOINT_PART_NAME.fullmatch(path.name):
+                continue  # a file of the user's
+            if path.stem.isdigit() and self._is_valid_unit(int(path.stem)):
                 units.add(int(path.stem))
             else:
                 path.unlink(missing_ok=True)
@@ -138,7 +143,7 @@ class SweepCheckpoint:
 
     @property
     def _units_folder(self) -> Path:
-        return self.folder / "parts"
+        return self.folder / CHECKPOINT_PARTS_FOLDER
 
     def _get_unit_path(self, unit: int) -> Path:
         return self._units_folder / f"{unit:06}.parquet"

@@ -33,6 +33,7 @@ from sim.utils.formatting import (
     humanize_unit,
     join_words,
 )
+from sim.utils.quoting import requote_for_this_shell
 from sim.utils.text_table import RowStyle, TextTable
 
 if TYPE_CHECKING:
@@ -336,7 +337,8 @@ def build_counterfactual_choices_table(results: StudyResults, choice: ChoiceKey)
     headers = ("What if", "Posture", "Baseline", "With it")
     measure = "willing to sign" if is_offer else "in that posture"
     title = f"Interventions, one at a time: % of runs {measure}"
-    table = TextTable(headers, body, title, note, commands=[row["sets"] for row in helpful])
+    commands = [requote_for_this_shell(row["sets"]) for row in helpful]
+    table = TextTable(headers, body, title, note, commands=commands)
     return table.drop_columns("Posture") if is_offer else table
 
 

@@ -55,6 +55,7 @@ def comparison(compared: Any, tmp_path: Path) -> Path:
         ("schema -o schema.json", "schema.json"),
         ("new idea.yaml --force", "idea.yaml"),
         ("countries -o mine.csv --force", "mine.csv"),
+        ("countries -o mine.xlsx --force", "mine.xlsx"),
         ("plot --figure sides --format svg", "results/*/figures/sides.svg"),
         pytest.param("export --table levels --format stata -o out", "out/levels.dta", marks=pytest.mark.slow),
         pytest.param("brief -o brief.md", "brief.png", marks=pytest.mark.slow),

@@ -205,6 +205,14 @@ def test_tables_do_not_depend_on_workers(sweep: PreparedSweep, study: Make, dige
     assert digests(study(sweep, "two", workers=2)) == digests(study(sweep, "one"))
 
 
+def test_resuming_keeps_the_users_files(sweep: PreparedSweep, evidence: Evidence, tmp_path: Path) -> None:
+    store = make_checkpoint(tmp_path / "results", sweep, evidence)
+    notes = store.folder / "parts" / "notes.txt"
+    notes.write_bytes(b"mine")
+    assert store.find_finished_units()
+    assert notes.read_bytes() == b"mine"
+
+
 def test_identical_sweep_resumes_automatically(
     sweep: PreparedSweep, evidence: Evidence, tmp_path: Path, read: Read, ran: list[int]
 ) -> None:

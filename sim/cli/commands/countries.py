@@ -36,7 +36,7 @@ def show_country_parameters(
     output: Annotated[
         Path | None, typer.Option("-o", "--output", metavar="FILE", help="Write an editable table: .csv or .xlsx.")
     ] = None,
-    force: Annotated[bool, typer.Option("--force", help="Overwrite the file if it exists.")] = False,
+    force: Annotated[bool, typer.Option("--force", help="Replace an existing file, and keep a copy.")] = False,
     list_all: Annotated[bool, typer.Option("--all", help="List every parameter with its unit and meaning.")] = False,
     scenario_name: Annotated[
         str,

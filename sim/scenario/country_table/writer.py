@@ -5,6 +5,7 @@ from __future__ import annotations
 import csv
 import io
 from collections.abc import Sequence
+from datetime import datetime
 from typing import NamedTuple
 
 from sim.scenario.country_table.columns import (
@@ -86,6 +87,8 @@ def render_country_workbook(columns: Sequence[CountryTableColumn]) -> bytes:
 
     output = io.BytesIO()
     with Workbook(output, {"in_memory": True}) as workbook:
+        # A fixed date gives the same bytes each time, so that --force keeps no copy of an unedited table.
+        workbook.set_properties({"created": datetime(2026, 1, 1)})
         header_format = workbook.add_format({"bold": True, "text_wrap": True, "valign": "top"})
         sheet = workbook.add_worksheet("countries")
         sheet.freeze_panes(1, _LABEL_COLUMNS)

@@ -19,6 +19,8 @@ from collections.abc import Iterable
 from pathlib import Path
 from typing import Any
 
+from sim.storage.output_files import write_output_file
+
 _RUNTIME_MODULE = Path(__file__).parent / "scripts" / "runtime-files.js"
 
 _PIP_OPTIONS = (
@@ -58,7 +60,7 @@ def download_pyodide_and_wheels(folder: Path) -> None:
             content = (downloads / name).read_bytes()
             if hashlib.sha256(content).hexdigest() != sha256:
                 raise ValueError(f"{name} does not match its expected checksum")
-            (folder / name).write_bytes(content)
+            write_output_file(folder / name, content)
 
 
 def _download_pyodide(version: str, folder: Path) -> Path:
