@@ -447,7 +447,7 @@ class Tariff(Policy):
         description="share of this tariff waived for a posture: {pact: 1.0}",
     )
     exclusive: bool | None = Field(
-        None, description="whether the rate replaces other tariffs on all goods, instead of adding to their changes"
+        None, description="whether the rate replaces all other tariffs, except those on sectors"
     )
 
     @model_validator(mode="after")

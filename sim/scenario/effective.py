@@ -9,15 +9,13 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from functools import cached_property
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from sim.evidence.loader import Evidence
 from sim.evidence.records import SourcedParameter
 from sim.evidence.region_builder import RANGE_KEYS
 from sim.evidence.what_if import WHAT_IF
-
-if TYPE_CHECKING:
-    from sim.scenario.models import Scenario
+from sim.scenario.models import Scenario
 
 Quantiles = tuple[float, float, float]
 """The values that a run takes if it draws the quantile 0, 0.5 or 1."""

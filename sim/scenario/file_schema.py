@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Collection, Mapping
 from dataclasses import replace
 from functools import cache, lru_cache, reduce
@@ -292,4 +293,5 @@ def _build_range_model(unit: MeasurementUnit) -> Any:
     """Build the model of a range in a unit. Parameters share it, because building a model is slow."""
     required = (float, Field(ge=unit.minimum, le=unit.maximum))
     fields: FieldDefinitions = dict.fromkeys(RANGE_KEYS, required)
-    return create_model(f"Range_{unit.name}", __base__=ParameterUncertaintyRange, **fields)
+    name = re.sub(r"\W", "_", f"Range_{unit.name}_{unit.minimum:.15g}_to_{unit.maximum:.15g}")
+    return create_model(name, __base__=ParameterUncertaintyRange, **fields)

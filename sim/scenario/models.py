@@ -20,10 +20,9 @@ from pydantic import (
 from sim.evidence.custom_actors import resolve_country_overrides
 from sim.evidence.loader import Evidence, load_evidence
 from sim.evidence.region_builder import RANGE_KEYS
-from sim.evidence.what_if import apply_what_if_values_to_evidence
+from sim.evidence.what_if import WHAT_IF, apply_what_if_values_to_evidence
 from sim.policy.base import CountryName, Policy, find_policy_index
 from sim.policy.builtin import SetParameter
-from sim.scenario.effective import EffectiveValues
 from sim.schema.manifest import OverrideEffect
 from sim.schema.metadata import CURRENT_EDITION
 
@@ -167,10 +166,11 @@ class Scenario(BaseModel):
     def what_if_ranges(self) -> dict[tuple[str, str], tuple[float, float, float]]:
         """The low end, value and high end of each what-if that is a range, by country and parameter."""
         ranges = {}
-        for path, value in EffectiveValues(self).assigned.items():
-            if path.startswith("countries.") and value.is_range:
-                _, code, name = path.split(".")
-                ranges[code, name] = (value.low, value.value, value.high)
+        for code, entry in self.countries.items():
+            what_ifs: Any = entry.get(WHAT_IF, {})
+            for name, value in what_ifs.items():
+                if isinstance(value, dict):
+                    ranges[code, name] = (value["low"], value["value"], value["high"])
         return ranges
 
     def values_in(self, section: str) -> Mapping[str, Mapping[str, EntryValue]]:

@@ -8,7 +8,7 @@ from collections.abc import Mapping
 from string import ascii_uppercase
 from typing import Annotated, Any, Literal
 
-from pydantic import Field
+from pydantic import Field, SerializerFunctionWrapHandler, model_serializer
 
 from sim.schema.metadata import ManifestBaseModel, StudyReferenceData
 from sim.schema.migrations import FORMAT_VERSION
@@ -92,6 +92,10 @@ class ManifestOverrideEntry(ManifestBaseModel):
     before: Any = None
     after: Any
     effect: OverrideEffect | None = None
+
+    @model_serializer(mode="wrap")
+    def _omit_missing_effect(self, serialize: SerializerFunctionWrapHandler) -> dict[str, Any]:
+        return {key: value for key, value in serialize(self).items() if key != "effect" or value is not None}
 
 
 class ParentStudyLink(ManifestBaseModel):

@@ -48,7 +48,8 @@ def iter_discarded_override_warnings(
         for dimension in dimensions:
             paths = [override.path for override in base.overrides if _discards_override(dimension, override.path, base)]
             if paths:
-                setting = f"the change of {to_display_path(paths[0])}"
+                is_from_group = paths[0].startswith("countries.") and paths[0] != dimension.path
+                setting = f"{'the change of' if is_from_group else '--set'} {to_display_path(paths[0])}"
                 others = f" and {len(paths) - 1} more" if len(paths) > 1 else ""
                 varied = to_display_path(dimension.path)
                 yield f"{setting}{others} has no effect at the points where the sweep varies {varied}"

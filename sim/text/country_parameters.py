@@ -38,7 +38,7 @@ _KEY_HEADERS = {
     "hub_trust": ("Trust", "in {hub}", "0-1"),
     "export_share_challenger": ("Exports", "to {challenger}", "%"),
     "export_share_hub": ("Exports", "to {hub}", "%"),
-    "working_age_change": ("Workforce", "change", "%"),
+    "working_age_change": ("Workers", "change", "%"),
     "median_age": ("Median", "age", "years"),
     "defence_effort": ("Defence", "spending", "% GDP"),
     _TARIFF: ("{hub}", "tariff", "%"),
@@ -72,6 +72,7 @@ def format_country_overview(scenario: Scenario) -> list[str]:
     if max(map(len, table)) > _LINE_WIDTH:
         for row, code in zip(rows[-len(scenario.include) :], scenario.include, strict=True):
             row[0] = code
+            row[1] = row[1].replace(fill_power_name_placeholders(" {challenger}", powers), "")
         table = _align_columns(rows, numeric_columns)
 
     lines = [f"{scenario.title}: {len(scenario.include)} countries in {scenario.start}", "", *table]

@@ -150,7 +150,10 @@ def _describe_findings(results: StudyResults, main: SweptOutcome, *, responds_mo
 def _list_caveats(results: StudyResults, *, details: bool) -> list[str]:
     """Return what a reader must know about the intervals and the base year."""
     manifest = results.manifest
-    caveats = [*describe_calibration_modes(manifest.modes), *describe_replaced_ranges(manifest.replaced_ranges)]
+    modes = manifest.modes
+    if not details:  # a policy is always a what-if
+        modes = {mode: [path for path in paths if not path.startswith("policies.")] for mode, paths in modes.items()}
+    caveats = [*describe_calibration_modes(modes), *describe_replaced_ranges(manifest.replaced_ranges)]
     intervals = "Intervals show Monte Carlo error, not model error."
     return [*caveats, intervals if details else f"{intervals} More outcomes: --details"]
 

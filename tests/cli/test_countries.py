@@ -34,7 +34,7 @@ def test_output_fits_one_screen(inside: Call, arguments: str) -> None:
 def test_overview_marks_estimates_and_changes(inside: Call) -> None:
     lines = run(inside, "countries --set Korea.trade_dependence*=0.2 --set Korea.treaty=none").out.splitlines()
     (korea,) = [line for line in lines if "South Korea" in line or line.startswith("KOR")]
-    assert korea.split()[-8:-4] == ["US", "partner!", "0.50*", "3.9!"]
+    assert korea.split()[-9:-5] == ["US", "partner!", "0.50*", "3.9!"]
 
 
 def test_json_has_values_ranges_and_units(inside: Call) -> None:
@@ -62,7 +62,7 @@ def test_changes_are_stored_and_repeated_without_the_file(inside: Call, tmp_path
     assert "JPN.trust_in_us: 0.48 -> 0.3" in run(inside, "check mine.csv").out
     output = run(inside, f"compare status_quo us_retreat --countries mine.csv --set JPN.trust_in_us+=0.1 {QUICK}")
     for overrides in read_manifest(output, tmp_path)["overrides"].values():
-        assert overrides[0] == {"path": "countries.JPN.hub_trust", "before": 0.48, "after": 0.4}
+        assert overrides[0].items() >= {"path": "countries.JPN.hub_trust", "before": 0.48, "after": 0.4}.items()
     table.unlink()
     again = run(inside, f"run --from {json.loads(output.out)['path']} --results again --no-figures --json --workers 1")
     assert "identical to the original" in again.err

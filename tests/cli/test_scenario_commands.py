@@ -90,10 +90,10 @@ def test_check_shows_the_resulting_tariff_rates(inside: Call) -> None:
         said = " ".join(inside("check", "tariffs_rise", *sets).out.split())
         return said.partition("US tariffs in 2027")[2].partition("Japan ")[2].partition(",")[0]
 
-    assert duty_of_japan("--set", "policies.tariffs.change=25") == "13% → 38%"
-    assert duty_of_japan("--set", "policies.tariffs.rate=25") == "13% → 25%"
+    assert duty_of_japan("--set", "policies.tariffs.change=25") == "13.1% -> 38.1%"
+    assert duty_of_japan("--set", "policies.tariffs.rate=25") == "13.1% -> 25%"
     exception = "policies.japan={type: tariff, start: 2027, rate: 40, countries: [Japan]}"
-    assert duty_of_japan("--set", "policies.tariffs.rate=25", "--set", exception) == "13% → 40%"
+    assert duty_of_japan("--set", "policies.tariffs.rate=25", "--set", exception) == "13.1% -> 40%"
 
 
 def test_long_title_warns_unless_a_label_is_given(inside: Call) -> None:

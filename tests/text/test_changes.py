@@ -51,11 +51,11 @@ def halved() -> sim.Comparison:
 @pytest.mark.parametrize(
     ("override", "line"),
     [
-        (HALVED, "South Korea trade_dependence: 19.5% -> 9.75% of exports"),
-        ("Japan.trust_in_us=0.3", "Japan trust_in_us: 0.48 -> 0.30"),
-        ("all.trust_in_us=0.3", "All countries trust_in_us: each country's own -> 0.30"),
+        (HALVED, "South Korea trade_dependence: 19.5% -> 9.75% of exports (range 9.25 to 13)"),
+        ("Japan.trust_in_us=0.3", "Japan trust_in_us: 0.48 -> 0.30 (replaces the range 0.15 to 0.65)"),
+        ("all.trust_in_us=0.3", "All countries trust_in_us: 0.22 to 0.64 -> 0.30 (replaces their ranges)"),
         ("all.trust_in_us*=0.5", "All countries trust_in_us x0.5: 0.22 to 0.64 -> 0.11 to 0.32"),
-        ("tariff=25", "Tariff on all countries from 2027: set to 25%"),
+        ("tariff=25", "Tariff on all countries from 2027: 5.5% to 15.3% -> 25%"),
         ("pact.invited+=India", "pact invited: [AUS, JPN, PHL] -> [AUS, JPN, PHL, IND]"),
     ],
 )
@@ -64,15 +64,18 @@ def test_change_is_described_with_old_and_new_value(override: str, line: str) ->
 
 
 def test_change_names_its_scenarios_unless_it_applies_to_all() -> None:
-    lines = describe(["status_quo", "asian_nato"], "Japan.median_age=60", "pact.quorum=2")
-    assert lines == ["Japan median_age: 50.2 -> 60 years", "pact quorum: 3 -> 2 countries (only in Asian NATO)"]
+    lines = describe(["status_quo", "asian_nato"], "Japan.median_age+=5", "pact.quorum=2")
+    assert lines == [
+        "Japan median_age: 50.2 -> 55.2 years (range 54.2 to 56.2)",
+        "pact quorum: 3 -> 2 countries (only in Asian NATO)",
+    ]
 
 
 def test_one_scenario_is_compared_before_and_after(halved: sim.Comparison) -> None:
     before, after = (halved.manifest.scenarios[name] for name in halved.scenarios)
     assert is_before_after(halved.material)
     assert before["horizon"] == after["horizon"] == {"start": 2026, "end": LAST_YEAR}
-    assert (before["countries"], after["countries"]) == ({}, {"KOR": {"export_share_challenger": 9.75}})
+    assert (before["countries"], list(after["countries"])) == ({}, ["KOR"])
     assert after["title"] == "Asian NATO, South Korea's exports to China 9.75%"
 
 

@@ -119,8 +119,8 @@ def test_many_changes_are_capped_and_a_shared_change_is_flagged() -> None:
     names = ("JPN.trust_in_us", "KOR.trade_dependence", "AUS.dispute", "PHL.nonalignment", "VNM.regime", "IND.dispute")
     sets = [SHORT, *(f"{name}*=0.9" for name in names)]
     lines = list_lines(sim.compare("status_quo", "hub_exit", sets=sets, **SMALL).material)
-    assert [line.startswith("Changed: ") for line in lines[1:6]].count(True) == 3
-    assert "3 more changes: see --details or summary.md." in lines
+    assert [line.startswith("Changed: ") for line in lines[1:6]].count(True) == 2
+    assert "4 more changes: see --details or summary.md." in lines
     assert "This comparison does not show the effect of a change made in both scenarios." in lines
 
 

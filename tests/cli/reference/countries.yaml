@@ -15,21 +15,21 @@ pactsim countries:
   exit: 0
   text:
   - 'Status quo: # countries in #'
-  - Trust in Exports Exports Workforce Median Defence
-  - US to China to US change age spending
-  - 'Country Posture #-# % % % years % GDP'
-  - 'Australia US ally # # # # # #'
-  - 'Indonesia Hedging #* # # # # #'
-  - 'India US partner #* # # # # #'
-  - 'Japan US ally #* # # # # #'
-  - 'South Korea US ally #* # # # # #'
-  - 'Malaysia Hedging #* # # # # #'
-  - 'New Zealand US partner #* # # # # #'
-  - 'Philippines US ally #* # # # # #'
-  - 'Singapore US partner #* # # # # #'
-  - 'Thailand Hedging #* # # # # #'
-  - 'Taiwan US partner # # #* # # #'
-  - 'Vietnam Hedging #* # #* # # #'
+  - Trust Exports Exports Workers Median Defence US
+  - in US to China to US change age spending tariff
+  - 'Country Posture #-# % % % years % GDP %'
+  - 'Australia US ally # # # # # # #'
+  - 'Indonesia Hedging #* # # # # # #'
+  - 'India US partner #* # # # # # #'
+  - 'Japan US ally #* # # # # # #'
+  - 'South Korea US ally #* # # # # # #'
+  - 'Malaysia Hedging #* # # # # # #'
+  - 'New Zealand US partner #* # # # # # #'
+  - 'Philippines US ally #* # # # # # #'
+  - 'Singapore US partner #* # # # # # #'
+  - 'Thailand Hedging #* # # # # # #'
+  - 'Taiwan US partner # # #* # # # #'
+  - 'Vietnam Hedging #* # #* # # # #'
   - '* A model-labelled estimate, not reviewed by a subject expert, as are the'
   - postures. Other values are published or derived.
   - 'Not in this scenario: BRN, KHM, LAO, MMR, MNG, PNG (--set add+=BRN).'
@@ -42,6 +42,7 @@ pactsim countries:
   - 'years from the base year [% in # years]'
   - median_age median age of the population [years]
   - defence_effort defence spending [% of GDP]
+  - tariff average rate that the US levies in the base year [%]
   - 'Tweak: pactsim compare asian_nato --set JPN.trust_in_us=#'
   - 'Edit: pactsim countries -o mine.csv (or .xlsx; then --countries mine.csv)'
   - 'More: pactsim countries JPN pactsim countries --all'
@@ -76,6 +77,7 @@ pactsim countries Korea:
   - 'nuclear_support # # to # #-# estimated'
   - 'nuclear_armed # fixed #-# published'
   - 'ratification_rate # # to # per year estimated'
+  - 'tariff # fixed % derived'
   - Each run draws its value from the range. Estimates and built-in ranges are
   - model-labelled and not reviewed by a subject expert.
   - 'Sources: pactsim evidence KOR.trust_in_us Meanings: pactsim countries --all'
@@ -139,7 +141,7 @@ pactsim countries Japan --scenario asian_nato --set Japan.trust_in_us=0.3 --json
   exit: 0
   json:
     answer: [countries, parameters, scenario str, year int]
-    answer.countries[]: [country str, name str, parameters, posture str, treaty str]
+    answer.countries[]: [country str, name str, parameters, posture str, tariff float, treaty str]
     answer.countries[].parameters: [challenger_unfavourable, defence_effort, dispute, distance_challenger, duty_ceiling,
       exports_gdp, gdp, gdp_ppp, government_orientation, government_spread, government_turnover, growth_per_worker,
       guarantee, hub_troops, median_age, nonalignment, nuclear_armed, nuclear_latency, nuclear_support, other_threat,

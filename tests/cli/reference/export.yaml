@@ -20,7 +20,7 @@ pactsim export results/run-* --table countries --table levels --json:
     codebook:
       rows: 41
       columns: [table, variable, name, label, unit, definition, type, low, high, missing, key]
-      content: 14533b9c
+      content: e31a2ded
     countries:
       rows: 240
       columns: [scenario, replicate, year, country, posture, signed, member, side, trust, effort, capability, gdp,

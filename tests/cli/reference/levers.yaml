@@ -75,8 +75,9 @@ pactsim levers tariff:
   - rate.
   - 'Give either `change` or `rate`: from a tariff of #%, `change: #` gives #% and'
   - '`rate: #` gives #%. The changes of several tariffs add up, also on top of a'
-  - rate. A rate for named countries overrides the general rate. `end` is when the
-  - tariff is suspended or struck down by a court.
+  - rate. A rate for named countries overrides the general rate. An `exclusive` rate
+  - 'overrides all other tariffs on all goods. The sum is kept between #% and #%.'
+  - '`end` is when the tariff is suspended or struck down by a court.'
   - Field Value Default Meaning
   - 'change # to #, points none percentage points added to'
   - the base-year tariff
@@ -91,6 +92,9 @@ pactsim levers tariff:
   - exempt mapping of names to none share of this tariff
   - 'numbers, share waived for a posture:'
   - '{pact: #}'
+  - exclusive boolean none whether the rate replaces
+  - all other tariffs, except
+  - those on sectors
   - 'start # to # or date base year + # first year or day in force'
   - 'end # to # or date none last year or day in force;'
   - the end of the run by

@@ -36,7 +36,7 @@ pactsim tipping asian_nato --until "MEAN(trust.mean.JPN) >= 0.4" --set horizon.e
     response:
       rows: 18
       columns: [line, second, value, estimate, ci_low, ci_high, holds, decided, worlds]
-      content: 2df8dfb0
+      content: ec0c3720
     thresholds:
       rows: 1
       columns: [line, second, number, threshold, above, low, high, low_open, high_open]

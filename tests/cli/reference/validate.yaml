@@ -28,7 +28,7 @@ pactsim validate --replicates 2 --workers 1 --no-figures --json:
     development_checks:
       rows: 136
       columns: [number, measure, model, least, most, verdict, note, alignment, alignment_verdict]
-      content: 6a1f7896
+      content: 17bcfb72
     rivals:
       rows: 36
       columns: [number, rival, value]
