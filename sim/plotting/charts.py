@@ -379,11 +379,15 @@ def draw_line_with_interval(
     colour: str,
     tooltips: Sequence[str],
     interval: tuple[Any, Any] | None = None,
+    n_bands: int = 1,
     **style: Any,
 ) -> None:
-    """Draw a line with one tooltip per point and an optional shaded interval. `style` is passed to `Axes.plot`."""
+    """Draw a line with one tooltip per point and an optional shaded interval. `style` is passed to `Axes.plot`.
+
+    `n_bands` is the number of intervals in the panel. Many are drawn fainter, so that together they hide no line.
+    """
     if interval is not None:
-        axes.fill_between(x, *interval, color=colour, alpha=0.15, linewidth=0)
+        axes.fill_between(x, *interval, color=colour, alpha=min(0.15, 0.45 / n_bands), linewidth=0)
     axes.plot(x, y, color=colour, **{"linewidth": 2.4, **style})
     add_point_tooltips(axes, x, y, tooltips)
 

@@ -209,7 +209,7 @@ def plot_pact_probability_over_time(results: StudyResults) -> dict[str, Figure]:
     axes = layout.add_axes(0.25, _CURVE_HEIGHT, 0.5, layout.inner_width - 0.7)
     highest = 0.05
     for scenario, style in styles.items():
-        highest = max(highest, _draw_pact_probability_curve(axes, results, scenario, style))
+        highest = max(highest, _draw_pact_probability_curve(axes, results, scenario, style, len(styles)))
     y_max = min(1.02, highest * 1.12)
     for year in marked[likeliest]:
         _mark_pact_shares(axes, year, [(shares[year], styles[name].colour) for name, shares in marked.items()], y_max)
@@ -234,7 +234,9 @@ def _mark_pact_shares(axes: Axes, year: float, points: Sequence[tuple[float, str
         add_text_annotation(axes, format_percent(share), point, offset, **style)
 
 
-def _draw_pact_probability_curve(axes: Axes, results: StudyResults, scenario: str, style: ScenarioStyle) -> float:
+def _draw_pact_probability_curve(
+    axes: Axes, results: StudyResults, scenario: str, style: ScenarioStyle, n_curves: int
+) -> float:
     """Draw one scenario's curve in per cent, and return the highest share that its interval reaches."""
     path = results.path_frame(scenario, _IN_FORCE_PATH).sort_values("year")
     years = path["year"].to_numpy(dtype=float)
@@ -247,7 +249,14 @@ def _draw_pact_probability_curve(axes: Axes, results: StudyResults, scenario: st
         value = f"{format_percent(share)} ({format_percent(low)} to {format_percent(high)})"
         tooltips.append(f"{results.scenario_title(scenario)}, {format_year(year)}: {value}")
     draw_line_with_interval(
-        axes, years, 100 * shares, style.colour, tooltips, (100 * lows, 100 * highs), linestyle=style.linestyle
+        axes,
+        years,
+        100 * shares,
+        style.colour,
+        tooltips,
+        (100 * lows, 100 * highs),
+        n_curves,
+        linestyle=style.linestyle,
     )
     return float(highs.max())
 

@@ -261,7 +261,8 @@ def _draw_response_curve(
         draw_line_with_interval(axes, x, mean, style.colour, tooltips, linewidth=0, marker=style.marker, markersize=4)
     else:
         line = {"linewidth": 1.6, "linestyle": style.linestyle, "marker": style.marker, "markersize": 2.5}
-        draw_line_with_interval(axes, rows["middle"], mean, style.colour, tooltips, interval_ends, **line)
+        n_bands = len(results.scenarios)
+        draw_line_with_interval(axes, rows["middle"], mean, style.colour, tooltips, interval_ends, n_bands, **line)
 
 
 def _format_response_y_axis(axes: Axes, outcome: Outcome, label: str, rows: pd.DataFrame) -> None:
