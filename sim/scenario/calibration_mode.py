@@ -89,6 +89,12 @@ def describe_calibration_modes(changes: Mapping[ChangeMode, Sequence[str]]) -> l
     return [f"{MODE_HEADINGS[mode]}: {_list_paths(paths)}." for mode, paths in changes.items() if paths]
 
 
+def summarise_calibration_modes(changes: Mapping[ChangeMode, Sequence[str]]) -> list[str]:
+    """Describe the modes of changes that the reader knows already. Paths are listed only if their modes differ."""
+    modes = [mode for mode, paths in changes.items() if paths]
+    return [f"{MODE_HEADINGS[modes[0]]}."] if len(modes) == 1 else describe_calibration_modes(changes)
+
+
 def list_replaced_ranges(scenarios: Iterable[Scenario]) -> list[str]:
     """Return the paths under which scenario files fix a parameter that runs would otherwise draw from a range.
 

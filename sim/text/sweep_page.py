@@ -8,7 +8,11 @@ from dataclasses import replace
 from itertools import chain, islice, zip_longest
 
 from sim.analysis.results import Row, StudyResults
-from sim.scenario.calibration_mode import describe_calibration_modes, describe_replaced_ranges
+from sim.scenario.calibration_mode import (
+    describe_calibration_modes,
+    describe_replaced_ranges,
+    summarise_calibration_modes,
+)
 from sim.schema.labels import replace_roles_with_power_names
 from sim.schema.manifest import find_common_year_range
 from sim.sweeps.differences import describe_where_scenarios_beat_baseline
@@ -150,10 +154,12 @@ def _describe_findings(results: StudyResults, main: SweptOutcome, *, responds_mo
 def _list_caveats(results: StudyResults, *, details: bool) -> list[str]:
     """Return what a reader must know about the intervals and the base year."""
     manifest = results.manifest
-    modes = manifest.modes
-    if not details:  # a policy is always a what-if
-        modes = {mode: [path for path in paths if not path.startswith("policies.")] for mode, paths in modes.items()}
-    caveats = [*describe_calibration_modes(modes), *describe_replaced_ranges(manifest.replaced_ranges)]
+    caveats = describe_calibration_modes(manifest.modes)
+    if not details and not manifest.modes.get("recalibrated"):
+        # A policy is always a what-if.
+        paths = [path for path in manifest.modes.get("what_if", ()) if not path.startswith("policies.")]
+        caveats = summarise_calibration_modes({"what_if": paths})
+    caveats += describe_replaced_ranges(manifest.replaced_ranges)
     intervals = "Intervals show Monte Carlo error, not model error."
     return [*caveats, intervals if details else f"{intervals} More outcomes: --details"]
 

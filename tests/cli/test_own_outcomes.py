@@ -58,7 +58,7 @@ def test_custom_outcome_is_compared_and_saved(home: Path, inside: Call) -> None:
     tidy = ("export", study.name, "--table", "tidy", "-o", "out")
     assert "--levers mine.py" in inside(*tidy).err
     assert inside(*tidy[:-1], "with_levers", *OWN).err == ""
-    book = pd.read_csv(home / "out" / "codebook.csv").set_index("variable")
+    book = pd.read_csv(home / "with_levers" / "codebook.csv").set_index("variable")
     assert "without trusting the United States" in book["definition"]["strain.mean"]
     assert "--levers mine.py" in inside("run", "--from", str(study.path)).err
 

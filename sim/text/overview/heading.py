@@ -3,7 +3,11 @@
 from __future__ import annotations
 
 from sim.analysis.results import StudyResults
-from sim.scenario.calibration_mode import MODE_HEADINGS, describe_calibration_modes, describe_replaced_ranges
+from sim.scenario.calibration_mode import (
+    describe_calibration_modes,
+    describe_replaced_ranges,
+    summarise_calibration_modes,
+)
 from sim.text.changes import describe_changes, is_before_after
 from sim.text.compact_layout import SCREEN_WIDTH, keep_together, shorten_to_width, wrap_lines
 from sim.text.overview.sections import OverviewSection, SectionPriority
@@ -104,10 +108,7 @@ def build_calibration_section(results: StudyResults) -> OverviewSection:
     modes = {mode: paths for mode, paths in results.manifest.modes.items() if paths}
     has_changes = bool(describe_changes(results))
     if has_changes:
-        # With a single mode, its list of paths would repeat the changes above.
-        sentences = (
-            [f"{MODE_HEADINGS[mode]}." for mode in modes] if len(modes) == 1 else describe_calibration_modes(modes)
-        )
+        sentences = summarise_calibration_modes(modes)
     elif "the countries that the scenario defines" in modes.get("recalibrated", ()):
         sentences = []  # a theatre of its own has no earlier calibration to depart from
     else:
