@@ -35,6 +35,7 @@ from sim.plotting.style import (
 )
 from sim.plotting.tooltips import add_area_tooltip, add_point_tooltips
 from sim.utils.formatting import truncate_text
+from sim.utils.messages import capitalize_first
 
 LegendSpec = Mapping[str, str] | Sequence[Artist]
 """A legend, given as colours by label or as labelled artists."""
@@ -157,6 +158,11 @@ class FigureLayout:
     def _to_figure_y(self, distance_from_top: float) -> float:
         """Convert a distance from the top edge to a figure coordinate."""
         return 1 - distance_from_top / self._height
+
+
+def draw_note_in_place_of_figure(reason: str, source: str) -> CaptionedFigure:
+    """Create a figure that has only a sentence on why there is nothing to draw."""
+    return FigureLayout("Nothing to draw", f"{capitalize_first(reason)}.", source, height=0).figure
 
 
 def make_legend_handles(colours: Iterable[tuple[str, str]]) -> list[Artist]:

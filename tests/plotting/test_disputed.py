@@ -12,6 +12,7 @@ from legible import RenderedFigure
 import sim
 from sim.analysis.loader import load_stored_study_results
 from sim.analysis.results import StudyResults
+from sim.cli.app import run_cli_app
 from sim.plotting.figures.disputed import plot_results_by_disputed_parameter
 from sim.plotting.style import use_figure_style
 from sim.schema.registry import get_figure_spec
@@ -93,6 +94,22 @@ def test_without_a_significant_trend_there_is_a_reason_instead(results: StudyRes
         "Asian NATO: none of 8 disputed parameters has a significant effect on the main outcomes in 300 runs.",
         "",
     ]
+
+
+def test_asking_for_the_figure_of_noise_succeeds_and_says_why(
+    tmp_path: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
+    study = sim.compare("status_quo", "asian_nato", replicates=10, until=2028)
+    reason = "of 8 disputed parameters has a significant effect on the chance of a pact by 2028 in 10 runs"
+    note = study.figure("disputed")
+    assert not note.axes
+    assert reason in " ".join(note.texts[1].get_text().split())
+
+    folder = study.to_folder(tmp_path, figures=False)
+    capsys.readouterr()
+    assert run_cli_app(["plot", str(folder), "--figure", "disputed"]) == 0
+    assert reason in " ".join(capsys.readouterr().err.split())
+    assert not list(folder.rglob("disputed*"))
 
 
 def test_summary_gives_numbers_only_where_there_is_a_trend(results: StudyResults) -> None:

@@ -128,10 +128,11 @@ def replot_study(
             stored.path, bar.set_stage, workers=workers, names=names, variants=variants, folder=folder
         )
     drawn_names = [name for name in names if files[name]]
-    if not drawn_names and (requested_names or variants[0].selection):
+    reasons = _explain_missing_figures(stored, [name for name in requested_names if not files[name]])
+    if not drawn_names and not any(reasons.values()) and (requested_names or variants[0].selection):
         raise InputError.at(stored.manifest.study, f"has no data for {', '.join(names)} with these options")
 
-    warnings = [f"{name} was not drawn: the study has no data for it" for name in requested_names if not files[name]]
+    warnings = [f"{name} was not drawn: {why or 'the study has no data for it'}" for name, why in reasons.items()]
     warnings += _describe_ignored_selectors(variants[0], drawn_names)
     if dpi is not None and "png" not in options.formats:
         warnings.append("--dpi has no effect: it applies only to --format png")
@@ -170,6 +171,13 @@ def _find_figures_for_selection(study: StoredStudy, options: FigureOptions) -> l
     names = all_figure_names(study.manifest.kind)
     n_accepted = {name: len(options.get_drawing_arguments(get_figure_spec(name))) for name in names}
     return [name for name in names if n_accepted[name] == max(n_accepted.values())]
+
+
+def _explain_missing_figures(study: StoredStudy, names: Sequence[str]) -> dict[str, str]:
+    """Return why each figure was left out, or an empty string if the study simply has no data for it."""
+    from sim.analysis.loader import load_stored_study_results
+
+    return {name: get_figure_spec(name).explain_absence(load_stored_study_results(study)) for name in names}
 
 
 def _describe_ignored_selectors(options: FigureOptions, names: Sequence[str]) -> Iterator[str]:
