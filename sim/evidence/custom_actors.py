@@ -12,7 +12,7 @@ from functools import lru_cache
 from typing import Any
 
 from sim.errors import InputError, InputProblem, SourceLocation
-from sim.evidence.records import ALL_COUNTRIES, COORDINATES
+from sim.evidence.records import ALL_COUNTRIES, COORDINATES, COUNTRY_GROUPS
 from sim.evidence.region_builder import MAP_PARAMETERS, TEXT_KEYS, CustomRegionBuilder, RegionT
 from sim.evidence.what_if import WHAT_IF, apply_what_if_values_to_evidence
 from sim.parsing.yaml_tree import YamlNode, yaml_node_from_data
@@ -31,7 +31,7 @@ def select_custom_actor_entries(tree: YamlNode) -> YamlNode:
         select_all = section == "powers" and any(entry.get_text("role") == "challenger" for entry in entries.values())
         selected: dict[str | int, YamlNode] = {}
         for code, entry in entries.items():
-            if code == ALL_COUNTRIES or not entry.is_mapping:
+            if code in COUNTRY_GROUPS or not entry.is_mapping:
                 continue
             if select_all or not structural_keys.isdisjoint(entry.get_mapping()):
                 selected[code] = entry.without_keys(WHAT_IF)
@@ -48,7 +48,7 @@ def entry_adds_country(entry: Container[str]) -> bool:
 def iter_added_countries(tree: YamlNode) -> Iterator[str]:
     """Yield the codes of the countries that a scenario adds."""
     for code, entry in tree.get_mapping("countries").items():
-        if code != ALL_COUNTRIES and entry_adds_country(entry.get_mapping()):
+        if code not in COUNTRY_GROUPS and entry_adds_country(entry.get_mapping()):
             yield code
 
 

@@ -235,7 +235,7 @@ class _RelativeChange:
         elif self.symbol in "+-":
             values = self._change_values([(*path[:2], "change")], clip=False)
         else:
-            raise self._make_error("tariff rates differ by country; add points with +=, or set one rate with =")
+            raise self._make_error("tariff rates differ by country and year; add points with +=, or set one rate with =")
         return values | self._change_values(self._list_narrower_rates(path[1]), clip=True)
 
     def _list_narrower_rates(self, name: str) -> list[SettingPath]:

@@ -75,7 +75,7 @@ def format_tariff_change(effect: OverrideEffect) -> str:
     """Format the rates that countries pay before and after an override of a tariff, as in `13.1% -> 10%`."""
     before = [change.before[1] for change in effect.values.values()]
     after = [change.after[1] for change in effect.values.values()]
-    return " -> ".join(format_span(rates, "{:.6g}%".format) for rates in (before, after))
+    return " -> ".join(format_span(rates, lambda rate: f"{round(rate, 3):g}%") for rates in (before, after))
 
 
 def _is_range(values: Sequence[float]) -> bool:
