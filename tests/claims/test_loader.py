@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 import shutil
 from pathlib import Path
 
@@ -47,7 +48,7 @@ def read_single_error(folder: Path, evidence: Evidence) -> str:
     with pytest.raises(InputError) as caught:
         load_claim_experiments(evidence, folder)
     (problem,) = caught.value.problems
-    return str(problem).removeprefix(f"{folder}/")
+    return str(problem).removeprefix(f"{folder}{os.sep}")
 
 
 @pytest.fixture

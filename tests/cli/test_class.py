@@ -13,6 +13,7 @@ from urllib.request import Request, urlopen
 
 import pytest
 from long_run import interrupt_process, kill_process_group, start_pactsim
+from portable import with_slashes
 
 from sim.utils.locks import file_lock
 
@@ -76,7 +77,7 @@ def test_invalid_input_is_reported_and_writes_no_files(
 ) -> None:
     answer = inside("class", *ABROAD, *words.split())
     assert (answer.code, answer.out) == (2, "")
-    assert re.match(said, answer.err)
+    assert re.match(said, with_slashes(answer.err))
     assert list(tmp_path.iterdir()) == []
 
 

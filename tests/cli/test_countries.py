@@ -9,6 +9,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from portable import with_slashes
 
 Call = Callable[..., Any]
 QUICK = "--until 2029 --replicates 2 --workers 1 --no-figures --json"
@@ -64,5 +65,6 @@ def test_changes_are_stored_and_repeated_without_the_file(inside: Call, tmp_path
     for overrides in read_manifest(output, tmp_path)["overrides"].values():
         assert overrides[0].items() >= {"path": "countries.JPN.hub_trust", "before": 0.48, "after": 0.4}.items()
     table.unlink()
-    again = run(inside, f"run --from {json.loads(output.out)['path']} --results again --no-figures --json --workers 1")
+    study = with_slashes(json.loads(output.out)["path"])
+    again = run(inside, f"run --from {study} --results again --no-figures --json --workers 1")
     assert "identical to the original" in again.err

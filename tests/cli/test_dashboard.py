@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import socket
+import sys
 from collections.abc import Callable
 from typing import Any
 
@@ -24,7 +25,11 @@ def test_port_in_use_is_reported(inside: Callable[..., Any]) -> None:
         port = taken.getsockname()[1]
         said = inside("dashboard", "--port", str(port))
     assert (said.code, said.out) == (2, "")
-    assert said.err == "--port: 127.0.0.1: Address already in use\n"
+    if sys.platform == "win32":  # the reason is in the system's language
+        assert said.err.startswith("--port: 127.0.0.1: ")
+        assert "Unknown error" not in said.err
+    else:
+        assert said.err == "--port: 127.0.0.1: Address already in use\n"
 
 
 def test_non_local_address_is_reported(inside: Callable[..., Any]) -> None:

@@ -11,6 +11,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from portable import with_slashes
 from rich.console import Console
 
 from sim.cli.evidence_record import print_evidence_record
@@ -220,7 +221,7 @@ def test_copy_includes_past_editions(inside: Call, tmp_path: Path) -> None:
 
 def test_the_evidence_of_a_past_year(inside: Call) -> None:
     said = inside("evidence", "JPN.hub_tariff", "--edition", "1990")
-    assert "editions/1990/countries/JPN.yaml" in "".join(said.out.split())  # wherever a long path is broken
+    assert "editions/1990/countries/JPN.yaml" in "".join(with_slashes(said.out).split())  # a long path is broken
     overview = " ".join(inside("evidence", "--edition", "1951").out.split())
     assert "as of 1951" in overview
     assert "without SGP: a British colony, independent in 1965" in overview

@@ -52,7 +52,7 @@ def test_footer_names_the_lead_figure(inside: Call, compared: Any, tmp_path: Pat
 def test_suggested_commands_work_as_printed(inside: Call) -> None:
     first = inside("compare", "status_quo", "hub_exit", "--set", "KOR.dispute*=0.5", "--until", "2030", *QUICK)
     footer = read_footer(first.out)
-    assert footer["Isolate"] == "pactsim compare hub_exit --set 'KOR.dispute*=0.5' --until 2030"
+    assert footer["Isolate"].replace('"', "'") == "pactsim compare hub_exit --set 'KOR.dispute*=0.5' --until 2030"
     assert inside(*shlex.split(footer["Why"])[1:], *QUICK).code == 0
 
     isolated = inside(*shlex.split(footer["Isolate"])[1:], *QUICK)

@@ -9,6 +9,7 @@ from typing import Any
 
 import pytest
 from PIL import Image
+from portable import with_slashes
 
 import sim
 
@@ -38,7 +39,7 @@ def read_svg_texts(path: Path) -> list[str]:
 def test_pdf_has_truetype_fonts_and_no_date(plot: Call, figures: Path) -> None:
     said = plot(f"{figures.parent.name} --format pdf --figure network")
     assert (said.code, said.err) == (0, "")
-    assert said.out.split() == [f"results/{figures.parent.name}/figures/network.pdf"]
+    assert with_slashes(said.out).split() == [f"results/{figures.parent.name}/figures/network.pdf"]
     content = (figures / "network.pdf").read_bytes()
     assert b"/FontFile2" in content
     assert b"/Type3" not in content

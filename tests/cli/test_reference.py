@@ -25,10 +25,12 @@ from unittest import mock
 import pandas as pd
 import pytest
 import yaml
+from portable import with_slashes
 from sampling import slow_except
 
 from sim.cli import main
 from sim.schema.commands import COMMANDS
+from sim.utils.parallel import MAX_WORKERS
 
 REFERENCE = Path(__file__).with_name("reference")
 SEEDS = Path(__file__).parents[2] / "seeds"
@@ -350,6 +352,7 @@ def entries(command: str) -> dict[str, tuple[str, list[str]]]:
     """Parse a command's help into arguments and options, each with its description and bracketed limits."""
     found: dict[str, list[str]] = {}
     told = call("--help" if command == "pactsim" else f"{command} --help")[1]
+    told = told.replace(f"1<=x<={MAX_WORKERS}]", "1<=x<=1024]")  # Windows allows fewer workers
     for line in told.partition("Examples:")[0].splitlines():
         if re.match(r"\S", line):
             inside = line in ("Arguments:", "Options:")
@@ -375,8 +378,8 @@ def plain(said: str) -> list[str]:
 
 
 def unstamped(text: str) -> str:
-    """Remove hashes, such as those in study names, from a text."""
-    return re.sub(r"\b[0-9a-f]{8}\b", "*", text)
+    """Remove hashes, such as those in study names, from a text, and write its paths as on Unix."""
+    return re.sub(r"\b[0-9a-f]{8}\b", "*", with_slashes(text))
 
 
 def shape(answer: Any) -> dict[str, list[str]]:

@@ -10,6 +10,7 @@ from typing import Any
 
 import pytest
 from long_run import interrupt_process, start_pactsim, wait_for_cpu_seconds
+from portable import with_slashes
 
 import sim
 
@@ -184,7 +185,7 @@ def test_bad_input_gives_a_one_line_error(inside: Any, folder: Path) -> None:
     for words, sentence in cases.items():
         said = inside(*words, cwd=folder)
         assert said.code == 2, words
-        assert sentence in said.err
+        assert sentence in with_slashes(said.err)
         assert said.out == ""
 
 
@@ -194,7 +195,7 @@ def test_unfinished_sweep_error_says_how_to_resume(inside: Any, tmp_path: Path) 
     (place / "unfinished.json").write_text("{}", encoding="utf-8")
     said = inside("report", "sweep-x-1")
     assert said.code == 2
-    assert "pactsim sweep --resume results/sweep-x-1" in said.err
+    assert "pactsim sweep --resume results/sweep-x-1" in with_slashes(said.err)
 
 
 @pytest.mark.slow

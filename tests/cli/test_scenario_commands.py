@@ -9,6 +9,7 @@ from typing import Any
 
 import pytest
 import yaml
+from portable import with_slashes
 
 from sim.policy.builtin import registry
 
@@ -60,8 +61,8 @@ def test_local_scenarios_are_listed_first_and_invalid_ones_are_marked(inside: Ca
     Path("scenarios/broken.yaml").write_text("title: [\n", encoding="utf-8")
     entries = {entry["name"]: entry for entry in json.loads(inside("scenarios", "--json").out)}
     assert set(entries) == {*SHIPPED, "mine", "broken"}
-    assert (entries["mine"]["title"], entries["mine"]["path"]) == ("My own", "scenarios/mine.yaml")
-    assert "scenarios/broken.yaml:2:1" in entries["broken"]["title"]
+    assert (entries["mine"]["title"], with_slashes(entries["mine"]["path"])) == ("My own", "scenarios/mine.yaml")
+    assert "scenarios/broken.yaml:2:1" in with_slashes(entries["broken"]["title"])
 
 
 @pytest.mark.parametrize("kind", sorted(registry()))
@@ -186,7 +187,7 @@ def test_non_scenario_file_is_rejected_with_a_location(inside: Call, content: by
 def test_unknown_name_gives_a_one_line_error(inside: Call, words: tuple[str, ...], names: str) -> None:
     said = inside(*words)
     assert (said.code, said.out, said.err.count("\n")) == (2, "", 1)
-    assert names in said.err
+    assert with_slashes(names) in with_slashes(said.err)
     assert not [*Path().iterdir()]
 
 

@@ -11,6 +11,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from portable import with_slashes
 
 
 def digests(folder: Path) -> dict[str, str]:
@@ -36,7 +37,7 @@ def test_study_is_reproduced_exactly(inside: Callable[..., Any], compared: Any, 
     again = only(tmp_path / "again")
     assert again.name == compared.folder.name
     assert digests(again) == digests(compared.folder)
-    assert f"Figures: pactsim plot again/{again.name}\n" in said.out
+    assert f"Figures: pactsim plot again/{again.name}\n" in with_slashes(said.out)
 
 
 def test_a_study_is_varied_in_all_its_scenarios(inside: Callable[..., Any], compared: Any, tmp_path: Path) -> None:

@@ -131,7 +131,8 @@ def test_unfinished_sweep_without_a_file_resumes(
     changes = SweepCommandLineOverrides(scenarios=("status_quo",), vary=("tariff=0,25",), replicates=2)
     job = create_or_reuse_sweep_job(tmp_path / "results", load_scenario_sweep(evidence, changes))
     said = inside("sweep", "--resume", job.store.folder.name, "--no-figures")
-    assert said.out.endswith("Again: pactsim sweep status_quo --vary tariff=0,25 --replicates 2\n")
+    unquoted = said.out.replace('"', "")  # on Windows, a comma is quoted
+    assert unquoted.endswith("Again: pactsim sweep status_quo --vary tariff=0,25 --replicates 2\n")
     assert (job.store.folder / "sweep.yaml").is_file()
 
 

@@ -10,6 +10,7 @@ from typing import Any
 
 import pandas as pd
 import pytest
+from portable import with_slashes
 
 import sim
 
@@ -128,4 +129,4 @@ def test_evidence_without_targets_is_reported(inside: Call, tmp_path: Path) -> N
     (tmp_path / "mine" / "targets.yaml").write_text("{}\n", encoding="utf-8")
     said = inside("forced-choice", "status_quo", "--seeds", "mine", "--worlds", "2")
     assert (said.code, said.out) == (2, "")
-    assert "mine/targets.yaml: 'forced_choice_2020'" in said.err
+    assert "mine/targets.yaml: 'forced_choice_2020'" in with_slashes(said.err)

@@ -6,6 +6,7 @@ from collections.abc import Callable
 from pathlib import Path
 
 import pytest
+from portable import with_slashes
 
 from sim.errors import InputError
 from sim.evidence.loader import load_evidence
@@ -18,7 +19,7 @@ GDP = "gdp: {value: 4000, low: 3900, high: 4100, unit: billion_usd, year: 2024, 
 
 
 def list_problems(root: Path) -> list[str]:
-    return [str(problem) for problem in validate_evidence_folder(root)]
+    return [with_slashes(problem) for problem in validate_evidence_folder(root)]
 
 
 def test_minimal_evidence_is_valid(minimal_seeds: Path) -> None:

@@ -10,6 +10,7 @@ from pathlib import Path
 
 import numpy as np
 import pytest
+from portable import with_slashes
 from sampling import slow_except_every
 
 from sim.errors import InputError
@@ -59,16 +60,16 @@ def test_edition_states_time_bound_parameters_and_inherits_the_rest(edition: Evi
     for code, country in edition.countries.items():
         assert list(country.parameters).sort() == list(edition.definitions).sort()
         for name, definition in edition.definitions.items():
-            own = f"editions/{edition.year}/countries/{code}.yaml" in country.parameters[name].address.file
+            own = f"editions/{edition.year}/countries/{code}.yaml" in with_slashes(country.parameters[name].address)
             assert own == definition.time_bound, (code, name)
     for name, figure in edition.law.items():
-        assert figure is TODAY.law[name] or f"editions/{edition.year}/law.yaml" in figure.address.file
+        assert figure is TODAY.law[name] or f"editions/{edition.year}/law.yaml" in with_slashes(figure.address)
         assert not (TODAY.law[name].time_bound and figure is TODAY.law[name])
     for first, second in combinations(edition.countries, 2):
         key = country_pair_key(first, second)
         assert edition.dyads.distance_km[key] is TODAY.dyads.distance_km[key]
     for table in (edition.dyads.mistrust, edition.dyads.tie):
-        assert all(str(edition.year) in figure.address.file for figure in table.values())
+        assert all(str(edition.year) in with_slashes(figure.address) for figure in table.values())
     for key, point in edition.flashpoints.items():
         assert point.parameters["hazard"] is not TODAY.flashpoints[key].parameters["hazard"]
         assert set(point.exposure) == set(edition.countries)
@@ -189,7 +190,7 @@ def errors_after_edit(mine: Path) -> Callable[[str, str, str], list[str]]:
         with pytest.raises(InputError) as caught:
             load_evidence(mine, 1990)
         assert load_evidence(mine).edition is None  # the present-day evidence still loads
-        return [str(problem) for problem in caught.value.problems]
+        return [with_slashes(problem) for problem in caught.value.problems]
 
     return edit
 
@@ -237,7 +238,7 @@ def test_check_evidence_includes_editions(mine: Path) -> None:
     path = mine / "editions" / "1990" / "countries" / "TWN.yaml"
     path.write_text(path.read_text(encoding="utf-8").replace("[dgbas, ", "[dgbass, "), encoding="utf-8")
     (problem,) = validate_evidence_folder(mine)
-    assert "editions/1990/countries/TWN.yaml" in str(problem)
+    assert "editions/1990/countries/TWN.yaml" in with_slashes(problem)
     assert "unknown source 'dgbass'; did you mean 'dgbas'?" in str(problem)
 
 

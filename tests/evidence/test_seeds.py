@@ -9,6 +9,7 @@ from itertools import combinations
 from pathlib import Path
 
 import pytest
+from portable import with_slashes
 
 from sim.errors import InputError
 from sim.evidence.citations import iter_parameters
@@ -165,7 +166,7 @@ def test_parameters_keep_all_their_fields(minimal_seeds: Path) -> None:
     assert (trust.value, trust.low, trust.high, trust.unit) == (0.5, 0.4, 0.7, "probability")
     assert (trust.year, trust.source, trust.grade, trust.choice) == ("2025", ("imf",), "B", "newer")
     assert [(other.value, other.year, other.source) for other in trust.alternatives] == [(0.6, "2024", ("walt",))]
-    assert str(trust.address) == "seeds/countries/JPN.yaml:9:3"
+    assert with_slashes(trust.address) == "seeds/countries/JPN.yaml:9:3"
     assert (trust.draw, trust.disputed, trust.assumption) == ("even", False, False)
     assert evidence.countries["JPN"].posture.value == "ally"
     assert evidence.countries["KOR"].treaty.value == "none"
@@ -182,7 +183,7 @@ def test_a_run_does_not_read_the_claims(minimal_seeds: Path) -> None:
     (minimal_seeds / "claims.yaml").write_text("C001: [}", encoding="utf-8")
     evidence = load_evidence(minimal_seeds)
     assert evidence.sources["imf"].publisher == "IMF"
-    with pytest.raises(InputError, match=r"seeds/claims.yaml:1:8: not valid YAML"):
+    with pytest.raises(InputError, match=r"seeds[/\\]claims.yaml:1:8: not valid YAML"):
         _ = evidence.claims
 
 

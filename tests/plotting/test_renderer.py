@@ -87,10 +87,12 @@ def test_early_error_kills_the_workers() -> None:
     workers = set(renderer._workers)
     assert len(workers) == 2  # in addition to this process
     renderer.__exit__(ValueError, ValueError(), None)
-    assert {worker.exitcode for worker in workers} == {-signal.SIGKILL}
+    kill_signal = signal.SIGTERM if sys.platform == "win32" else signal.SIGKILL
+    assert {worker.exitcode for worker in workers} == {-kill_signal}
 
 
 @pytest.mark.end_to_end
+@pytest.mark.skipif(sys.platform == "win32", reason="Windows has no process groups to interrupt")
 def test_interrupt_stops_all_processes(worlds, tmp_path) -> None:
     path = worlds.write_random_study(tmp_path).path
     code = "import sys, pathlib; from sim.pipeline.save import redraw_study_figures; "

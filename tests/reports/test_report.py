@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from html.parser import HTMLParser
 from itertools import pairwise
+from pathlib import Path
 from types import SimpleNamespace
 from typing import Any
 
@@ -194,9 +195,10 @@ def test_reproduction_steps_depend_on_how_the_study_was_run(reported: SimpleName
     assert repeat not in render_steps(command=(), kind="sweep")
 
 
-def test_repeat_command_has_no_local_paths() -> None:
-    command = ("pactsim", "compare", "status_quo", "/home/me/mine.yaml", "--results", "/data/all", "--seed", "3",
-               "--levers=/home/me/own.py", "--set", "countries.JPN.hub_trust=0.4", "--results=/x")  # fmt: skip
+def test_repeat_command_has_no_local_paths(tmp_path: Path) -> None:
+    command = ("pactsim", "compare", "status_quo", str(tmp_path / "mine.yaml"), "--results", "/data/all",
+               "--seed", "3", f"--levers={tmp_path / 'own.py'}",
+               "--set", "countries.JPN.hub_trust=0.4", "--results=/x")  # fmt: skip
     assert strip_local_paths_from_command(command) == [
         "pactsim", "compare", "status_quo", "mine.yaml", "--seed", "3", "--levers=own.py", "--set",
         "countries.JPN.hub_trust=0.4",

@@ -8,6 +8,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from portable import with_slashes
 
 from sim.errors import InputError
 from sim.evidence.loader import Evidence
@@ -283,7 +284,7 @@ def test_names_are_looked_up_in_the_folder_of_scenarios(write: Write, evidence: 
     assert load_scenario("mine", (), evidence).title == "My own"
     entries = {entry.name: entry for entry in list_scenarios()}
     assert (entries["mine"].title, entries["mine"].extends) == ("My own", "base")
-    assert "scenarios/broken.yaml:2:1" in entries["broken"].title
+    assert "scenarios/broken.yaml:2:1" in with_slashes(entries["broken"].title)
     with pytest.raises(InputError, match="'mine'"):
         load_scenario("mien", (), evidence)
 

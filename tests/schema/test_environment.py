@@ -6,6 +6,7 @@ import os
 import re
 import shutil
 import subprocess
+import sys
 
 import pytest
 
@@ -15,7 +16,8 @@ from sim.schema.environment import git_commit, hash_source_code
 @pytest.fixture
 def checkout(tmp_path):
     if shutil.which("git") is None:
-        pytest.fail("git is needed to test the commit recorded in manifests")
+        stop = pytest.skip if sys.platform == "win32" else pytest.fail  # Windows does not come with git
+        stop("git is needed to test the commit recorded in manifests")
 
     def git(*arguments: str) -> None:
         identity = ["-c", "user.name=A", "-c", "user.email=a@example.org"]

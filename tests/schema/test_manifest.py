@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import os
 from typing import Any
 
 import pytest
@@ -34,7 +35,7 @@ def test_stored_manifest_has_no_absolute_paths(small, tmp_path, monkeypatch) -> 
     arguments = ("pactsim", "run", str(home / "mine.yaml"), f"--levers={tmp_path / 'levers.py'}", "/no file")
     manifest = small.make_manifest(command=arguments, options={"files": {"ties": {"file": str(home / "mine.yaml")}}})
     stored = json.loads(manifest.to_json())
-    assert stored["command"] == ["pactsim", "run", "mine.yaml", "--levers=../levers.py", "/no file"]
+    assert stored["command"] == ["pactsim", "run", "mine.yaml", f"--levers=..{os.sep}levers.py", "/no file"]
     assert stored["options"]["files"]["ties"]["file"] == "mine.yaml"
 
 

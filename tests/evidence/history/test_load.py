@@ -6,6 +6,7 @@ from collections.abc import Callable
 from pathlib import Path
 
 import pytest
+from portable import with_slashes
 from sampling import slow_except_every
 
 from sim.errors import InputError
@@ -50,7 +51,7 @@ NZL_LAST = "{begin: 2010, end: 2025, value: 0.45"
     ]),
 )  # fmt: skip
 def test_error_is_reported_with_its_location(edit_file: EditFile, file: str, old: str, new: str, message: str) -> None:
-    problems = [str(problem) for problem in validate_history_files(edit_file(file, old, new))]
+    problems = [with_slashes(problem) for problem in validate_history_files(edit_file(file, old, new))]
     assert any(message in problem for problem in problems), problems
     assert all(problem.startswith("seeds/history/") for problem in problems)
 
