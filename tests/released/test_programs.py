@@ -47,17 +47,16 @@ def test_program_runs(tmp_path: Path, release: str) -> None:
     assert run_python(tmp_path, "api.py").endswith("api works\n")
 
 
-@pytest.mark.parametrize(
-    ("release", "line"),
-    [(release, line) for release in RELEASES for line in read_commands(HERE / release / "programs" / "commands.txt")],
-)
-def test_command_succeeds(pactsim: Program, tmp_path: Path, release: str, line: str) -> None:
+@pytest.mark.parametrize("release", RELEASES)
+def test_commands_succeed(pactsim: Program, tmp_path: Path, release: str) -> None:
+    """They run in order in one folder, because a command may use the study of an earlier one."""
     copy_programs(release, tmp_path)
-    arguments = shlex.split(line)
-    if "--levers" in arguments:
-        run_python(tmp_path, "-m", "sim.cli", *arguments)  # otherwise its policy types stay registered for other tests
-    else:
-        pactsim(*arguments)
+    for line in read_commands(tmp_path / "commands.txt"):
+        arguments = shlex.split(line)
+        if "--levers" in arguments:  # in this process, its policy types would stay registered for other tests
+            run_python(tmp_path, "-m", "sim.cli", *arguments)
+        else:
+            pactsim(*arguments)
 
 
 @pytest.mark.slow
