@@ -11,18 +11,18 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any
 
 if TYPE_CHECKING:
+    from sim.agents.country import Country
     from sim.api.country_table import countries
     from sim.api.difference import Difference
     from sim.api.functions import ask, compare, explain, open_study, run, run_sweep, sweep
     from sim.api.inputs import find_evidence, levers, load_scenario, outcomes, scenarios
     from sim.api.model import PactModel
-    from sim.api.pages import brief, explore
     from sim.api.studies import Comparison, Explanation, Study, Sweep
+    from sim.common.schema.outcomes import Outcome
     from sim.errors import InputError, RunFailed
-    from sim.model.country import Country
+    from sim.extras.web.api import brief, explore
+    from sim.extras.web.endpoint import answer
     from sim.scenario.models import Scenario
-    from sim.schema.outcomes import Outcome
-    from sim.web.endpoint import answer
 
     __version__: str
 
@@ -58,23 +58,23 @@ __all__ = [
 
 _MODULES = {
     "Comparison": "sim.api.studies",
-    "Country": "sim.model.country",
+    "Country": "sim.agents.country",
     "Difference": "sim.api.difference",
     "Explanation": "sim.api.studies",
     "InputError": "sim.errors",
-    "Outcome": "sim.schema.outcomes",
+    "Outcome": "sim.common.schema.outcomes",
     "PactModel": "sim.api.model",
     "RunFailed": "sim.errors",
     "Scenario": "sim.scenario.models",
     "Study": "sim.api.studies",
     "Sweep": "sim.api.studies",
-    "answer": "sim.web.endpoint",
+    "answer": "sim.extras.web.endpoint",
     "ask": "sim.api.functions",
-    "brief": "sim.api.pages",
+    "brief": "sim.extras.web.api",
     "compare": "sim.api.functions",
     "countries": "sim.api.country_table",
     "explain": "sim.api.functions",
-    "explore": "sim.api.pages",
+    "explore": "sim.extras.web.api",
     "find_evidence": "sim.api.inputs",
     "levers": "sim.api.inputs",
     "load_scenario": "sim.api.inputs",

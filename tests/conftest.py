@@ -13,12 +13,12 @@ import pytest
 import small_study
 from hypothesis import settings
 
-from sim.analysis.loader import load_and_analyse_study
-from sim.analysis.results import StudyResults
 from sim.evidence.loader import Evidence, load_evidence
 from sim.scenario.loader import load_scenario
 from sim.scenario.models import Scenario
-from sim.simulation.factory import ModelFactory
+from sim.studies.analysis.loader import load_and_analyse_study
+from sim.studies.analysis.results import StudyResults
+from sim.studies.simulation.factory import ModelFactory
 
 ROOT = Path(__file__).parents[1]
 

@@ -6,13 +6,13 @@ import shutil
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from sim.schema.manifest import TableFormat
-from sim.storage.output_files import check_output_folder, convert_write_errors, create_results_folder
-from sim.storage.publishing import publish_study
-from sim.storage.staging import temporary_folder
-from sim.storage.studies import StoredStudy
-from sim.storage.study_writer import record_generated_files, stage_study
-from sim.storage.tables import copy_table_file
+from sim.common.schema.manifest import TableFormat
+from sim.common.storage.output_files import check_output_folder, convert_write_errors, create_results_folder
+from sim.common.storage.publishing import publish_study
+from sim.common.storage.staging import temporary_folder
+from sim.common.storage.studies import StoredStudy
+from sim.common.storage.study_writer import record_generated_files, stage_study
+from sim.common.storage.tables import copy_table_file
 
 if TYPE_CHECKING:
     import pyarrow as pa
@@ -47,9 +47,9 @@ def _convert_table_format(
     """Return a table ready to be saved in the given format, either in memory or as a file in `scratch_dir`."""
     import pyarrow as pa
 
-    from sim.storage.export import write_table_csv
-    from sim.storage.outcome_table import OUTCOME_TABLE
-    from sim.storage.table_reader import StudyTableExportReader
+    from sim.common.storage.export import write_table_csv
+    from sim.common.storage.outcome_table import OUTCOME_TABLE
+    from sim.common.storage.table_reader import StudyTableExportReader
 
     record = study.manifest.tables[name]
     # The outcome table is read column by column, so it keeps its format.

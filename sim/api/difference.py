@@ -6,10 +6,10 @@ from dataclasses import dataclass
 from html import escape
 from typing import Any
 
-from sim.schema.outcomes import ALL, Outcome
-from sim.text.summary_tables import VERDICT_TONES, DifferenceVerdict, OutcomeDifference
-from sim.utils.formatting import format_outcome_value
-from sim.utils.text_table import HTML_ROW_STYLES
+from sim.common.schema.outcomes import ALL, Outcome
+from sim.common.utils.formatting import format_outcome_value
+from sim.common.utils.text_table import HTML_ROW_STYLES
+from sim.output.text.summary_tables import VERDICT_TONES, DifferenceVerdict, OutcomeDifference
 
 
 @dataclass(frozen=True, eq=False)

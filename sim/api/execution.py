@@ -13,15 +13,15 @@ from typing import TYPE_CHECKING, Any
 from sim.api.options import CountryTableSource, ScenarioChanges, collect_overrides, to_optional_path
 from sim.api.reporter import LoggingProgressReporter
 from sim.api.studies import Study, get_study_class
+from sim.common.parsing.scalars import to_builtin_types
+from sim.common.schema.manifest import EngineName
+from sim.common.storage.output_files import check_output_folder
+from sim.common.storage.staging import StudyNotMovedError
+from sim.common.storage.studies import open_study
 from sim.errors import InputError, InputProblem, Interrupted, RunFailed, SourceLocation, log_warning
-from sim.parsing.scalars import to_builtin_types
-from sim.schema.manifest import EngineName
-from sim.storage.output_files import check_output_folder
-from sim.storage.staging import StudyNotMovedError
-from sim.storage.studies import open_study
 
 if TYPE_CHECKING:
-    from sim.model.country import Country
+    from sim.agents.country import Country
 
 _logged_rule_warnings: set[str] = set()
 
@@ -118,7 +118,7 @@ def _temporary_results_dir() -> Iterator[Path]:
 
 def _validate_counts_and_country(country: Any, counts: Mapping[str, int | None]) -> None:
     """Raise `InputError` if a count, given by argument name, is not positive or `country` is no `Country` subclass."""
-    from sim.model.country import Country
+    from sim.agents.country import Country
 
     problems = [
         InputProblem(SourceLocation(name), "", f"must be 1 or more, not {count}")
@@ -133,7 +133,7 @@ def _validate_counts_and_country(country: Any, counts: Mapping[str, int | None])
 
 def _validate_country_subclass(country: type[Country]) -> None:
     """Validate a `Country` subclass, and warn once per process about attributes whose meaning has changed."""
-    from sim.model.custom_rules import (
+    from sim.agents.custom_rules import (
         get_custom_rule_columns,
         list_attribute_meaning_change_warnings,
         list_replaced_column_warnings,

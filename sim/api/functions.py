@@ -12,15 +12,15 @@ from sim.api.execution import run_question_from_python
 from sim.api.options import SharedKeywordArguments, add_shared_keyword_arguments
 from sim.api.studies import Comparison, Explanation, Study, Sweep, get_study_class
 from sim.api.sweep_files import VariedParameters, format_vary_arguments, write_sweep_file
+from sim.common.schema.manifest import EngineName
+from sim.common.storage import studies
 from sim.errors import InputError
 from sim.pipeline.options import DEFAULT_RESULTS_DIR
 from sim.scenario.loader import ScenarioSource
 from sim.scenario.models import Scenario
-from sim.schema.manifest import EngineName
-from sim.storage import studies
 
 if TYPE_CHECKING:
-    from sim.model.country import Country
+    from sim.agents.country import Country
 
 
 @add_shared_keyword_arguments

@@ -110,10 +110,10 @@ def outcomes() -> pd.DataFrame:
         >>> sim.outcomes().loc["members.end", ["label", "unit"]].to_list()
         ['Pact members, end', 'countries']
     """
+    from sim.common.schema.labels import replace_roles_with_power_names
+    from sim.common.schema.outcome_catalogue import build_outcome_catalogue
+    from sim.common.storage.codebook import describe_outcome_computation
     from sim.scenario.description import build_great_power_metadata
-    from sim.schema.labels import replace_roles_with_power_names
-    from sim.schema.outcome_catalogue import build_outcome_catalogue
-    from sim.storage.codebook import describe_outcome_computation
 
     evidence = load_evidence()
     metadata = build_great_power_metadata(evidence)
@@ -146,7 +146,7 @@ def find_evidence(name: str, *, edition: int | None = None, seeds: str | Path | 
         >>> trust["low"] < trust["value"] < trust["high"], trust["unit"], trust["source"][0]["id"]
         (True, 'probability', 'asahi-2025')
     """
-    from sim.text.evidence_lookup import look_up_evidence
+    from sim.output.text.evidence_lookup import look_up_evidence
 
     return look_up_evidence(load_evidence(to_optional_path(seeds), edition), name)
 

@@ -8,15 +8,15 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Set
 from typing import TYPE_CHECKING
 
-from sim.analysis.conditions import normalise_outcome_scope_syntax
+from sim.common.parsing.country_names import to_country_code
+from sim.common.schema.expressions import list_outcome_names_without_suffix, match_outcome_names, resolve_outcome_name
+from sim.common.schema.outcomes import ALL, UNIT_COLUMNS, Outcome
 from sim.errors import InputError, SourceLocation, suggest_similar_name
-from sim.parsing.country_names import to_country_code
-from sim.schema.expressions import list_outcome_names_without_suffix, match_outcome_names, resolve_outcome_name
-from sim.schema.outcomes import ALL, UNIT_COLUMNS, Outcome
+from sim.studies.analysis.conditions import normalise_outcome_scope_syntax
 
 if TYPE_CHECKING:
-    from sim.analysis.results import StudyResults
-    from sim.schema.manifest import Manifest
+    from sim.common.schema.manifest import Manifest
+    from sim.studies.analysis.results import StudyResults
 
 
 def resolve_outcome_and_scope(results: StudyResults, name: str, of: str | None) -> tuple[Outcome, str, str]:

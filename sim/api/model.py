@@ -9,21 +9,21 @@ from typing import Any, Self
 
 from mesa import DataCollector
 
+from sim.agents.country import Country
+from sim.agents.custom_rules import overrides_method
+from sim.agents.mesa_model import MesaBatchModel
+from sim.agents.rule_warnings import warn_once_per_rule
 from sim.api.mesa_arguments import convert_mesa_rng_to_seed, make_mesa_scenario, merge_mesa_scenario_arguments
 from sim.api.options import collect_overrides, format_overrides_as_set_args
-from sim.model.country import Country
-from sim.model.custom_rules import overrides_method
+from sim.common.schema.tables import RUN_TABLES
 from sim.model.draws import RandomDraws
 from sim.model.inputs import get_category_labels
-from sim.model.mesa_model import MesaBatchModel
 from sim.model.parameters import ParameterValues
 from sim.model.recorder import COUNTRY_COLUMNS, THEATRE_COLUMNS
-from sim.model.rule_warnings import warn_once_per_rule
 from sim.scenario.input_warnings import describe_scenario_warnings
 from sim.scenario.loader import ScenarioSource, load_scenario
 from sim.scenario.models import ScenarioFileSchema
-from sim.schema.tables import RUN_TABLES
-from sim.simulation.factory import load_scenario_as_model_factory
+from sim.studies.simulation.factory import load_scenario_as_model_factory
 
 
 class PactModel(MesaBatchModel):

@@ -12,8 +12,8 @@ from functools import wraps
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, TypeAlias, TypedDict, TypeVar, cast
 
+from sim.common.parsing.scalars import to_builtin_types
 from sim.errors import InputError
-from sim.parsing.scalars import to_builtin_types
 from sim.scenario.table_references import prepend_country_table
 
 if TYPE_CHECKING:

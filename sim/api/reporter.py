@@ -10,7 +10,7 @@ from sim.errors import log_warning
 from sim.pipeline.reporter import ProgressReporter
 
 if TYPE_CHECKING:
-    from sim.utils.progress import ProgressBar
+    from sim.common.utils.progress import ProgressBar
 
 _PROGRESS_DELAY_SECONDS = 2.0
 """How long work must take before a progress bar appears that the caller did not request."""
@@ -27,7 +27,7 @@ class LoggingProgressReporter(ProgressReporter):
         """Return a progress bar."""
         from rich.console import Console
 
-        from sim.utils.progress import ProgressBar
+        from sim.common.utils.progress import ProgressBar
 
         console = Console(stderr=True)
         is_interactive = console.is_terminal or console.is_jupyter

@@ -8,10 +8,10 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
 
+from sim.common.parsing.scalars import to_builtin_types
+from sim.common.storage.layout import is_valid_study_name
+from sim.common.storage.output_files import convert_write_errors, create_results_folder, write_atomically
 from sim.errors import InputError, InputProblem, KeyPath, SourceLocation
-from sim.parsing.scalars import to_builtin_types
-from sim.storage.layout import is_valid_study_name
-from sim.storage.output_files import convert_write_errors, create_results_folder, write_atomically
 
 DEFAULT_SWEEP_NAME = "sweep"
 

@@ -5,16 +5,16 @@ from __future__ import annotations
 import re
 from typing import TYPE_CHECKING
 
-from sim.schema.outcomes import ALL
-from sim.schema.parameter_names import to_display_path
-from sim.sweeps.outcomes import SweptOutcome, find_swept_outcome
-from sim.utils.formatting import strip_setting_path_section
+from sim.common.schema.outcomes import ALL
+from sim.common.schema.parameter_names import to_display_path
+from sim.common.utils.formatting import strip_setting_path_section
+from sim.studies.sweeps.outcomes import SweptOutcome, find_swept_outcome
 
 if TYPE_CHECKING:
     import pandas as pd
 
-    from sim.analysis.results import StudyResults
-    from sim.storage.studies import StoredStudy
+    from sim.common.storage.studies import StoredStudy
+    from sim.studies.analysis.results import StudyResults
 
 _STATISTICS = ("mean", "ci_low", "ci_high", "low", "high")
 

@@ -36,7 +36,7 @@ def _show_help_or_run_cli(args: list[str]) -> int:
         return 0
 
     _tune_interpreter_for_cli()
-    from sim.utils.interrupts import track_keyboard_interrupts
+    from sim.common.utils.interrupts import track_keyboard_interrupts
 
     with track_keyboard_interrupts():
         from sim.cli.app import run_cli_app

@@ -17,9 +17,9 @@ from typer.core import TyperGroup
 from sim.cli.overview import format_top_level_help
 from sim.cli.synonyms import COMMAND_SUGGESTIONS, add_run_count_synonyms, suggest_option, suggest_plot_for_figure_format
 from sim.cli.terminal import print_errors, print_warnings, run_with_error_handling
+from sim.common.schema.commands import COMMANDS, QUESTION_COMMANDS, RETIRED_COMMANDS
 from sim.errors import EXIT_BAD_INPUT, EXIT_OK, InputError, PactsimError, suggest_similar_name
 from sim.pipeline.completion import COMPLETION_VARIABLE, is_shell_completion_request
-from sim.schema.commands import COMMANDS, QUESTION_COMMANDS, RETIRED_COMMANDS
 
 PROGRAM = "pactsim"
 _CONTEXT_SETTINGS: dict[str, Any] = {"help_option_names": ["-h", "--help"], "max_content_width": 80}

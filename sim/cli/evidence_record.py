@@ -1,14 +1,14 @@
-"""Print one evidence record, as returned by `sim.text.evidence_lookup.look_up_evidence`."""
+"""Print one evidence record, as returned by `sim.output.text.evidence_lookup.look_up_evidence`."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
 from typing import TYPE_CHECKING, Any
 
+from sim.common.schema.parameter_names import to_display_path
+from sim.common.utils.formatting import humanize_unit
+from sim.common.utils.text_table import WrappedText
 from sim.evidence.provenance import PROVENANCE_LEGEND
-from sim.schema.parameter_names import to_display_path
-from sim.utils.formatting import humanize_unit
-from sim.utils.text_table import WrappedText
 
 if TYPE_CHECKING:
     from rich.console import Console

@@ -7,16 +7,16 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from sim.parsing.files import display_path
+from sim.common.parsing.files import display_path
+from sim.common.schema.manifest import Manifest
+from sim.common.schema.registry import all_figure_names
+from sim.common.utils.quoting import format_shell_command
+from sim.output.text.compact_layout import SCREEN_WIDTH
 from sim.pipeline.options import DEFAULT_RESULTS_DIR
-from sim.schema.manifest import Manifest
-from sim.schema.registry import all_figure_names
-from sim.text.compact_layout import SCREEN_WIDTH
-from sim.utils.quoting import format_shell_command
 
 if TYPE_CHECKING:
-    from sim.analysis.results import StudyResults
     from sim.pipeline.question import QuestionCommand
+    from sim.studies.analysis.results import StudyResults
 
 _LABEL_WIDTH = len("Details: ")
 _MAX_TEXT_WIDTH = SCREEN_WIDTH - _LABEL_WIDTH
@@ -107,7 +107,8 @@ def _describe_study_folder(folder: Path) -> str:
 def _list_figures(manifest: Manifest, folder: Path) -> str:
     """Name a study's lead figure and as many of the others as fit on the line. Empty if none has been drawn."""
     first_files = {
-        name: min(folder.glob(f"figures/{name}*.png"), default=None) for name in all_figure_names(manifest.kind)
+        name: min(folder.glob(f"figures/{name}*.png"), default=None)
+        for name in all_figure_names(manifest.kind, manifest.tables)
     }
     drawn = {name: path for name, path in first_files.items() if path is not None}
     if not drawn:
@@ -124,8 +125,8 @@ def _list_figures(manifest: Manifest, folder: Path) -> str:
 
 def _suggest_next_commands(results: StudyResults, typed: TypedScenarioArguments) -> dict[str, str]:
     """Suggest how to explain a country's choice and how to see the effect of a change, if the commands fit."""
-    from sim.text.overview.focus import choose_country_to_explain
-    from sim.text.overview.heading import has_shared_changes
+    from sim.output.text.overview.focus import choose_country_to_explain
+    from sim.output.text.overview.heading import has_shared_changes
 
     scenario = typed.scenario
     changes = typed.changes

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from sim.schema.commands import COMMAND_GROUPS, COMMANDS
+from sim.common.schema.commands import COMMAND_GROUPS, COMMANDS
 
 _HEADER = """\
 Usage: pactsim [OPTIONS] COMMAND [ARGS]...

@@ -7,14 +7,14 @@ from contextlib import ExitStack, contextmanager
 from typing import TYPE_CHECKING, Self
 
 from sim.cli.terminal import TerminalProgressBar, print_study_page, print_warnings, stdout_console
+from sim.common.utils.text_table import WrappedText
 from sim.pipeline.reporter import ProgressReporter
-from sim.utils.text_table import WrappedText
 
 if TYPE_CHECKING:
-    from sim.analysis.results import StudyResults
+    from sim.output.text.terminal import PartRenderer
     from sim.pipeline.question import Answer
-    from sim.simulation.interrupts import DeferredInterrupt
-    from sim.text.terminal import PartRenderer
+    from sim.studies.analysis.results import StudyResults
+    from sim.studies.simulation.interrupts import DeferredInterrupt
 
 _MAX_DESCRIPTION_LENGTH = 40
 
@@ -62,8 +62,8 @@ class IncrementalResultPrinter(ProgressReporter):
 
     def show_headline(self, results: StudyResults) -> None:
         """Print the headline, and postpone Ctrl-C until `on_analysis_saved`."""
-        from sim.simulation.interrupts import DeferredInterrupt
-        from sim.text.overview.page import render_overview_answer
+        from sim.output.text.overview.page import render_overview_answer
+        from sim.studies.simulation.interrupts import DeferredInterrupt
 
         self._interrupt = self._interrupt_scope.enter_context(DeferredInterrupt())
         self._interrupt.start_deferring()
@@ -77,7 +77,7 @@ class IncrementalResultPrinter(ProgressReporter):
 
     def show_results(self, results: StudyResults, parts_left: int) -> None:
         """Print the parts of the results that do not wait for one of the remaining slow steps."""
-        from sim.text.terminal import list_terminal_parts
+        from sim.output.text.terminal import list_terminal_parts
 
         self.results = results
         parts = list_terminal_parts(results, details=self._details)

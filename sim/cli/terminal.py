@@ -15,8 +15,8 @@ from functools import cache
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, TextIO, cast
 
+from sim.common.utils.progress import ProgressBar
 from sim.errors import EXIT_BAD_INPUT, EXIT_INTERRUPTED, EXIT_OK, InputError, PactsimError
-from sim.utils.progress import ProgressBar
 
 if TYPE_CHECKING:
     from rich.console import Console, RenderableType
@@ -150,7 +150,7 @@ def print_unwrapped_lines(lines: Iterable[str]) -> None:
 
 def print_study_page(page: RenderableType) -> None:
     """Print a study's results to stdout. Their lines are already laid out, so a narrow console does not rewrap them."""
-    from sim.text.compact_layout import SCREEN_WIDTH
+    from sim.output.text.compact_layout import SCREEN_WIDTH
 
     console = stdout_console()
     console.width = max(console.width, SCREEN_WIDTH)

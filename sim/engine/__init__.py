@@ -1,1 +1,1 @@
-"""The public import path `sim.engine.ensemble.simulate`. The work is done in `sim.simulation`."""
+"""The public import path `sim.engine.ensemble.simulate`. The work is done in `sim.studies.simulation`."""

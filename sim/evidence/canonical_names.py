@@ -5,12 +5,12 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 
+from sim.common.parsing.country_names import to_country_code
+from sim.common.parsing.yaml_tree import YamlNode
+from sim.common.schema.parameter_names import to_stored_parameter_name
 from sim.errors import InputError, InputProblem, KeyPath
 from sim.evidence.records import COUNTRY_GROUPS, DYAD_PARAMETERS, FLASHPOINT_MAPS
 from sim.evidence.retired import COEFFICIENTS_SECTION, load_deprecated_parameters
-from sim.parsing.country_names import to_country_code
-from sim.parsing.yaml_tree import YamlNode
-from sim.schema.parameter_names import to_stored_parameter_name
 
 
 def canonicalize_setting_path(path: str) -> str:

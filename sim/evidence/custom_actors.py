@@ -11,11 +11,11 @@ from dataclasses import replace
 from functools import lru_cache
 from typing import Any
 
+from sim.common.parsing.yaml_tree import YamlNode, yaml_node_from_data
 from sim.errors import InputError, InputProblem, SourceLocation
 from sim.evidence.records import ALL_COUNTRIES, COORDINATES, COUNTRY_GROUPS
 from sim.evidence.region_builder import MAP_PARAMETERS, TEXT_KEYS, CustomRegionBuilder, RegionT
 from sim.evidence.what_if import WHAT_IF, apply_what_if_values_to_evidence
-from sim.parsing.yaml_tree import YamlNode, yaml_node_from_data
 
 
 def select_custom_actor_entries(tree: YamlNode) -> YamlNode:

@@ -10,6 +10,16 @@ from typing import Annotated, Any
 
 from pydantic import BeforeValidator, Field, ValidationInfo
 
+from sim.common.parsing.field_types import (
+    IntegerOrNone,
+    NameList,
+    Nested,
+    Text,
+    get_validation_context,
+    make_context_choice_validator,
+)
+from sim.common.parsing.files import display_path
+from sim.common.parsing.validation import StrictYamlModel, YamlMappingValidator, read_yaml_mapping
 from sim.errors import InputError, InputProblem, SourceLocation, suggest_similar_name
 from sim.evidence.citations import find_unknown_citations
 from sim.evidence.history_records import (
@@ -30,16 +40,6 @@ from sim.evidence.validation import (
     read_parameters_of_evidence_entry,
     validate_evidence_parameter,
 )
-from sim.parsing.field_types import (
-    IntegerOrNone,
-    NameList,
-    Nested,
-    Text,
-    get_validation_context,
-    make_context_choice_validator,
-)
-from sim.parsing.files import display_path
-from sim.parsing.validation import StrictYamlModel, YamlMappingValidator, read_yaml_mapping
 
 MAX_COUNT_AGE = 5
 """The largest gap, in years, between two counts in a table, and between the last count and the end of the history."""

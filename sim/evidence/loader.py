@@ -13,6 +13,9 @@ from functools import cached_property, lru_cache
 from pathlib import Path
 from typing import Any, Protocol, TypeVar
 
+from sim.common.parsing.files import display_path
+from sim.common.parsing.yaml_tree import yaml_node_from_data
+from sim.common.utils.hashing import hash_folder
 from sim.errors import InputError, InputProblem, SourceLocation
 from sim.evidence.custom_actors import add_custom_entries_to_evidence, select_custom_actor_entries
 from sim.evidence.defaults import fill_evidence_with_builtin_defaults
@@ -33,9 +36,6 @@ from sim.evidence.records import (
 )
 from sim.evidence.region_builder import TEXT_KEYS
 from sim.evidence.retired import LegacyCoefficientUpgradeResult, complete_legacy_evidence_coefficients
-from sim.parsing.files import display_path
-from sim.parsing.yaml_tree import yaml_node_from_data
-from sim.utils.hashing import hash_folder
 
 T = TypeVar("T")
 

@@ -11,6 +11,10 @@ from typing import Any, Generic
 
 from pydantic import create_model
 
+from sim.common.parsing.field_types import Nested
+from sim.common.parsing.files import display_path
+from sim.common.parsing.validation import YamlMappingValidator, read_yaml_mapping
+from sim.common.parsing.yaml_tree import YamlNode, yaml_node_from_data
 from sim.errors import InputProblem, SourceLocation, suggest_similar_name
 from sim.evidence.canonical_names import canonicalize_names_within_scenario
 from sim.evidence.custom_actors import add_template_based_countries
@@ -53,10 +57,6 @@ from sim.evidence.validation import (
     read_parameters_of_evidence_entry,
     validate_evidence_parameter,
 )
-from sim.parsing.field_types import Nested
-from sim.parsing.files import display_path
-from sim.parsing.validation import YamlMappingValidator, read_yaml_mapping
-from sim.parsing.yaml_tree import YamlNode, yaml_node_from_data
 
 
 class EvidenceFolderReader(Generic[RegionT]):

@@ -7,11 +7,11 @@ from typing import Annotated
 
 from pydantic import Field
 
+from sim.common.parsing.field_types import NameList, Nested, Number, Text
+from sim.common.parsing.validation import StrictYamlModel, YamlMappingValidator, read_yaml_mapping
 from sim.errors import InputProblem
 from sim.evidence.records import WORKFORCE_HORIZON, Projections, SpendingPlan
 from sim.evidence.schemas import ProvenanceField
-from sim.parsing.field_types import NameList, Nested, Number, Text
-from sim.parsing.validation import StrictYamlModel, YamlMappingValidator, read_yaml_mapping
 
 PROJECTIONS_FILE = "projections.yaml"
 

@@ -10,6 +10,9 @@ from collections.abc import Mapping
 from dataclasses import replace
 from pathlib import Path
 
+from sim.common.parsing.field_types import Nested
+from sim.common.parsing.files import display_path
+from sim.common.parsing.validation import YamlMappingValidator, read_named_yaml_entries, read_yaml_mapping
 from sim.errors import InputProblem, SourceLocation, suggest_similar_name
 from sim.evidence.defaults import build_missing_parameter_estimate
 from sim.evidence.records import (
@@ -46,9 +49,6 @@ from sim.evidence.schemas import (
     ValidationTargetSchema,
 )
 from sim.evidence.validation import read_evidence_parameter, read_number_or_range, read_parameters_of_evidence_entry
-from sim.parsing.field_types import Nested
-from sim.parsing.files import display_path
-from sim.parsing.validation import YamlMappingValidator, read_named_yaml_entries, read_yaml_mapping
 
 
 # --- Model inputs -------------------------------------------------------------------------------------------------

@@ -7,6 +7,10 @@ from collections.abc import Collection, Container, Mapping, Sequence
 from dataclasses import replace
 from typing import Generic, TypeVar
 
+from sim.common.parsing.country_names import get_country_name, suggest_country
+from sim.common.parsing.scalars import coerce_scalar
+from sim.common.parsing.yaml_tree import YamlNode
+from sim.common.utils.formatting import join_words
 from sim.errors import InputProblem, suggest_similar_name
 from sim.evidence.defaults import CountryDefaultsProvider
 from sim.evidence.provenance import ESTIMATED
@@ -35,10 +39,6 @@ from sim.evidence.records import (
     country_pair_key,
 )
 from sim.evidence.what_if import defines_new_actor_or_flashpoint, list_new_entity_codes
-from sim.parsing.country_names import get_country_name, suggest_country
-from sim.parsing.scalars import coerce_scalar
-from sim.parsing.yaml_tree import YamlNode
-from sim.utils.formatting import join_words
 
 RegionT = TypeVar("RegionT", bound=RegionActorsAndRelations)
 

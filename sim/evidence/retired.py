@@ -7,10 +7,10 @@ from dataclasses import dataclass, replace
 from functools import cache
 from typing import Any, NamedTuple
 
+from sim.common.parsing.yaml_reader import read_yaml
 from sim.errors import InputProblem, suggest_similar_name
 from sim.evidence.paths import find_evidence_folder
 from sim.evidence.records import SourcedParameter
-from sim.parsing.yaml_reader import read_yaml
 
 COEFFICIENTS_SECTION = "parameters"
 """The section of a scenario that sets coefficients of the equations."""

@@ -13,21 +13,7 @@ from typing import Annotated, Any
 
 from pydantic import AfterValidator, Field, ValidationInfo, ValidatorFunctionWrapHandler, WrapValidator
 
-from sim.errors import suggest_similar_name
-from sim.evidence.provenance import PROVENANCES
-from sim.evidence.records import (
-    CLAIM_KINDS,
-    DRAW_METHODS,
-    GRADES,
-    INSTITUTION_KINDS,
-    POSTURE_REQUIREMENTS,
-    POWER_ROLES,
-    TARGET_USES,
-    TREATY_STATES,
-    MeasurementUnit,
-    Units,
-)
-from sim.parsing.field_types import (
+from sim.common.parsing.field_types import (
     NOT_NULL,
     IntegerOrNone,
     NameList,
@@ -42,8 +28,22 @@ from sim.parsing.field_types import (
     make_choice_validator,
     make_context_choice_validator,
 )
-from sim.parsing.validation import StrictYamlModel
-from sim.parsing.validation_errors import make_error_with_suggestion
+from sim.common.parsing.validation import StrictYamlModel
+from sim.common.parsing.validation_errors import make_error_with_suggestion
+from sim.errors import suggest_similar_name
+from sim.evidence.provenance import PROVENANCES
+from sim.evidence.records import (
+    CLAIM_KINDS,
+    DRAW_METHODS,
+    GRADES,
+    INSTITUTION_KINDS,
+    POSTURE_REQUIREMENTS,
+    POWER_ROLES,
+    TARGET_USES,
+    TREATY_STATES,
+    MeasurementUnit,
+    Units,
+)
 
 
 def resolve_unit(units: Units, fields: Mapping[str, Any]) -> MeasurementUnit | None:

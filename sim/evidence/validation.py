@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import NamedTuple, TypeVar
 
+from sim.common.parsing.validation import YamlMappingValidator
 from sim.evidence.provenance import ESTIMATED, grade_from_provenance, provenance_from_grade
 from sim.evidence.records import AlternativeSourceValue, MeasurementUnit, ParameterDefinition, SourcedParameter, Units
 from sim.evidence.schemas import (
@@ -14,7 +15,6 @@ from sim.evidence.schemas import (
     ValueWithRangeSchema,
     resolve_unit,
 )
-from sim.parsing.validation import YamlMappingValidator
 
 EntryT = TypeVar("EntryT", bound=SourcedParameterSchema)
 

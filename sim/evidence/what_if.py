@@ -11,8 +11,8 @@ from collections.abc import Container, Iterable, Mapping
 from dataclasses import replace
 from typing import Any
 
+from sim.common.parsing.yaml_tree import YamlNode, copy_yaml_tree_without_node, insert_yaml_node
 from sim.evidence.records import ALL_COUNTRIES, COORDINATES, FLASHPOINT_PARAMETERS
-from sim.parsing.yaml_tree import YamlNode, copy_yaml_tree_without_node, insert_yaml_node
 
 WHAT_IF = "what_if"
 

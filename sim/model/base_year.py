@@ -6,14 +6,18 @@ from typing import TYPE_CHECKING
 
 import numpy as np
 
-from sim.model.armament import compute_base_defence_effort, compute_threat_per_cost, compute_uncovered_threat_share
-from sim.model.cooperation import compute_cooperation_drift_target, compute_gains_over_hedging
-from sim.model.economy import update_output_and_forces
 from sim.model.equations import baseline_residual
+from sim.model.mechanisms.armament import (
+    compute_base_defence_effort,
+    compute_threat_per_cost,
+    compute_uncovered_threat_share,
+)
+from sim.model.mechanisms.cooperation import compute_cooperation_drift_target, compute_gains_over_hedging
+from sim.model.mechanisms.economy import update_output_and_forces
+from sim.model.mechanisms.trade import export_share_at_base_year_openness
 from sim.model.numerics import logit
 from sim.model.phases import evaluate_postures, update_deterrence
 from sim.model.state import State
-from sim.model.trade import export_share_at_base_year_openness
 
 if TYPE_CHECKING:
     from sim.model.batch import WorldBatch

@@ -16,12 +16,12 @@ from sim.model.equations import (
     tariff_export_factor,
     undefended_coercion_loss,
 )
+from sim.model.mechanisms.partners import PartnerContributions, compute_war_rates
+from sim.model.mechanisms.reliability import compute_promise_credibility
+from sim.model.mechanisms.trade import get_tariff_waiver
 from sim.model.numerics import Flags, Floats, is_zero, positive_part, weighted_sum
 from sim.model.parameter_cache import cache_until_parameters_change
-from sim.model.partners import PartnerContributions, compute_war_rates
-from sim.model.reliability import compute_promise_credibility
 from sim.model.subset import EVERYTHING, Subset
-from sim.model.trade import get_tariff_waiver
 from sim.policy.levers import AGEING_THRESHOLD
 
 if TYPE_CHECKING:

@@ -10,6 +10,7 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 
+from sim.common.schema.tables import CONQUERED
 from sim.evidence.loader import Evidence
 from sim.evidence.records import SANCTIONING_POWER, Projections, SourcedParameter, country_pair_key
 from sim.evidence.retired import describe_deprecated_parameter
@@ -24,7 +25,6 @@ from sim.policy.levers import Levers, TimeGrid
 from sim.scenario.effective import EffectiveValue, EffectiveValues
 from sim.scenario.models import Scenario
 from sim.scenario.schedule import ADMINISTRATIONS, apply_policies_to_neutral_levers, build_time_grid
-from sim.schema.tables import CONQUERED
 
 FLASHPOINT_PARAMETERS = ("hazard", "serious_share", "war_share", "distance_adversary")
 POSTURE_ATTRIBUTES = ("side", "promise", "duty", "effort_ask")

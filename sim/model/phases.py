@@ -12,15 +12,14 @@ from typing import TYPE_CHECKING
 
 import numpy as np
 
-from sim.model.armament import update_defence_effort, update_nuclear_status
 from sim.model.conditions import compute_available_hub_share, compute_country_conditions
-from sim.model.cooperation import adjust_cooperation
-from sim.model.crises import draw_crises
-from sim.model.deterrence import assess_security
-from sim.model.economy import follow_demographic_paths, grow_economies, update_output_and_forces
 from sim.model.equations import choice_probabilities, log_odds_of_moving
-from sim.model.numerics import Flags, Floats, Ints, approx_normal_ppf, is_zero, rate_to_probability, replace_where
-from sim.model.offers import (
+from sim.model.mechanisms.armament import update_defence_effort, update_nuclear_status
+from sim.model.mechanisms.cooperation import adjust_cooperation
+from sim.model.mechanisms.crises import draw_crises
+from sim.model.mechanisms.deterrence import assess_security
+from sim.model.mechanisms.economy import follow_demographic_paths, grow_economies, update_output_and_forces
+from sim.model.mechanisms.offers import (
     deepen_ties,
     end_pact_with_too_few_members,
     is_pact_still_possible,
@@ -28,12 +27,13 @@ from sim.model.offers import (
     negotiate_pact,
     offer_treaties,
 )
+from sim.model.mechanisms.reliability import compute_promise_credibility, get_reputation
+from sim.model.mechanisms.sanctions import impose_sanctions
+from sim.model.mechanisms.trade import update_export_shares
+from sim.model.mechanisms.trust import update_trust
+from sim.model.numerics import Flags, Floats, Ints, approx_normal_ppf, is_zero, rate_to_probability, replace_where
 from sim.model.parameter_cache import cache_until_parameters_change
-from sim.model.reliability import compute_promise_credibility, get_reputation
-from sim.model.sanctions import impose_sanctions
 from sim.model.state import INITIAL_VALUES
-from sim.model.trade import update_export_shares
-from sim.model.trust import update_trust
 
 if TYPE_CHECKING:
     from sim.model.batch import WorldBatch

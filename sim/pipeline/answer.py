@@ -7,15 +7,15 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from sim.schema.manifest import Manifest
-from sim.utils.text_table import TextTable, format_markdown_list, format_markdown_page
+from sim.common.schema.manifest import Manifest
+from sim.common.utils.text_table import TextTable, format_markdown_list, format_markdown_page
 
 if TYPE_CHECKING:
-    from sim.analysis.in_memory import InMemoryOutcomes
+    from sim.common.storage.studies import StoredStudy
+    from sim.common.storage.tables import TableData
     from sim.evidence.loader import Evidence
     from sim.scenario.models import Scenario
-    from sim.storage.studies import StoredStudy
-    from sim.storage.tables import TableData
+    from sim.studies.analysis.in_memory import InMemoryOutcomes
 
 
 @dataclass(frozen=True)

@@ -10,18 +10,18 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
+from sim.common.schema.registry import default_figure_names
+from sim.common.storage.listing import describe_missing_tables
+from sim.common.storage.output_files import check_output_folder
+from sim.common.storage.staging import temporary_folder
+from sim.common.storage.studies import read_manifest
 from sim.errors import InputError
+from sim.output.plotting.renderer import ParallelFigureRenderer
 from sim.pipeline.question import Answer, QuestionCommand, QuestionSession
 from sim.pipeline.save import FIGURE_FOLDER, save_answer_as_study
-from sim.plotting.renderer import ParallelFigureRenderer
-from sim.schema.registry import default_figure_names
-from sim.storage.listing import describe_missing_tables
-from sim.storage.output_files import check_output_folder
-from sim.storage.staging import temporary_folder
-from sim.storage.studies import read_manifest
 
 if TYPE_CHECKING:
-    from sim.schema.manifest import TableFormat
+    from sim.common.schema.manifest import TableFormat
 
 EARLY_RENDERER_MAX_WORLDS = 100_000
 """Largest study for which drawing processes start during the simulation. In larger ones they would waste memory."""

@@ -6,14 +6,14 @@ from collections.abc import Iterable
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
+from sim.common.parsing.country_names import to_country_code
 from sim.errors import InputError, suggest_similar_name
-from sim.parsing.country_names import to_country_code
-from sim.plotting.quantities import find_yearly_quantity
+from sim.output.plotting.quantities import find_yearly_quantity
 
 if TYPE_CHECKING:
-    from sim.analysis.results import StudyResults
-    from sim.schema.manifest import Manifest
-    from sim.storage.studies import StoredStudy
+    from sim.common.schema.manifest import Manifest
+    from sim.common.storage.studies import StoredStudy
+    from sim.studies.analysis.results import StudyResults
 
 
 def resolve_study_countries(manifest: Manifest, texts: Iterable[str]) -> tuple[str, ...]:
@@ -57,8 +57,8 @@ def _make_unknown_country_error(manifest: Manifest, name: str) -> InputError:
 
 def add_missing_pact_postures(study: StoredStudy, results: StudyResults) -> StudyResults:
     """Return the results with the table `pact_postures`, which is computed if the study was saved without it."""
-    from sim.analysis.stored_worlds import StoredWorldTrajectories
-    from sim.analysis.trajectories import build_pact_posture_shares_table
+    from sim.studies.analysis.stored_worlds import StoredWorldTrajectories
+    from sim.studies.analysis.trajectories import build_pact_posture_shares_table
 
     has_pact = any(row["kind"] == "pact" for row in results.rows("links"))
     if "pact_postures" in results.tables or not has_pact or not study.has_table("countries"):
@@ -75,8 +75,8 @@ def load_selected_outcome(study: StoredStudy, results: StudyResults, outcome: st
     """
     import pandas as pd
 
-    from sim.analysis.stored_worlds import StoredWorldTrajectories
-    from sim.analysis.trajectories import build_time_series_table
+    from sim.studies.analysis.stored_worlds import StoredWorldTrajectories
+    from sim.studies.analysis.trajectories import build_time_series_table
 
     if "paths" not in results.tables:
         return results, outcome

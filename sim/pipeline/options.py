@@ -8,9 +8,9 @@ from typing import Annotated, Any
 
 import typer
 
+from sim.common.storage.layout import LATEST_STUDY
+from sim.common.utils.parallel import MAX_WORKERS
 from sim.pipeline.completion import complete_scenario_names, complete_study_names
-from sim.storage.layout import LATEST_STUDY
-from sim.utils.parallel import MAX_WORKERS
 
 MAX_WORLDS = 1_000_000
 MAX_SEED = 2**32 - 1

@@ -4,7 +4,7 @@
     def analyse_war_stability(session: QuestionSession, trials: Annotated[int, typer.Option(...)] = 10) -> Answer:
         ...
 
-Add the function to the table in `sim.schema.commands`. The pipeline then provides the command with its shared options,
+Add the function to the table in `sim.common.schema.commands`. The pipeline then gives the command its shared options,
 progress bars, `--json`, the study folder and `sim.ask("stability", ...)`. The function's docstring is the command's
 help. Help and tab completion import the question's module, so put slow imports inside the function.
 """
@@ -21,21 +21,21 @@ from pathlib import Path
 from pkgutil import resolve_name
 from typing import TYPE_CHECKING, Any
 
+from sim.common.schema.columns import TableSpec
+from sim.common.schema.commands import QUESTION_COMMANDS
+from sim.common.schema.manifest import Manifest, TableFormat
+from sim.common.schema.registry import register_table_schemas
+from sim.common.storage.output_files import check_output_folder
+from sim.common.storage.studies import create_manifest, find_study_folder
+from sim.common.utils.hashing import hash_file_content
 from sim.errors import InputError, suggest_similar_name
 from sim.pipeline import options
 from sim.pipeline.answer import Answer, AnswerBasis, TargetStudy
 from sim.pipeline.reporter import ProgressDisplay, ProgressReporter
-from sim.schema.columns import TableSpec
-from sim.schema.commands import QUESTION_COMMANDS
-from sim.schema.manifest import Manifest, TableFormat
-from sim.schema.registry import register_table_schemas
-from sim.storage.output_files import check_output_folder
-from sim.storage.studies import create_manifest, find_study_folder
-from sim.utils.hashing import hash_file_content
 
 if TYPE_CHECKING:
+    from sim.agents.country import Country
     from sim.evidence.loader import Evidence
-    from sim.model.country import Country
     from sim.scenario.loader import ScenarioSource
     from sim.scenario.models import Scenario
 
@@ -242,7 +242,7 @@ def question(
 def build_answer_manifest(kind: str, basis: AnswerBasis, seconds: float) -> Manifest:
     """Build the manifest of an answer from its basis and the wall-clock time that it took."""
     from sim.scenario.override_records import build_override_records
-    from sim.simulation.provenance import extract_evidence_for_analysis, list_plugin_dependencies
+    from sim.studies.simulation.provenance import extract_evidence_for_analysis, list_plugin_dependencies
 
     scenarios = tuple(scenario for scenario in (basis.scenario, *basis.other_scenarios) if scenario is not None)
     resolved = {scenario.name: scenario.resolved() for scenario in scenarios}

@@ -7,11 +7,11 @@ from contextlib import AbstractContextManager
 from typing import TYPE_CHECKING, Protocol
 
 if TYPE_CHECKING:
-    from sim.analysis.results import StudyResults
+    from sim.studies.analysis.results import StudyResults
 
 
 class ProgressDisplay(Protocol):
-    """A progress bar, such as `sim.utils.progress.ProgressBar`."""
+    """A progress bar, such as `sim.common.utils.progress.ProgressBar`."""
 
     def advance(self, count: int, /) -> None:
         """Add `count` finished worlds."""

@@ -5,6 +5,10 @@ from __future__ import annotations
 from dataclasses import replace
 from pathlib import Path
 
+from sim.common.schema.manifest import MODEL_VERSION, Manifest, ManifestOverrideEntry
+from sim.common.storage.layout import MANIFEST_FILE
+from sim.common.storage.studies import read_manifest
+from sim.common.utils.quoting import format_shell_command
 from sim.errors import InputError
 from sim.evidence.loader import Evidence
 from sim.pipeline.question import QuestionSession
@@ -13,12 +17,8 @@ from sim.scenario.loader import scenario_from_resolved_dict
 from sim.scenario.models import Scenario
 from sim.scenario.override_records import restore_override_records
 from sim.scenario.variants import sync_variant_names_with_overrides
-from sim.schema.manifest import MODEL_VERSION, Manifest, ManifestOverrideEntry
-from sim.simulation.provenance import list_changed_plugin_warnings
-from sim.simulation.request import DEFAULT_KEEP, RunKind, RunRequest
-from sim.storage.layout import MANIFEST_FILE
-from sim.storage.studies import read_manifest
-from sim.utils.quoting import format_shell_command
+from sim.studies.simulation.provenance import list_changed_plugin_warnings
+from sim.studies.simulation.request import DEFAULT_KEEP, RunKind, RunRequest
 from sim.version import program_version
 
 REPEATABLE_KINDS: tuple[RunKind, ...] = ("run", "compare", "explain")

@@ -7,30 +7,30 @@ from dataclasses import replace
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from sim.analysis.loader import analyse_stored_worlds, load_stored_study_results
-from sim.plotting.options import DEFAULT_OPTIONS, FigureOptions
-from sim.plotting.renderer import ParallelFigureRenderer
-from sim.schema.override_notes import describe_overrides
-from sim.schema.registry import all_figure_names, default_figure_names, get_figure_spec
-from sim.schema.tables import ANALYSIS_TABLES
-from sim.storage.staging import stage_output_files
-from sim.storage.studies import StoredStudy, open_study, read_manifest
-from sim.storage.study_writer import (
+from sim.common.schema.override_notes import describe_overrides
+from sim.common.schema.registry import all_figure_names, default_figure_names, get_figure_spec
+from sim.common.schema.tables import ANALYSIS_TABLES
+from sim.common.storage.staging import stage_output_files
+from sim.common.storage.studies import StoredStudy, open_study, read_manifest
+from sim.common.storage.study_writer import (
     add_tables_to_study,
     extend_study,
     record_generated_files,
     stage_study,
     write_text_files,
 )
-from sim.utils.interrupts import clear_interrupt
+from sim.common.utils.interrupts import clear_interrupt
+from sim.output.plotting.options import DEFAULT_OPTIONS, FigureOptions
+from sim.output.plotting.renderer import ParallelFigureRenderer
+from sim.studies.analysis.loader import analyse_stored_worlds, load_stored_study_results
 from sim.version import program_version
 
 if TYPE_CHECKING:
-    from sim.analysis.in_memory import InMemoryOutcomes
-    from sim.analysis.results import StudyResults
+    from sim.common.schema.manifest import TableFormat
     from sim.pipeline.answer import Answer, DeferredTables, TargetStudy
     from sim.pipeline.reporter import ProgressReporter
-    from sim.schema.manifest import TableFormat
+    from sim.studies.analysis.in_memory import InMemoryOutcomes
+    from sim.studies.analysis.results import StudyResults
 
 StageCallback = Callable[[str, int, int], None]
 """Receives a description of the current stage, the number of steps done and the total number of steps."""
@@ -67,9 +67,9 @@ def save_answer_as_study(
         progress: Called at each stage.
         reporter: Receives the results of a simulation before its figures are finished.
     """
+    from sim.common.storage.publishing import publish_study
+    from sim.common.storage.table_comparison import describe_reproduction
     from sim.pipeline.question import build_answer_manifest
-    from sim.storage.publishing import publish_study
-    from sim.storage.table_comparison import describe_reproduction
 
     if answer.add_to is not None:
         _add_answer_to_study(answer, answer.add_to, renderer, progress)
@@ -164,9 +164,9 @@ def analyse_and_report_simulation(
 
 def _analyse_new_study(study_dir: Path, kept_worlds: InMemoryOutcomes | None) -> StudyResults:
     """Compute the analysis tables of a study that has just been simulated, and the assumptions behind its headlines."""
-    from sim.analysis.assumptions import build_influential_parameters_table
-    from sim.analysis.stored_worlds import StoredWorldTrajectories
-    from sim.text.assumptions import choose_headline_results
+    from sim.output.text.assumptions import choose_headline_results
+    from sim.studies.analysis.assumptions import build_influential_parameters_table
+    from sim.studies.analysis.stored_worlds import StoredWorldTrajectories
 
     study = open_study(study_dir)
     worlds = StoredWorldTrajectories(study, kept_worlds)
@@ -183,7 +183,7 @@ def rebuild_figures_and_summary(study_dir: Path, *, figures: bool) -> None:
     """Regenerate a finished study's summary and, optionally, its standard figures, without repeating the analysis."""
     results = load_stored_study_results(open_study(study_dir))
     kind = results.manifest.kind
-    names = default_figure_names(kind) if figures else ()
+    names = default_figure_names(kind, results.manifest.tables) if figures else ()
     with ParallelFigureRenderer(names, workers=1) as renderer:
         renderer.start(results, study_dir / FIGURE_FOLDER)
         figure_files = renderer.finish()
@@ -215,7 +215,7 @@ def redraw_study_figures(
     from sim.pipeline.figure_selection import add_missing_pact_postures, load_selected_outcome
 
     study = open_study(study_dir)
-    names = names or all_figure_names(study.manifest.kind)
+    names = names or all_figure_names(study.manifest.kind, study.manifest.tables)
     files: dict[str, list[Path]] = {name: [] for name in names}
     folder = folder or study_dir / FIGURE_FOLDER
     with stage_output_files(folder, "figures") as staging_dir, ParallelFigureRenderer(names, workers) as renderer:
@@ -298,8 +298,8 @@ def _send_results_to_reporter(study: StoredStudy, reporter: ProgressReporter | N
 
 def _write_summary_markdown(study_dir: Path, results: StudyResults, figure_files: Sequence[Path]) -> None:
     """Write `summary.md` for a simulation or sweep."""
-    from sim.text.summary import format_study_summary_markdown
-    from sim.text.sweep_page import render_sweep_summary
+    from sim.output.text.summary import format_study_summary_markdown
+    from sim.output.text.sweep_page import render_sweep_summary
 
     if results.manifest.kind == "sweep":
         text = render_sweep_summary(results) + format_figure_list(figure_files)

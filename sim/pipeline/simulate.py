@@ -12,17 +12,16 @@ from typing import TYPE_CHECKING, Any
 
 import numpy as np
 
-from sim.analysis.in_memory import InMemoryOutcomes
-from sim.analysis.results import StudyResults
-from sim.analysis.wars import ScriptedWarStatistics
+from sim.agents.custom_rules import describe_rule_for_manifest, get_custom_rule_columns
+from sim.common.schema.manifest import Manifest, ParentStudyLink, TableFormat
+from sim.common.schema.replaceable import REPLACEABLE_COLUMNS
+from sim.common.storage.outcome_writer import OutcomeWriter
+from sim.common.storage.output_files import convert_write_errors
+from sim.common.storage.studies import create_manifest
+from sim.common.utils.formatting import format_count, format_failed_runs_warning
+from sim.common.utils.parallel import count_usable_cores
 from sim.errors import InputError, RunFailed
 from sim.evidence.loader import Evidence
-from sim.explanation.choice_shifts import iter_choice_shift_rows
-from sim.explanation.counterfactuals import iter_pact_refusal_tables, simulate_and_tabulate_explanation
-from sim.explanation.pact_terms import iter_pact_tables, scenario_offers_pact
-from sim.explanation.reruns import RecordedWorlds, make_rerun_factory
-from sim.explanation.utility_breakdown import validate_and_fill_explain_request
-from sim.model.custom_rules import describe_rule_for_manifest, get_custom_rule_columns
 from sim.pipeline.answer import Answer, AnswerBasis, DeferredTables, DeferredTableStep
 from sim.pipeline.question import QuestionSession
 from sim.scenario.calibration_mode import (
@@ -32,23 +31,33 @@ from sim.scenario.calibration_mode import (
 )
 from sim.scenario.models import Scenario
 from sim.scenario.override_records import build_override_records
-from sim.schema.manifest import Manifest, ParentStudyLink, TableFormat
-from sim.schema.replaceable import REPLACEABLE_COLUMNS
-from sim.simulation.diagnostics import describe_invalid_custom_rule_choices, describe_unfollowed_decision_policies
-from sim.simulation.factory import ModelFactory
-from sim.simulation.output import AccumulatedRunResults, BatchResult, get_result_tables_of_scenario
-from sim.simulation.provenance import extract_evidence_for_analysis, list_plugin_dependencies
-from sim.simulation.request import DEFAULT_KEEP, RunKind, RunRequest, check_same_flashpoints, check_scenarios_comparable
-from sim.simulation.runner import ProgressCallback, run_worlds
-from sim.simulation.tables import build_draws_and_failures_tables, build_yearly_tables
-from sim.storage.outcome_writer import OutcomeWriter
-from sim.storage.output_files import convert_write_errors
-from sim.storage.studies import create_manifest
-from sim.utils.formatting import format_count, format_failed_runs_warning
-from sim.utils.parallel import count_usable_cores
+from sim.studies.analysis.in_memory import InMemoryOutcomes
+from sim.studies.analysis.results import StudyResults
+from sim.studies.analysis.wars import ScriptedWarStatistics
+from sim.studies.explanation.choice_shifts import iter_choice_shift_rows
+from sim.studies.explanation.counterfactuals import iter_pact_refusal_tables, simulate_and_tabulate_explanation
+from sim.studies.explanation.pact_terms import iter_pact_tables, scenario_offers_pact
+from sim.studies.explanation.reruns import RecordedWorlds, make_rerun_factory
+from sim.studies.explanation.utility_breakdown import validate_and_fill_explain_request
+from sim.studies.simulation.diagnostics import (
+    describe_invalid_custom_rule_choices,
+    describe_unfollowed_decision_policies,
+)
+from sim.studies.simulation.factory import ModelFactory
+from sim.studies.simulation.output import AccumulatedRunResults, BatchResult, get_result_tables_of_scenario
+from sim.studies.simulation.provenance import extract_evidence_for_analysis, list_plugin_dependencies
+from sim.studies.simulation.request import (
+    DEFAULT_KEEP,
+    RunKind,
+    RunRequest,
+    check_same_flashpoints,
+    check_scenarios_comparable,
+)
+from sim.studies.simulation.runner import ProgressCallback, run_worlds
+from sim.studies.simulation.tables import build_draws_and_failures_tables, build_yearly_tables
 
 if TYPE_CHECKING:
-    from sim.storage.tables import TableData
+    from sim.common.storage.tables import TableData
 
 ENGINE_NAMES = ("ensemble", "mesa")
 """Accepted values of the deprecated `engine` option."""
@@ -75,7 +84,7 @@ class UnsavedStudy:
 
     def build_tables(self) -> dict[str, TableData]:
         """Build all tables except the deferred ones."""
-        from sim.simulation.parameter_table import build_parameter_rows
+        from sim.studies.simulation.parameter_table import build_parameter_rows
 
         tables: dict[str, TableData] = {}
         if "countries" not in self.extra_tables:  # a large study writes its yearly tables during the simulation
@@ -257,7 +266,7 @@ def _write_yearly_tables(
     factory: ModelFactory, folder: Path, table_format: TableFormat, files: dict[str, TableData], kept: BatchResult
 ) -> None:
     """Write the yearly tables to a temporary folder while later worlds are simulated, and add the paths to `files`."""
-    from sim.storage.tables import write_study_tables
+    from sim.common.storage.tables import write_study_tables
 
     replaced_columns = REPLACEABLE_COLUMNS.intersection(get_custom_rule_columns(factory.agent))
     with convert_write_errors(folder.parent, "the runs"):

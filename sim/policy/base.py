@@ -20,12 +20,12 @@ from pydantic import (
 )
 from pydantic.fields import FieldInfo
 
+from sim.common.parsing.country_names import suggest_country, to_country_code
+from sim.common.parsing.scalars import to_decimal_year
 from sim.errors import suggest_similar_name
 from sim.evidence.canonical_names import canonicalize_setting_path
 from sim.evidence.records import COUNTRY_GROUPS
 from sim.evidence.retired import describe_deprecated_parameter
-from sim.parsing.country_names import suggest_country, to_country_code
-from sim.parsing.scalars import to_decimal_year
 from sim.policy.levers import Levers, TimeGrid
 
 DEFAULT_YEARS = 20

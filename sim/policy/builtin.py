@@ -1,7 +1,7 @@
 """The built-in policies, one class each, in the order in which they are listed to users.
 
 The first line of each class docstring and the field descriptions are shown to users, and are translated as whole
-phrases in `sim/web/explorer/words.csv`.
+phrases in `sim/extras/web/explorer/words.csv`.
 """
 
 from __future__ import annotations
@@ -14,9 +14,11 @@ from typing import Annotated, ClassVar, Literal, get_args
 import numpy as np
 from pydantic import AfterValidator, Field, ValidationInfo, field_validator, model_validator
 
+from sim.common.parsing.yaml_tree import YamlNode
+from sim.common.utils.formatting import format_percent_without_symbol, humanize_setting_path
+from sim.common.utils.messages import Message, join_commas, join_list, translatable
 from sim.evidence.canonical_names import canonicalize_setting_path
 from sim.evidence.records import ALL_COUNTRIES
-from sim.parsing.yaml_tree import YamlNode
 from sim.policy.base import (
     ALL,
     DEFAULT_YEARS,
@@ -36,8 +38,6 @@ from sim.policy.base import (
     unit,
 )
 from sim.policy.levers import Floats, Levers, PactTerms, SecurityInstitution, TimeGrid
-from sim.utils.formatting import format_percent_without_symbol, humanize_setting_path
-from sim.utils.messages import Message, join_commas, join_list, translatable
 
 # Headings under which policies are listed.
 DIPLOMACY = "Pacts and diplomacy"

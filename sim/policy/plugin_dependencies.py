@@ -7,8 +7,8 @@ import os
 from collections.abc import Iterator
 from pathlib import Path
 
-from sim.utils.code_imports import iter_imports
-from sim.utils.fingerprint import PythonObjectHasher, format_env_vars_for_fingerprint
+from sim.common.utils.code_imports import iter_imports
+from sim.common.utils.fingerprint import PythonObjectHasher, format_env_vars_for_fingerprint
 
 
 def hash_plugin_dependencies(tree: ast.Module) -> str:

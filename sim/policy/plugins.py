@@ -15,21 +15,21 @@ from typing import Any, get_args
 import numpy as np
 from pydantic import PydanticUserError, ValidationError
 
+from sim.common.parsing.files import read_bytes
+from sim.common.parsing.validation_errors import ErrorWithSuggestion, describe_invalid_choice
+from sim.common.parsing.yaml_reader import parse_yaml
+from sim.common.schema.measurement import YearlyTableArrays
+from sim.common.schema.outcome_catalogue import build_outcome_catalogue, get_custom_outcomes, register_outcomes
+from sim.common.schema.outcomes import UNIT_COLUMNS, Array, BetterDirection, Outcome, TimeAggregation, UnitAggregation
+from sim.common.schema.replaceable import REPLACEABLE_OUTCOMES
+from sim.common.schema.tables import RUN_TABLES
+from sim.common.utils.file_reads import record_file_reads
+from sim.common.utils.hashing import hash_file_content
 from sim.errors import InputError, InputProblem, SourceLocation, collect_input_errors, log_warning, suggest_similar_name
-from sim.parsing.files import read_bytes
-from sim.parsing.validation_errors import ErrorWithSuggestion, describe_invalid_choice
-from sim.parsing.yaml_reader import parse_yaml
 from sim.policy.base import Policy
 from sim.policy.builtin import get_policy_type_name, register_policies, registry
 from sim.policy.plugin_dependencies import find_data_files_named_in_code, hash_plugin_dependencies
 from sim.policy.plugin_module import PluginModule, run_plugin_source
-from sim.schema.measurement import YearlyTableArrays
-from sim.schema.outcome_catalogue import build_outcome_catalogue, get_custom_outcomes, register_outcomes
-from sim.schema.outcomes import UNIT_COLUMNS, Array, BetterDirection, Outcome, TimeAggregation, UnitAggregation
-from sim.schema.replaceable import REPLACEABLE_OUTCOMES
-from sim.schema.tables import RUN_TABLES
-from sim.utils.file_reads import record_file_reads
-from sim.utils.hashing import hash_file_content
 
 
 @dataclass(frozen=True, slots=True)

@@ -9,14 +9,14 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
+from sim.common.parsing.files import display_path
+from sim.common.schema.manifest import ChangeMode
+from sim.common.schema.parameter_names import to_display_path
 from sim.evidence.loader import load_evidence
 from sim.evidence.records import ALL_COUNTRIES, COORDINATES
 from sim.evidence.what_if import DEFINING_KEYS, WHAT_IF, apply_what_if_values_to_evidence, list_new_entity_codes
-from sim.parsing.files import display_path
 from sim.scenario.effective import EffectiveValues
 from sim.scenario.models import Scenario
-from sim.schema.manifest import ChangeMode
-from sim.schema.parameter_names import to_display_path
 
 MODE_HEADINGS: Mapping[ChangeMode, str] = {
     "what_if": "Treated as a what-if, with the model still fitted to the old values",

@@ -8,10 +8,10 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
+from sim.common.parsing.yaml_reader import read_yaml
+from sim.common.parsing.yaml_tree import YamlNode
 from sim.errors import InputError
 from sim.evidence.custom_actors import entry_adds_country, iter_added_countries
-from sim.parsing.yaml_reader import read_yaml
-from sim.parsing.yaml_tree import YamlNode
 from sim.scenario.files import find_scenario_files
 from sim.scenario.inheritance import get_yaml_list_values, list_parent_scenarios, merge_scenario_with_ancestors
 

@@ -9,9 +9,9 @@ from typing import NamedTuple
 
 from pydantic import ValidationError
 
+from sim.common.parsing.yaml_tree import YamlNode, yaml_node_from_data
 from sim.errors import InputProblem, SourceLocation
 from sim.evidence.loader import Evidence
-from sim.parsing.yaml_tree import YamlNode, yaml_node_from_data
 from sim.policy.base import Policy
 from sim.policy.builtin import FormalPact, Minilateral, find_policy_class
 from sim.scenario.error_messages import validate_yaml_node

@@ -4,15 +4,15 @@ from __future__ import annotations
 
 from dataclasses import replace
 
+from sim.common.parsing.yaml_tree import YamlNode, insert_yaml_node, yaml_node_from_data
+from sim.common.schema.metadata import CURRENT_EDITION
 from sim.errors import InputProblem, suggest_similar_name
 from sim.evidence.custom_actors import add_custom_actors_to_evidence
 from sim.evidence.loader import Evidence
 from sim.evidence.records import ALLIES
-from sim.parsing.yaml_tree import YamlNode, insert_yaml_node, yaml_node_from_data
 from sim.policy.base import DEFAULT_YEARS
 from sim.scenario.groups import copy_values_to_allies, list_group_members
 from sim.scenario.short_paths import expand_short_path
-from sim.schema.metadata import CURRENT_EDITION
 
 
 def complete_scenario_tree(

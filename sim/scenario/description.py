@@ -12,20 +12,10 @@ from typing import Any
 
 from pydantic import ConfigDict, ValidationError
 
-from sim.errors import InputError
-from sim.evidence.custom_actors import entry_adds_country
-from sim.evidence.loader import Evidence, load_evidence
-from sim.evidence.records import ALL_COUNTRIES, ALLIES
-from sim.evidence.what_if import WHAT_IF, apply_what_if_values_to_evidence
-from sim.policy.base import DisplayNames, Policy, find_policy_index
-from sim.policy.builtin import CredibilityShock, Decision, War, registry
-from sim.policy.levers import Levers, TimeGrid
-from sim.scenario.models import MAX_LABEL_LENGTH, OVERRIDE_SECTIONS
-from sim.scenario.short_paths import build_implied_policy
-from sim.schema.labels import replace_roles_with_power_names
-from sim.schema.manifest import Manifest
-from sim.schema.metadata import GreatPowerMetadata, StudyReferenceData
-from sim.utils.formatting import (
+from sim.common.schema.labels import replace_roles_with_power_names
+from sim.common.schema.manifest import Manifest
+from sim.common.schema.metadata import GreatPowerMetadata, StudyReferenceData
+from sim.common.utils.formatting import (
     COEFFICIENT_LABELS,
     FRACTION_UNITS,
     PERCENT,
@@ -37,7 +27,7 @@ from sim.utils.formatting import (
     humanize_unit,
     join_words,
 )
-from sim.utils.messages import (
+from sim.common.utils.messages import (
     Message,
     capitalize_first,
     join_commas,
@@ -46,6 +36,16 @@ from sim.utils.messages import (
     make_sentence,
     translatable,
 )
+from sim.errors import InputError
+from sim.evidence.custom_actors import entry_adds_country
+from sim.evidence.loader import Evidence, load_evidence
+from sim.evidence.records import ALL_COUNTRIES, ALLIES
+from sim.evidence.what_if import WHAT_IF, apply_what_if_values_to_evidence
+from sim.policy.base import DisplayNames, Policy, find_policy_index
+from sim.policy.builtin import CredibilityShock, Decision, War, registry
+from sim.policy.levers import Levers, TimeGrid
+from sim.scenario.models import MAX_LABEL_LENGTH, OVERRIDE_SECTIONS
+from sim.scenario.short_paths import build_implied_policy
 
 MAX_LISTED_CHANGES = 3
 """Number of changes that a generated sentence lists. Further ones are only counted."""

@@ -13,16 +13,20 @@ from pydantic import BaseModel, ValidationError
 from pydantic.fields import FieldInfo
 from pydantic_core import ErrorDetails
 
+from sim.common.parsing.country_names import find_unique_country_code, suggest_country
+from sim.common.parsing.scalars import coerce_scalar
+from sim.common.parsing.validation_errors import (
+    ErrorWithSuggestion,
+    ValidationErrorConverter,
+    find_nested_pydantic_model,
+)
+from sim.common.parsing.yaml_tree import YamlNode, insert_yaml_node
 from sim.errors import InputProblem, KeyPath, SourceLocation, format_key_path, suggest_similar_name
 from sim.evidence.loader import Evidence
 from sim.evidence.records import ALL_COUNTRIES
 from sim.evidence.region_builder import RANGE_KEYS
 from sim.evidence.retired import describe_deprecated_parameter
 from sim.evidence.what_if import WHAT_IF
-from sim.parsing.country_names import find_unique_country_code, suggest_country
-from sim.parsing.scalars import coerce_scalar
-from sim.parsing.validation_errors import ErrorWithSuggestion, ValidationErrorConverter, find_nested_pydantic_model
-from sim.parsing.yaml_tree import YamlNode, insert_yaml_node
 from sim.policy.base import get_field_unit
 from sim.policy.builtin import find_policy_class, registry
 from sim.scenario.models import ParameterUncertaintyRange

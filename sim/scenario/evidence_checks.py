@@ -9,6 +9,10 @@ import re
 from collections.abc import Iterator
 from pathlib import Path
 
+from sim.common.parsing.country_names import find_unique_country_code, get_country_name
+from sim.common.parsing.files import display_path
+from sim.common.parsing.validation import read_yaml_mapping
+from sim.common.schema.metadata import CURRENT_EDITION
 from sim.errors import InputProblem, SourceLocation, sort_input_problems, suggest_similar_name
 from sim.evidence.citations import find_unknown_citations, select_evidence_read_by_model
 from sim.evidence.loader import Evidence, load_evidence, read_evidence, read_past_evidence_edition
@@ -23,11 +27,7 @@ from sim.evidence.readers import (
     read_validation_targets,
 )
 from sim.evidence.records import ALL_COUNTRIES, CLAIM_IDS, CLAIM_OUTCOMES, CONTEXT_ONLY, MECHANISMS, SourcedParameter
-from sim.parsing.country_names import find_unique_country_code, get_country_name
-from sim.parsing.files import display_path
-from sim.parsing.validation import read_yaml_mapping
 from sim.policy.builtin import registry
-from sim.schema.metadata import CURRENT_EDITION
 
 CLAIM_WEIGHT_TOLERANCE = 0.005
 """The rounding error of each weight in a flashpoint's `claims`, which are given to two decimals."""

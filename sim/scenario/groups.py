@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
+from sim.common.parsing.yaml_tree import YamlNode, copy_yaml_tree_without_node, insert_yaml_node
 from sim.evidence.custom_actors import resolve_country_overrides
 from sim.evidence.loader import Evidence
 from sim.evidence.records import ALL_COUNTRIES, ALLIES
 from sim.evidence.what_if import WHAT_IF, defines_new_actor_or_flashpoint
-from sim.parsing.yaml_tree import YamlNode, copy_yaml_tree_without_node, insert_yaml_node
 from sim.scenario.effective import select_allies
 from sim.scenario.inheritance import get_yaml_list_values
 

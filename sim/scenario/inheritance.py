@@ -7,15 +7,15 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
+from sim.common.parsing.scalars import coerce_scalar
+from sim.common.parsing.yaml_errors import advise_space_after_colon
+from sim.common.parsing.yaml_reader import read_yaml
+from sim.common.parsing.yaml_tree import YamlNode, copy_yaml_tree_without_node, yaml_node_from_data
 from sim.errors import InputError, InputProblem, collect_input_errors, suggest_similar_name
 from sim.evidence.canonical_names import canonicalize_names_within_scenario
 from sim.evidence.custom_actors import iter_added_countries
 from sim.evidence.region_builder import MAP_PARAMETERS
 from sim.evidence.what_if import WHAT_IF, split_what_ifs_from_definitions
-from sim.parsing.scalars import coerce_scalar
-from sim.parsing.yaml_errors import advise_space_after_colon
-from sim.parsing.yaml_reader import read_yaml
-from sim.parsing.yaml_tree import YamlNode, copy_yaml_tree_without_node, yaml_node_from_data
 from sim.policy.builtin import find_policy_class
 from sim.scenario.files import locate_scenario_file
 from sim.scenario.models import DESCRIPTIVE_KEYS, MEMBERSHIP_KEYS

@@ -18,11 +18,11 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Any
 
+from sim.common.parsing.yaml_reader import read_yaml
+from sim.common.parsing.yaml_tree import YamlNode, yaml_node_from_data
 from sim.errors import InputError, InputProblem, SourceLocation, collect_input_errors
 from sim.evidence.canonical_names import canonicalize_names_within_scenario
 from sim.evidence.loader import Evidence, load_evidence
-from sim.parsing.yaml_reader import read_yaml
-from sim.parsing.yaml_tree import YamlNode, yaml_node_from_data
 from sim.scenario.defaults import expand_allies_entry
 from sim.scenario.files import locate_scenario_file, looks_like_file_path
 from sim.scenario.inheritance import merge_scenario_with_ancestors

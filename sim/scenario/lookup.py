@@ -5,6 +5,8 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
+from sim.common.parsing.country_names import to_country_code
+from sim.common.parsing.yaml_tree import YamlNode, yaml_node_from_data
 from sim.errors import InputError, SourceLocation, suggest_similar_name
 from sim.evidence.loader import Evidence
 from sim.evidence.records import (
@@ -16,8 +18,6 @@ from sim.evidence.records import (
     SourcedParameter,
     country_pair_key,
 )
-from sim.parsing.country_names import to_country_code
-from sim.parsing.yaml_tree import YamlNode, yaml_node_from_data
 from sim.policy.builtin import find_policy_class
 from sim.scenario.error_messages import explain_missing_country
 from sim.scenario.models import Scenario, ScenarioFileSchema

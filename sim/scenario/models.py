@@ -17,14 +17,14 @@ from pydantic import (
     model_validator,
 )
 
+from sim.common.schema.manifest import OverrideEffect
+from sim.common.schema.metadata import CURRENT_EDITION
 from sim.evidence.custom_actors import resolve_country_overrides
 from sim.evidence.loader import Evidence, load_evidence
 from sim.evidence.region_builder import RANGE_KEYS
 from sim.evidence.what_if import WHAT_IF, apply_what_if_values_to_evidence
 from sim.policy.base import CountryName, Policy, find_policy_index
 from sim.policy.builtin import SetParameter
-from sim.schema.manifest import OverrideEffect
-from sim.schema.metadata import CURRENT_EDITION
 
 OVERRIDE_SECTIONS = ("countries", "powers", "flashpoints", "institutions", "postures", "parameters")
 """Sections of a scenario that override the evidence."""

@@ -5,22 +5,22 @@ from __future__ import annotations
 from collections.abc import Collection
 from difflib import get_close_matches
 
-from sim.errors import KeyPath, suggest_similar_name
-from sim.evidence.loader import Evidence
-from sim.evidence.records import ALL_COUNTRIES
-from sim.evidence.retired import describe_deprecated_parameter
-from sim.evidence.what_if import WHAT_IF
-from sim.parsing.country_names import find_unique_country_code, get_country_name
-from sim.parsing.validation_errors import ErrorWithSuggestion
-from sim.scenario.short_paths import TARIFF, expand_short_path, is_short_path
-from sim.schema.parameter_names import (
+from sim.common.parsing.country_names import find_unique_country_code, get_country_name
+from sim.common.parsing.validation_errors import ErrorWithSuggestion
+from sim.common.schema.parameter_names import (
     PARAMETER_ALIASES,
     find_parameters_by_search_word,
     to_display_parameter_name,
     to_display_path,
     to_stored_parameter_name,
 )
-from sim.utils.formatting import join_words
+from sim.common.utils.formatting import join_words
+from sim.errors import KeyPath, suggest_similar_name
+from sim.evidence.loader import Evidence
+from sim.evidence.records import ALL_COUNTRIES
+from sim.evidence.retired import describe_deprecated_parameter
+from sim.evidence.what_if import WHAT_IF
+from sim.scenario.short_paths import TARIFF, expand_short_path, is_short_path
 
 PARAMETER_LIST_HINT = "`pactsim countries --all` lists the parameters"
 

@@ -8,16 +8,16 @@ from collections.abc import Iterable, Iterator, Mapping
 from functools import cached_property
 from typing import Any
 
+from sim.common.parsing.yaml_tree import YamlNode
+from sim.common.schema.manifest import ManifestOverrideEntry, OverrideEffect, ValueChange
+from sim.common.schema.parameter_names import to_display_path
+from sim.common.utils.formatting import format_year, join_words
 from sim.evidence.records import ALL_COUNTRIES
-from sim.parsing.yaml_tree import YamlNode
 from sim.policy.builtin import SetParameter, Tariff
 from sim.scenario.effective import EffectiveValue, EffectiveValues, is_range_entry
 from sim.scenario.lookup import find_value_before_override, get_numeric_scenario_setting
 from sim.scenario.models import OVERRIDE_SECTIONS, Scenario, ScenarioOverride
 from sim.scenario.tariffs import EffectiveTariffs
-from sim.schema.manifest import ManifestOverrideEntry, OverrideEffect, ValueChange
-from sim.schema.parameter_names import to_display_path
-from sim.utils.formatting import format_year, join_words
 
 _STATUS_KEYS = ("posture", "treaty")
 

@@ -7,13 +7,14 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Any, NamedTuple
 
+from sim.common.parsing.yaml_reader import MAX_DEPTH, parse_yaml
+from sim.common.parsing.yaml_tree import YamlNode, copy_yaml_tree_without_node, insert_yaml_node, yaml_node_from_data
+from sim.common.schema.parameter_names import to_stored_parameter_name
 from sim.errors import InputError, InputProblem, SourceLocation, collect_input_errors, format_key_path
 from sim.evidence.canonical_names import canonicalize_names_within_scenario, canonicalize_setting_path
 from sim.evidence.loader import Evidence
 from sim.evidence.records import ALL_COUNTRIES, COUNTRY_GROUPS
 from sim.evidence.what_if import DEFINING_KEYS, WHAT_IF
-from sim.parsing.yaml_reader import MAX_DEPTH, parse_yaml
-from sim.parsing.yaml_tree import YamlNode, copy_yaml_tree_without_node, insert_yaml_node, yaml_node_from_data
 from sim.policy.base import find_policy_index
 from sim.scenario.defaults import complete_scenario_tree
 from sim.scenario.effective import is_range_entry
@@ -27,7 +28,6 @@ from sim.scenario.models import DESCRIPTIVE_KEYS, MEMBERSHIP_KEYS, NARRATIVE_KEY
 from sim.scenario.relative_changes import RELATIVE_OPERATORS, SettingPath, resolve_relative_change
 from sim.scenario.short_paths import build_implied_policy, expand_short_path, is_short_path
 from sim.scenario.tree_paths import convert_override_path_to_keys, list_ids_and_types
-from sim.schema.parameter_names import to_stored_parameter_name
 
 _SYNTAX_MESSAGE = "must have the form path=value, such as Japan.trust_in_us=0.4"
 

@@ -11,13 +11,14 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any
 
+from sim.common.parsing.country_names import to_country_code
+from sim.common.parsing.scalars import coerce_scalar
+from sim.common.parsing.yaml_tree import YamlNode, yaml_node_from_data
+from sim.common.utils.formatting import join_words
 from sim.errors import InputError, InputProblem, SourceLocation
 from sim.evidence.loader import Evidence
 from sim.evidence.records import ALLIES, COUNTRY_GROUPS, SourcedParameter
 from sim.evidence.region_builder import RANGE_KEYS
-from sim.parsing.country_names import to_country_code
-from sim.parsing.scalars import coerce_scalar
-from sim.parsing.yaml_tree import YamlNode, yaml_node_from_data
 from sim.policy.base import get_field_unit
 from sim.policy.builtin import TARIFF_LIMITS, Tariff, find_policy_class, registry
 from sim.scenario.defaults import complete_scenario_tree
@@ -27,7 +28,6 @@ from sim.scenario.groups import list_group_members
 from sim.scenario.lookup import find_entry_before_override, find_evidence_value, find_value_before_override
 from sim.scenario.short_paths import TARIFF, build_implied_policy
 from sim.scenario.tree_paths import convert_override_path_to_keys, find_node_at_override_path
-from sim.utils.formatting import join_words
 
 _OPERATIONS: Mapping[str, Callable[[float, float], float]] = {
     "*": operator.mul,
@@ -235,7 +235,9 @@ class _RelativeChange:
         elif self.symbol in "+-":
             values = self._change_values([(*path[:2], "change")], clip=False)
         else:
-            raise self._make_error("tariff rates differ by country and year; add points with +=, or set one rate with =")
+            raise self._make_error(
+                "tariff rates differ by country and year; add points with +=, or set one rate with ="
+            )
         return values | self._change_values(self._list_narrower_rates(path[1]), clip=True)
 
     def _list_narrower_rates(self, name: str) -> list[SettingPath]:

@@ -6,6 +6,8 @@ import re
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from typing import Any
 
+from sim.common.parsing.country_names import to_country_code
+from sim.common.schema.parameter_names import to_stored_parameter_name
 from sim.evidence.canonical_names import canonicalize_setting_path
 from sim.evidence.loader import Evidence
 from sim.evidence.records import (
@@ -18,7 +20,6 @@ from sim.evidence.records import (
     POSTURE_ATTRIBUTES,
 )
 from sim.evidence.region_builder import MAP_PARAMETERS
-from sim.parsing.country_names import to_country_code
 from sim.policy.base import (
     COEFFICIENT_NAME_PREFIX,
     IMPLIED_TARIFF_ID,
@@ -28,7 +29,6 @@ from sim.policy.base import (
 )
 from sim.policy.builtin import registry
 from sim.scenario.models import OVERRIDE_SECTIONS, Scenario, ScenarioFileSchema
-from sim.schema.parameter_names import to_stored_parameter_name
 
 PolicyEntries = Sequence[Mapping[str, Any]]
 """The policies of a scenario as plain data."""

@@ -9,12 +9,12 @@ from pathlib import Path
 from string import ascii_uppercase
 from typing import NamedTuple
 
+from sim.common.parsing.yaml_tree import YamlNode, insert_yaml_node
 from sim.errors import InputError, InputProblem, SourceLocation, collect_input_errors, suggest_similar_name
 from sim.evidence.custom_actors import iter_added_countries
 from sim.evidence.loader import Evidence
 from sim.evidence.records import ALL_COUNTRIES
 from sim.evidence.what_if import WHAT_IF
-from sim.parsing.yaml_tree import YamlNode, insert_yaml_node
 from sim.policy.base import find_policy_index
 from sim.scenario.defaults import complete_scenario_tree
 from sim.scenario.groups import list_group_members

@@ -12,8 +12,8 @@ from dataclasses import replace
 from pathlib import Path
 from typing import NamedTuple
 
+from sim.common.parsing.yaml_tree import YamlNode, yaml_node_from_data
 from sim.errors import SourceLocation
-from sim.parsing.yaml_tree import YamlNode, yaml_node_from_data
 
 COUNTRIES_FILE = "countries_file"
 

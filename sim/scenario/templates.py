@@ -10,18 +10,18 @@ from typing import Any
 
 import yaml
 
+from sim.common.parsing.files import decode_text, display_path, read_bytes
+from sim.common.parsing.yaml_reader import parse_yaml
+from sim.common.schema.labels import replace_roles_with_power_names
+from sim.common.schema.metadata import StudyReferenceData
+from sim.common.schema.parameter_names import PARAMETER_ALIASES
 from sim.errors import InputError
 from sim.evidence.loader import Evidence, load_evidence
-from sim.parsing.files import decode_text, display_path, read_bytes
-from sim.parsing.yaml_reader import parse_yaml
 from sim.policy.builtin import registry
 from sim.scenario.description import build_great_power_metadata
 from sim.scenario.file_schema import build_scenario_pydantic_model
 from sim.scenario.files import locate_scenario_file
 from sim.scenario.table_references import COUNTRIES_FILE
-from sim.schema.labels import replace_roles_with_power_names
-from sim.schema.metadata import StudyReferenceData
-from sim.schema.parameter_names import PARAMETER_ALIASES
 
 _STARTER_TEMPLATE = """\
 ## A Pactsim scenario. Check it with `pactsim check {name}.yaml`, run it with `pactsim run {name}.yaml`.

@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Sequence
 from contextlib import suppress
 
+from sim.common.parsing.yaml_tree import YamlNode
 from sim.errors import InputError, InputProblem, SourceLocation, format_key_path, suggest_similar_name
 from sim.evidence.what_if import WHAT_IF
-from sim.parsing.yaml_tree import YamlNode
 from sim.policy.base import find_policy_index
 
 

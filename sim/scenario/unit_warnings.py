@@ -8,14 +8,14 @@ from typing import NamedTuple
 
 from pydantic.fields import FieldInfo
 
+from sim.common.parsing.scalars import is_percent_unit
+from sim.common.parsing.yaml_tree import YamlNode
+from sim.common.schema.parameter_names import to_display_path
+from sim.common.utils.formatting import attach_unit
 from sim.evidence.loader import Evidence
 from sim.evidence.what_if import WHAT_IF
-from sim.parsing.scalars import is_percent_unit
-from sim.parsing.yaml_tree import YamlNode
 from sim.policy.base import get_field_unit
 from sim.policy.builtin import find_policy_class
-from sim.schema.parameter_names import to_display_path
-from sim.utils.formatting import attach_unit
 
 LARGE_PERCENTAGE = 5.0
 """If a parameter's median over countries is at least this percentage, a value below 1 is probably a fraction."""

@@ -8,12 +8,12 @@ from typing import Any
 
 from pydantic import BaseModel, ValidationError
 
+from sim.common.parsing.yaml_tree import YamlNode
 from sim.errors import InputError, InputProblem, KeyPath, SourceLocation, format_key_path
 from sim.evidence.custom_actors import entry_adds_country, iter_added_countries
 from sim.evidence.loader import Evidence
 from sim.evidence.retired import describe_deprecated_parameter
 from sim.evidence.what_if import WHAT_IF
-from sim.parsing.yaml_tree import YamlNode
 from sim.policy.builtin import SetParameter
 from sim.scenario.contradictions import find_scenario_contradictions
 from sim.scenario.defaults import complete_scenario_tree

@@ -4,14 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 
+from sim.common.schema.parameter_names import to_display_parameter_name
+from sim.common.utils.formatting import join_words
 from sim.evidence.records import ALL_COUNTRIES
 from sim.policy.builtin import SetParameter, Tariff
 from sim.scenario.effective import EffectiveValues
 from sim.scenario.models import Scenario
 from sim.scenario.schedule import build_time_grid, find_clipped_levers
 from sim.scenario.tariffs import EffectiveTariffs
-from sim.schema.parameter_names import to_display_parameter_name
-from sim.utils.formatting import join_words
 
 _EXPORT_SHARES = ("export_share_challenger", "export_share_hub")
 _MAX_LISTED_COUNTRIES = 4

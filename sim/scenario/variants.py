@@ -7,6 +7,13 @@ import re
 from collections.abc import Mapping, Sequence
 from typing import Any
 
+from sim.common.schema.override_groups import (
+    find_common_operation,
+    format_operation,
+    group_overrides_by_parameter,
+    path_to_name_part,
+)
+from sim.common.utils.formatting import join_words, strip_setting_path_section
 from sim.evidence.custom_actors import entry_adds_country
 from sim.scenario.description import (
     build_great_power_metadata,
@@ -16,13 +23,6 @@ from sim.scenario.description import (
 )
 from sim.scenario.effective import EffectiveValues
 from sim.scenario.models import MAX_LABEL_LENGTH, MAX_NAME_LENGTH, Scenario, ScenarioOverride
-from sim.schema.override_groups import (
-    find_common_operation,
-    format_operation,
-    group_overrides_by_parameter,
-    path_to_name_part,
-)
-from sim.utils.formatting import join_words, strip_setting_path_section
 
 MAX_NAMED_CHANGES = 2
 """Largest number of overrides that a variant's name spells out. With more, the name gives only their count."""

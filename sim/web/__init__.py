@@ -1,1 +1,1 @@
-"""The local web server and the JSON endpoint behind the interactive page."""
+"""Holds the command `python -m sim.web.explorer.runtime`. The web page itself is in `sim.extras.web`."""

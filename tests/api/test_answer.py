@@ -12,10 +12,10 @@ import numpy as np
 import pytest
 
 import sim
-from sim.explanation.utility_breakdown import BREAKDOWN_TERMS
-from sim.text.headlines import build_scenario_summary_sentences
-from sim.text.overview.page import drop_slow_tables
-from sim.web.endpoint import answer_explorer_request
+from sim.extras.web.endpoint import answer_explorer_request
+from sim.output.text.headlines import build_scenario_summary_sentences
+from sim.output.text.overview.page import drop_slow_tables
+from sim.studies.explanation.utility_breakdown import BREAKDOWN_TERMS
 
 ROOT = Path(__file__).parents[2]
 

@@ -14,8 +14,8 @@ import pytest
 from sampling import slow_except_every
 
 import sim
+from sim.agents.custom_rules import describe_rule_for_manifest, is_importable_by_workers
 from sim.cli import main
-from sim.model.custom_rules import describe_rule_for_manifest, is_importable_by_workers
 
 FEW = 8
 QUORUM = "B:policies.pact.quorum=2"
@@ -351,7 +351,7 @@ def pictures(folder: Path) -> set[str]:
 @pytest.mark.slow
 @pytest.mark.parametrize("form", ["parquet", "csv"])
 def test_opened_study_is_saved_like_a_new_one(both: sim.Comparison, form: Any, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("sim.schema.registry.default_figure_names", lambda kind: ("sides", "votes"))
+    monkeypatch.setattr("sim.common.schema.registry.default_figure_names", lambda kind: ("sides", "votes"))
     drawn = both.to_folder("drawn", format=form)
     kept = both.to_folder("kept", figures=False)
     again = sim.open_study(kept).to_folder("again", format=form)

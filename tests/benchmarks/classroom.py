@@ -11,9 +11,9 @@ from collections import Counter, defaultdict
 from collections.abc import Mapping, Sequence
 from pathlib import Path
 
-from sim.classroom.advice import CardPayoffEvaluator, sum_goal_weighted_points
-from sim.classroom.deck import ActionCard, load_game_deck
-from sim.classroom.game import create_initial_game_state
+from sim.extras.classroom.advice import CardPayoffEvaluator, sum_goal_weighted_points
+from sim.extras.classroom.deck import ActionCard, load_game_deck
+from sim.extras.classroom.game import create_initial_game_state
 
 STYLES = (
     ("sign", "arm", "usa_command", "usa_ships", "chn_press", "chn_punish"),

@@ -17,10 +17,10 @@ from explorer_browser import RUNS, evaluate, load_explorer, open_tab, serve_with
 
 import sim
 from sim.cli.app import run_cli_app
-from sim.parsing.yaml_reader import parse_yaml
+from sim.common.parsing.yaml_reader import parse_yaml
+from sim.common.utils.messages import encode_messages_for_translation
 from sim.scenario.description import get_or_generate_scenario_texts
 from sim.scenario.loader import load_scenario
-from sim.utils.messages import encode_messages_for_translation
 
 pytestmark = pytest.mark.browser
 

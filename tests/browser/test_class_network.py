@@ -10,9 +10,9 @@ from typing import Any
 import ifaddr
 import pytest
 
-from sim.classroom.save_file import SaveFileGameSection, initialize_classroom_game
-from sim.classroom.server import ALL_INTERFACES, LOOPBACK, ClassroomGameServer
-from sim.classroom.session import CONNECTION_HINT_SECONDS, ClassroomGameSession
+from sim.extras.classroom.save_file import SaveFileGameSection, initialize_classroom_game
+from sim.extras.classroom.server import ALL_INTERFACES, LOOPBACK, ClassroomGameServer
+from sim.extras.classroom.session import CONNECTION_HINT_SECONDS, ClassroomGameSession
 
 pytestmark = pytest.mark.browser
 

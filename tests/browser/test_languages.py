@@ -11,8 +11,8 @@ import pytest
 from explorer_browser import evaluate, load_explorer
 
 import sim
+from sim.extras.web.endpoint import answer_explorer_request
 from sim.scenario.catalogue import list_scenarios
-from sim.web.endpoint import answer_explorer_request
 
 pytestmark = pytest.mark.browser
 

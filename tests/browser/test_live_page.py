@@ -17,7 +17,7 @@ import pytest
 from explorer_browser import assert_accessible, evaluate, load_explorer, open_tab, with_exports
 
 import sim
-from sim.schema.manifest import MODEL_VERSION
+from sim.common.schema.manifest import MODEL_VERSION
 
 pytestmark = pytest.mark.browser
 ROOT = Path(__file__).parents[2]

@@ -15,7 +15,7 @@ import pytest
 from long_run import interrupt_process, kill_process_group, start_pactsim
 from portable import with_slashes
 
-from sim.utils.locks import file_lock
+from sim.common.utils.locks import file_lock
 
 ABROAD = ("--no-browser", "--host", "192.0.2.1")
 """No address of this machine, so that a command that finds no mistake ends, too."""

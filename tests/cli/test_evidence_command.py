@@ -18,7 +18,7 @@ from sim.cli.evidence_record import print_evidence_record
 from sim.errors import InputError
 from sim.evidence.loader import Evidence, load_evidence
 from sim.model import equations
-from sim.text.evidence_lookup import list_evidence_entry_names, look_up_evidence
+from sim.output.text.evidence_lookup import list_evidence_entry_names, look_up_evidence
 
 SEEDS = Path(__file__).parents[2] / "seeds"
 Call = Callable[..., Any]

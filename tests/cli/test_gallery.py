@@ -10,7 +10,7 @@ from typing import Any
 
 import pytest
 
-from sim.cli.commands.gallery import GALLERY_PARTS
+from sim.extras.gallery import GALLERY_PARTS
 
 pytestmark = pytest.mark.end_to_end
 

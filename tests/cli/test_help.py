@@ -14,7 +14,7 @@ import pytest
 from manual import list_shell_hazards
 
 from sim.cli.overview import format_top_level_help
-from sim.schema.commands import COMMANDS, RETIRED_COMMANDS
+from sim.common.schema.commands import COMMANDS, RETIRED_COMMANDS
 
 ROOT = Path(__file__).parents[2]
 

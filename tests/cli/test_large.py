@@ -14,7 +14,7 @@ from typing import Any
 import pytest
 
 from sim.cli import main
-from sim.schema.outcomes import DISPUTED_PARAMETERS
+from sim.common.schema.outcomes import DISPUTED_PARAMETERS
 
 pytestmark = pytest.mark.end_to_end
 

@@ -15,8 +15,8 @@ from long_run import ROOT, interrupt_process, start_pactsim, wait_until
 
 import sim
 from sim.cli.reporter import IncrementalResultPrinter
-from sim.storage.publishing import write_study
-from sim.storage.studies import open_study
+from sim.common.storage.publishing import write_study
+from sim.common.storage.studies import open_study
 
 Call = Callable[..., Any]
 

@@ -78,5 +78,7 @@ def test_arrows_and_minus_signs_survive_an_ascii_terminal(pactsim: Call, compare
 
 
 def test_headline_does_not_wait_for_pandas() -> None:
-    program = "import sys, sim.text.overview.page; print(*{'pandas', 'pyarrow', 'matplotlib'} & set(sys.modules))"
+    program = (
+        "import sys, sim.output.text.overview.page; print(*{'pandas', 'pyarrow', 'matplotlib'} & set(sys.modules))"
+    )
     assert subprocess.run([sys.executable, "-c", program], capture_output=True, text=True, check=True).stdout == "\n"

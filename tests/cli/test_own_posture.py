@@ -10,7 +10,7 @@ import pyarrow.parquet as pq
 import pytest
 
 import sim
-from sim.parsing.yaml_reader import parse_yaml
+from sim.common.parsing.yaml_reader import parse_yaml
 
 LIMITED = """limited:
   meaning: quiet security work with the hub and no public side

@@ -23,7 +23,7 @@ def closed(monkeypatch: pytest.MonkeyPatch) -> Callable[[Path], None]:
         def access(path: Any, mode: int) -> bool:
             return real(path, mode) and not (mode & os.W_OK and Path(path).is_relative_to(folder))
 
-        monkeypatch.setattr("sim.storage.output_files.os.access", access)
+        monkeypatch.setattr("sim.common.storage.output_files.os.access", access)
 
     return close
 
@@ -59,7 +59,7 @@ def test_full_disk_is_a_failure(inside: Call, simulated: Any, tmp_path: Path, mo
     def full(*_: Any, **__: Any) -> None:
         raise OSError(errno.ENOSPC, os.strerror(errno.ENOSPC))
 
-    monkeypatch.setattr("sim.storage.export.write_table_csv", full)
+    monkeypatch.setattr("sim.common.storage.export.write_table_csv", full)
     said = inside("export", str(simulated.folder), "-o", "out")
     assert (said.code, said.out) == (1, "")
     assert "No space left on device" in said.err

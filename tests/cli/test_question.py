@@ -12,10 +12,10 @@ import typer
 
 import sim
 from sim.cli import main
+from sim.common.schema.columns import define_integer_column, define_table, define_text_column
+from sim.common.utils.text_table import TextTable
 from sim.pipeline.options import ScenarioArgument
 from sim.pipeline.question import REGISTERED_QUESTIONS, Answer, AnswerBasis, QuestionSession, question
-from sim.schema.columns import define_integer_column, define_table, define_text_column
-from sim.utils.text_table import TextTable
 
 POLICIES = define_table(
     "policies", "a policy", "name", define_text_column("name", "its id"), define_integer_column("start", "first year")

@@ -29,8 +29,8 @@ from portable import with_slashes
 from sampling import slow_except
 
 from sim.cli import main
-from sim.schema.commands import COMMANDS
-from sim.utils.parallel import MAX_WORKERS
+from sim.common.schema.commands import COMMANDS
+from sim.common.utils.parallel import MAX_WORKERS
 
 REFERENCE = Path(__file__).with_name("reference")
 SEEDS = Path(__file__).parents[2] / "seeds"

@@ -13,10 +13,10 @@ from legible import RenderedFigure
 
 import sim
 from sim.evidence.loader import Evidence
-from sim.plotting.style import use_figure_style
-from sim.sweeps.job import create_or_reuse_sweep_job
-from sim.sweeps.loader import load_scenario_sweep
-from sim.sweeps.plan import SweepCommandLineOverrides
+from sim.output.plotting.style import use_figure_style
+from sim.studies.sweeps.job import create_or_reuse_sweep_job
+from sim.studies.sweeps.loader import load_scenario_sweep
+from sim.studies.sweeps.plan import SweepCommandLineOverrides
 
 QUICK = ("--replicates", "8", "--until", "2029", "--workers", "1", "--no-figures")
 SHORT = {"horizon.end": 2029}

@@ -10,8 +10,8 @@ import pytest
 import sim
 from sim.cli.app import load_cli_command
 from sim.cli.synonyms import COMMAND_SUGGESTIONS
-from sim.schema.commands import COMMANDS
-from sim.storage.studies import find_study_folder, read_manifest
+from sim.common.schema.commands import COMMANDS
+from sim.common.storage.studies import find_study_folder, read_manifest
 
 QUICK_RUN = ("run", "status_quo", "--until", "2028", "--workers", "1", "--no-figures")
 

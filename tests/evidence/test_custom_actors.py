@@ -13,8 +13,8 @@ from sim.scenario.evidence_checks import validate_evidence_folder
 from sim.scenario.loader import load_scenario, scenario_from_resolved_dict
 from sim.scenario.models import Scenario
 from sim.scenario.study import load_and_harmonise_scenarios
-from sim.simulation.batches import simulate_world_batch
-from sim.simulation.factory import ModelFactory
+from sim.studies.simulation.batches import simulate_world_batch
+from sim.studies.simulation.factory import ModelFactory
 
 PAKISTAN = "{name: Pakistan, like: Indonesia, near: India, gdp: 375, median_age: 21, mistrust: {India: 0.9}}"
 

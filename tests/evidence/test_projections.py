@@ -8,8 +8,8 @@ from pathlib import Path
 import pytest
 
 from sim.evidence.loader import load_evidence
+from sim.output.text.evidence_lookup import look_up_evidence
 from sim.scenario.evidence_checks import validate_evidence_folder
-from sim.text.evidence_lookup import look_up_evidence
 
 EditFile = Callable[[str, str, str], None]
 

@@ -8,12 +8,12 @@ from typing import Any
 
 import pytest
 
+from sim.common.parsing.yaml_reader import read_yaml
 from sim.evidence.citations import iter_parameters
 from sim.evidence.loader import Evidence, read_evidence
 from sim.evidence.paths import find_evidence_folder
 from sim.evidence.provenance import PROVENANCES
-from sim.parsing.yaml_reader import read_yaml
-from sim.text.evidence_lookup import look_up_evidence
+from sim.output.text.evidence_lookup import look_up_evidence
 
 
 def iterate_values(data: Any) -> Iterator[dict[str, Any]]:

@@ -15,9 +15,9 @@ import pytest
 from sampling import slow_except_every
 
 import sim
-from sim.simulation import runner as runner
-from sim.simulation.batches import simulate_world_batch
-from sim.simulation.factory import ModelFactory, load_scenario_as_model_factory
+from sim.studies.simulation import runner as runner
+from sim.studies.simulation.batches import simulate_world_batch
+from sim.studies.simulation.factory import ModelFactory, load_scenario_as_model_factory
 
 WORLDS = np.array([0, 3, 4, 11])
 SHORT = {"horizon.end": 2031}

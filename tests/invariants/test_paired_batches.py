@@ -7,7 +7,8 @@ from typing import Any
 import numpy as np
 import pytest
 
-from sim.explanation.single_pass import (
+from sim.extras.web.resumable import run_to_completion
+from sim.extras.web.single_pass import (
     ExplainedSimulationResult,
     iter_paired_simulation_steps,
     iter_simulation_steps,
@@ -15,9 +16,8 @@ from sim.explanation.single_pass import (
 from sim.model.recorder import ALL_COLUMNS
 from sim.scenario.catalogue import list_scenarios
 from sim.scenario.loader import load_scenario
-from sim.simulation.factory import ModelFactory
-from sim.simulation.model_cache import ModelCache
-from sim.web.resumable import run_to_completion
+from sim.studies.simulation.factory import ModelFactory
+from sim.studies.simulation.model_cache import ModelCache
 
 IDS = np.array([0, 1, 2, 5, 8, 13, 21, 34])
 ASSUMPTIONS = ["countries.JPN.hub_trust=0.9", "countries.AUS.export_share_challenger=5"]

@@ -8,11 +8,11 @@ from sampling import slow_except_every
 from schema_cases import draw_random_policies, list_policy_settings, simulate_recorded_values, try_load_scenario
 from sweep_cases import measure_run_outcomes, measure_sweep_outcomes
 
-from sim.explanation.utility_breakdown import iter_utility_breakdowns
 from sim.model.recorder import COUNTRY_COLUMNS
-from sim.simulation import runner
-from sim.simulation.factory import ModelFactory
-from sim.simulation.request import RunRequest
+from sim.studies.explanation.utility_breakdown import iter_utility_breakdowns
+from sim.studies.simulation import runner
+from sim.studies.simulation.factory import ModelFactory
+from sim.studies.simulation.request import RunRequest
 
 RUNS = 4
 EASY_PACT = {"id": "pact", "type": "formal_pact", "start": 2027, "invited": ["AUS", "JPN", "PHL"], "quorum": 2}

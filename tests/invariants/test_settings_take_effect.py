@@ -17,10 +17,10 @@ from schema_cases import (
     try_load_scenario,
 )
 
+from sim.common.schema.parameter_names import to_display_path
 from sim.model.recorder import COUNTRY_COLUMNS
 from sim.scenario.ineffective import find_ineffective_settings
 from sim.scenario.input_warnings import describe_scenario_warnings
-from sim.schema.parameter_names import to_display_path
 
 RUNS = range(48)
 SHORT = {"horizon": {"end": 2033}}

@@ -26,31 +26,31 @@ from sentence_checks import (
 )
 
 import sim
-from sim.analysis.loader import analyse_stored_worlds
-from sim.analysis.results import StudyResults
 from sim.cli.footer import format_study_footer
+from sim.common.storage.publishing import write_study
+from sim.common.storage.studies import open_study
+from sim.common.utils.text_table import TextTable
 from sim.errors import InputError
 from sim.evidence.loader import Evidence
-from sim.explanation.pact_terms import scenario_offers_pact
+from sim.output.plotting.charts import FigureLayout
+from sim.output.plotting.figures import timeline
+from sim.output.plotting.renderer import draw_figure_by_name
+from sim.output.text import summary, summary_tables
+from sim.output.text.compact_layout import ARROW, SCREEN_WIDTH
+from sim.output.text.country_tables import tabulate_final_country_postures
+from sim.output.text.headlines import build_scenario_summary_sentences
+from sim.output.text.overview.page import FOOTER_LINES, SCREEN_LINES, format_overview_answer, format_overview_outcomes
+from sim.output.text.sweep_page import format_sweep_page, render_sweep_summary
+from sim.output.text.sweep_tables import tabulate_strongest_effects
 from sim.pipeline import simulate as simulation
 from sim.pipeline.question import find_registered_question
-from sim.plotting.charts import FigureLayout
-from sim.plotting.figures import timeline
-from sim.plotting.renderer import draw_figure_by_name
 from sim.scenario.catalogue import list_scenarios, list_sweeps
 from sim.scenario.models import Scenario
-from sim.simulation.request import RunRequest, check_scenarios_comparable
-from sim.simulation.tables import build_draws_and_failures_tables, build_yearly_tables
-from sim.storage.publishing import write_study
-from sim.storage.studies import open_study
-from sim.text import summary, summary_tables
-from sim.text.compact_layout import ARROW, SCREEN_WIDTH
-from sim.text.country_tables import tabulate_final_country_postures
-from sim.text.headlines import build_scenario_summary_sentences
-from sim.text.overview.page import FOOTER_LINES, SCREEN_LINES, format_overview_answer, format_overview_outcomes
-from sim.text.sweep_page import format_sweep_page, render_sweep_summary
-from sim.text.sweep_tables import tabulate_strongest_effects
-from sim.utils.text_table import TextTable
+from sim.studies.analysis.loader import analyse_stored_worlds
+from sim.studies.analysis.results import StudyResults
+from sim.studies.explanation.pact_terms import scenario_offers_pact
+from sim.studies.simulation.request import RunRequest, check_scenarios_comparable
+from sim.studies.simulation.tables import build_draws_and_failures_tables, build_yearly_tables
 
 WORLDS = 24
 SCENARIO_FILES = {entry.name: entry.path for entry in list_scenarios()}

@@ -13,8 +13,8 @@ from sim.policy.base import Policy
 from sim.policy.levers import Levers
 from sim.scenario.loader import load_scenario
 from sim.scenario.schedule import apply_policies_to_neutral_levers, build_time_grid
-from sim.simulation.batches import simulate_world_batch
-from sim.simulation.factory import ModelFactory
+from sim.studies.simulation.batches import simulate_world_batch
+from sim.studies.simulation.factory import ModelFactory
 
 STEADY = {"extends": "status_quo", "horizon": {"end": 2035}, "draws": "central", "parameters": {"noise": 0.01}}
 ALLY = 3

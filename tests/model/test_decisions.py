@@ -11,10 +11,10 @@ import pytest
 import sim
 from sim.model.batch_model import BatchModel
 from sim.scenario.models import Scenario
-from sim.simulation.batches import simulate_world_batch
-from sim.simulation.diagnostics import describe_unfollowed_decision_policies
-from sim.simulation.factory import ModelFactory
-from sim.simulation.output import BatchResult
+from sim.studies.simulation.batches import simulate_world_batch
+from sim.studies.simulation.diagnostics import describe_unfollowed_decision_policies
+from sim.studies.simulation.factory import ModelFactory
+from sim.studies.simulation.output import BatchResult
 
 MakeFactory = Callable[..., ModelFactory]
 ReadScenario = Callable[..., Scenario]

@@ -8,7 +8,7 @@ import numpy as np
 
 from sim.evidence.loader import Evidence
 from sim.model.draws import GAMMA, _splitmix64, uniform_draws
-from sim.simulation.factory import ModelFactory
+from sim.studies.simulation.factory import ModelFactory
 
 
 def test_generator_matches_splitmix64() -> None:

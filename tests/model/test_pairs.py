@@ -12,9 +12,9 @@ from sim.model.equations import TERM_NAMES
 from sim.model.recorder import COUNTRY_COLUMNS, THEATRE_COLUMNS
 from sim.policy.builtin import registry
 from sim.scenario.models import Scenario
-from sim.simulation.batches import simulate_world_batch
-from sim.simulation.factory import ModelFactory
-from sim.simulation.output import BatchResult
+from sim.studies.simulation.batches import simulate_world_batch
+from sim.studies.simulation.factory import ModelFactory
+from sim.studies.simulation.output import BatchResult
 
 ReadScenario = Callable[..., Scenario]
 MakeFactory = Callable[..., ModelFactory]

@@ -10,8 +10,8 @@ import numpy as np
 import sim
 from sim.model.compat import MODEL_ALIASES
 from sim.model.phases import BASE_YEAR_PHASES, PHASES, choose_postures, iter_year_phases
-from sim.simulation.batches import simulate_world_batch
-from sim.simulation.factory import ModelFactory
+from sim.studies.simulation.batches import simulate_world_batch
+from sim.studies.simulation.factory import ModelFactory
 
 MakeFactory = Callable[..., ModelFactory]
 

@@ -10,7 +10,7 @@ import sim
 from sim.evidence.records import Projections
 from sim.model.projections import ProjectedChanges
 from sim.scenario.loader import load_scenario
-from sim.simulation.factory import ModelFactory
+from sim.studies.simulation.factory import ModelFactory
 
 YEARS = slice(1, 21)
 """The positions of 2026 to 2045 in paths that start in 2025."""

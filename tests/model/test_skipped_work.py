@@ -11,7 +11,7 @@ from model_runs import build_model, run_until
 from sim import Country, PactModel
 from sim.model.conditions import compute_conditions_inside_pact, fill_partner_dependent_conditions
 from sim.model.equations import total_utility
-from sim.model.offers import negotiate_pact
+from sim.model.mechanisms.offers import negotiate_pact
 from sim.model.phases import iter_year_phases
 from sim.model.subset import Subset
 

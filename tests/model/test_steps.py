@@ -9,8 +9,8 @@ import pytest
 
 from sim.model.recorder import COUNTRY_COLUMNS, FLASHPOINT_COLUMNS
 from sim.scenario.models import Scenario
-from sim.simulation.batches import simulate_world_batch
-from sim.simulation.factory import ModelFactory
+from sim.studies.simulation.batches import simulate_world_batch
+from sim.studies.simulation.factory import ModelFactory
 
 WORLDS = np.arange(300)
 

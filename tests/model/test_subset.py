@@ -7,8 +7,8 @@ import pytest
 from model_runs import IMPOSED_PACT, build_model
 
 from sim.model.equations import Coefficients
+from sim.model.mechanisms.war import ATTACKED
 from sim.model.subset import EVERYTHING, Subset
-from sim.model.war import ATTACKED
 
 VALUES = np.arange(12.0).reshape(3, 4)
 FLAGS = np.isin(VALUES, [1, 11])

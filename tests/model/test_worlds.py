@@ -11,9 +11,9 @@ from hypothesis import strategies as st
 
 from sim.model.recorder import COUNTRY_COLUMNS, FLASHPOINT_COLUMNS, THEATRE_COLUMNS
 from sim.scenario.models import Scenario
-from sim.simulation.batches import simulate_world_batch
-from sim.simulation.factory import ModelFactory
-from sim.simulation.output import BatchResult, concat_batches
+from sim.studies.simulation.batches import simulate_world_batch
+from sim.studies.simulation.factory import ModelFactory
+from sim.studies.simulation.output import BatchResult, concat_batches
 
 MakeFactory = Callable[..., ModelFactory]
 ReadScenario = Callable[..., Scenario]

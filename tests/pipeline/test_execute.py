@@ -7,10 +7,10 @@ from pathlib import Path
 
 import pytest
 
-from sim.analysis.results import StudyResults
 from sim.api.reporter import LoggingProgressReporter
 from sim.pipeline.execute import SavedQuestionRun, run_question_and_save
 from sim.pipeline.question import QuestionSession, find_registered_question
+from sim.studies.analysis.results import StudyResults
 
 
 class RecordingReporter(LoggingProgressReporter):

@@ -9,7 +9,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from sim.parsing.scalars import to_decimal_year
+from sim.common.parsing.scalars import to_decimal_year
 from sim.policy.levers import TimeGrid
 
 INF = float("inf")

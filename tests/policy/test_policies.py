@@ -11,11 +11,11 @@ from typing import Any, get_args
 import numpy as np
 import pytest
 
+from sim.common.parsing.yaml_reader import parse_yaml
 from sim.errors import InputError
 from sim.evidence.loader import Evidence
 from sim.model.equations import tariff_export_factor
 from sim.model.inputs import ScenarioArrays
-from sim.parsing.yaml_reader import parse_yaml
 from sim.policy.base import Policy
 from sim.policy.builtin import registry
 from sim.policy.levers import Levers, PactTerms, SecurityInstitution, TimeGrid

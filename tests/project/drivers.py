@@ -14,7 +14,7 @@ from odd import DOCUMENT, format_table
 
 from sim.model.recorder import COUNTRY_COLUMNS
 from sim.scenario.loader import load_scenario
-from sim.simulation.factory import load_scenario_as_model_factory
+from sim.studies.simulation.factory import load_scenario_as_model_factory
 
 SCENARIO = "status_quo"
 RUNS = 500

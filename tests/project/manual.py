@@ -77,7 +77,7 @@ PARSED_ONLY = (
     ParsedOnly(r"(validate|calibrate)$", "takes a minute", "tests/cli/test_validate.py"),
     ParsedOnly(r"report (?!--help)", "takes half a minute to draw its figures", "tests/cli/test_report.py"),
     ParsedOnly(r"claims$", "runs every experiment", "tests/cli/test_gallery.py"),
-    ParsedOnly(r"discover --debate", "needs 60 runs per scenario", "tests/questions/discovery/test_debate.py"),
+    ParsedOnly(r"discover --debate", "needs 60 runs per scenario", "tests/extras/analyses/discovery/test_debate.py"),
     ParsedOnly(r"gallery( --check)?$", "takes several minutes", "tests/cli/test_gallery.py"),
 )
 

@@ -8,10 +8,10 @@ from pkgutil import resolve_name
 
 import pytest
 
+from sim.common.schema.commands import COMMAND_GROUPS, COMMANDS, QUESTION_COMMANDS, RETIRED_COMMANDS
+from sim.common.schema.figures import CORE_FIGURES
+from sim.common.schema.registry import CORE_KINDS, discover_question_specs
 from sim.pipeline.question import find_registered_question
-from sim.schema.commands import COMMAND_GROUPS, COMMANDS, QUESTION_COMMANDS, RETIRED_COMMANDS
-from sim.schema.figures import CORE_FIGURES
-from sim.schema.registry import discover_question_specs
 
 ROOT = Path(__file__).parents[2]
 
@@ -34,7 +34,7 @@ def test_question_is_registered_under_its_name_in_the_table(name: str) -> None:
 
 
 def test_every_question_module_is_in_the_table() -> None:
-    paths = [path for path in (ROOT / "sim" / "questions").rglob("*.py") if "\n@question(" in path.read_text("utf-8")]
+    paths = [path for path in (ROOT / "sim").rglob("*.py") if "\n@question(" in path.read_text("utf-8")]
     modules = {".".join(path.relative_to(ROOT).with_suffix("").parts) for path in paths}
     assert modules == {command.module for command in QUESTION_COMMANDS.values()}
 
@@ -47,6 +47,14 @@ def test_figures_have_unique_names_and_existing_functions() -> None:
     for figure in figures:
         assert "-" not in figure.name
         assert callable(resolve_name(figure.function))
+
+
+def test_analyses_add_figures_to_no_kind_of_core_study_but_sweeps() -> None:
+    """`all_figure_names` does not consult them for the others."""
+    for spec in discover_question_specs().values():
+        for figure in spec.figures:
+            assert figure.kinds
+            assert set(figure.kinds) & set(CORE_KINDS) <= {"sweep"}
 
 
 def test_file_readers_exist() -> None:

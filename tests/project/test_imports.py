@@ -13,6 +13,27 @@ import networkx as nx
 import pytest
 
 ROOT = Path(__file__).parents[2]
+READING_PACKAGES = (
+    "common/schema",
+    "common/storage",
+    "studies/analysis",
+    "output/text",
+    "output/plotting",
+    "output/plotting/figures",
+    "extras/reports",
+)
+
+WITHOUT_EXTRAS = """
+import shlex
+import sys
+
+sys.modules["sim.extras"] = None  # makes every import of it fail
+
+from sim.cli import main
+
+for command in sys.argv[1:]:
+    assert main(shlex.split(command)) == 0, command
+"""
 
 
 def _list_loaded_modules(statement: str) -> set[str]:
@@ -35,6 +56,28 @@ def test_import_contracts_hold() -> None:
     assert "0 broken" in process.stdout
 
 
+@pytest.mark.end_to_end
+def test_main_commands_run_without_the_extras(tmp_path: Path) -> None:
+    """The contracts cannot see imports by name, through which the core reaches the extras."""
+    small = "--runs 3 --until 2029 --workers 1"
+    commands = [
+        f"compare status_quo asian_nato {small}",
+        "plot latest --figure alignment",
+        f"run asian_nato {small} --no-figures",
+        f"sweep asian_nato --vary tariff=0,25 {small}",
+        "plot latest",
+        f"explain asian_nato Japan {small}",
+        "countries",
+        "check asian_nato",
+        "results latest",
+    ]
+    process = subprocess.run(
+        [sys.executable, "-c", WITHOUT_EXTRAS, *commands], cwd=tmp_path, capture_output=True, check=False
+    )
+    assert process.returncode == 0, process.stderr.decode(errors="replace")
+    assert len(list(tmp_path.glob("results/*/figures/response.png"))) == 1
+
+
 def test_there_are_no_import_cycles() -> None:
     imports = grimp.build_graph("sim", cache_dir=None)
     graph = nx.DiGraph(
@@ -50,7 +93,7 @@ def test_class_names_are_unique_outside_the_questions() -> None:
     """A search for a class finds one definition. The questions are independent, so they may share names."""
     files_by_class = defaultdict(list)
     for path in sorted((ROOT / "sim").rglob("*.py")):
-        if ROOT / "sim" / "questions" not in path.parents:
+        if ROOT / "sim" / "extras" / "analyses" not in path.parents:
             for name in re.findall(r"^class (\w+)", path.read_text(encoding="utf-8"), re.MULTILINE):
                 files_by_class[name].append(path.relative_to(ROOT).as_posix())
     assert "WorldBatch" in files_by_class
@@ -66,7 +109,7 @@ def test_scenario_loader_does_not_import_the_model() -> None:
 def test_packages_that_read_results_do_not_import_mesa_or_scipy() -> None:
     statements = [
         f"import {'.'.join(path.relative_to(ROOT).with_suffix('').parts)}"
-        for part in ("schema", "storage", "analysis", "text", "plotting", "plotting/figures", "reports")
+        for part in READING_PACKAGES
         for path in sorted((ROOT / "sim" / part).glob("*.py"))
         if path.stem != "__init__"
     ]
@@ -78,7 +121,7 @@ def test_packages_that_read_results_do_not_import_mesa_or_scipy() -> None:
 def test_built_in_rule_runs_without_mesa() -> None:
     loaded = _list_loaded_modules(
         "import sim.pipeline.simulate\n"
-        "from sim.simulation.factory import load_scenario_as_model_factory\n"
+        "from sim.studies.simulation.factory import load_scenario_as_model_factory\n"
         "next(load_scenario_as_model_factory('asian_nato', None, {'horizon.end': 2028}).build_models([0])).run()"
     )
     assert _filter_by_package(loaded, "mesa", "scipy", "networkx") == set()

@@ -11,11 +11,11 @@ import manual
 import pytest
 
 import sim
+from sim.common.parsing.yaml_reader import parse_yaml
+from sim.common.schema.commands import COMMANDS
 from sim.evidence.loader import Evidence
-from sim.parsing.yaml_reader import parse_yaml
 from sim.policy.builtin import registry
 from sim.scenario.loader import load_scenario
-from sim.schema.commands import COMMANDS
 
 PAGES_WITH_EXAMPLES = [name for name in manual.PAGES if manual.extract_examples(manual.read_page(name))]
 NETWORK_TABLES = {
@@ -48,7 +48,7 @@ def _isolate_page(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("COLUMNS", "80")
     monkeypatch.setattr("sim.policy.builtin._REGISTRY", registry())
     monkeypatch.setattr("sim.policy.plugins._loaded", {})
-    monkeypatch.setattr("sim.schema.outcome_catalogue._CUSTOM_OUTCOMES", {})
+    monkeypatch.setattr("sim.common.schema.outcome_catalogue._CUSTOM_OUTCOMES", {})
 
 
 def write_readers_files() -> None:
@@ -59,7 +59,7 @@ def write_readers_files() -> None:
                 archive.writestr("table.csv", text)
         else:
             Path(name).write_text(text, encoding="utf-8")
-    shutil.copy(manual.ROOT / "sim/web/explorer/words.csv", "my_words.csv")
+    shutil.copy(manual.ROOT / "sim/extras/web/explorer/words.csv", "my_words.csv")
     shutil.copy(manual.ROOT / "tests/released/4569bbf/pages/class_half.yaml", "monday.yaml")
 
 

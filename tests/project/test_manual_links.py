@@ -37,7 +37,7 @@ def test_link_targets_exist(name: str) -> None:
 def test_readme_links_to_every_page() -> None:
     linked = {target for target, _ in list_relative_links("README.md")}
     unlinked = {name for name in PAGES if (ROOT / name).resolve() not in linked}
-    assert unlinked == {"sim/web/explorer/data/README.md"}
+    assert unlinked == {"sim/extras/web/explorer/data/README.md"}
 
 
 def test_readme_is_under_200_lines() -> None:

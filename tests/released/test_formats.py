@@ -11,10 +11,10 @@ from archives import assert_table_is_complete
 
 import sim
 from sim.cli import main
-from sim.schema.migrations import FORMAT_VERSION, MIGRATIONS
-from sim.storage.listing import list_studies
-from sim.storage.studies import open_study, read_manifest
-from sim.storage.study_writer import add_tables_to_study
+from sim.common.schema.migrations import FORMAT_VERSION, MIGRATIONS
+from sim.common.storage.listing import list_studies
+from sim.common.storage.studies import open_study, read_manifest
+from sim.common.storage.study_writer import add_tables_to_study
 
 FORMATS = range(1, FORMAT_VERSION + 1)
 

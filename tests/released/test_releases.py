@@ -19,11 +19,11 @@ from archives import assert_table_is_complete, extract_archive
 from sampling import slow_except
 
 import sim
-from sim.classroom import save_file
-from sim.classroom.session import ClassroomGameSession
 from sim.cli import main
+from sim.common.schema.manifest import MODEL_VERSION
+from sim.extras.classroom import save_file
+from sim.extras.classroom.session import ClassroomGameSession
 from sim.scenario.loader import load_scenario
-from sim.schema.manifest import MODEL_VERSION
 
 HERE = Path(__file__).parent
 Program = Callable[..., str]

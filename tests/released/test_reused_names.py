@@ -10,9 +10,9 @@ import pandas as pd
 import pytest
 
 import sim
+from sim.common.schema.outcome_catalogue import get_custom_outcomes, register_outcomes
+from sim.common.schema.replaceable import REPLACEABLE_COLUMNS, REPLACEABLE_OUTCOMES
 from sim.model.compat import UNRESERVED_NAMES
-from sim.schema.outcome_catalogue import get_custom_outcomes, register_outcomes
-from sim.schema.replaceable import REPLACEABLE_COLUMNS, REPLACEABLE_OUTCOMES
 
 SHORT = {"horizon.end": 2028}
 PLUGIN = """

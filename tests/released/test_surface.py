@@ -27,7 +27,7 @@ from pydantic import BaseModel
 import sim
 from sim.cli import main
 from sim.cli.app import load_cli_command
-from sim.schema.commands import COMMANDS
+from sim.common.schema.commands import COMMANDS
 
 HERE = Path(__file__).parent
 OVERRIDDEN = ("choose", "declared", "records", "see", "weigh")

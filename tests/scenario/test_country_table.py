@@ -19,7 +19,7 @@ from sim.scenario.loader import scenario_from_resolved_dict
 from sim.scenario.lookup import get_numeric_scenario_setting
 from sim.scenario.models import Scenario
 from sim.scenario.templates import build_scenario_json_schema, render_copied_scenario_file
-from sim.simulation.factory import ModelFactory
+from sim.studies.simulation.factory import ModelFactory
 
 FIJI = {"like": "PNG", "near": "NZL", "hub_trust": {"low": 0.2, "value": 0.3, "high": 0.4}}
 WARY = {"name": "wary", "extends": "status_quo", "countries": {"JPN": {"hub_trust": 0.2}, "all": {"regime": 0.5}}}

@@ -10,8 +10,8 @@ import pytest
 from sim.evidence.loader import Evidence
 from sim.scenario.input_warnings import describe_scenario_warnings
 from sim.scenario.models import Scenario
-from sim.simulation.factory import ModelFactory
-from sim.simulation.measurement import OutcomeToMeasure, simulate_and_measure_outcomes
+from sim.studies.simulation.factory import ModelFactory
+from sim.studies.simulation.measurement import OutcomeToMeasure, simulate_and_measure_outcomes
 
 Read = Callable[..., Scenario]
 

@@ -8,8 +8,8 @@ from pathlib import Path
 
 import pytest
 
+from sim.common.parsing.yaml_reader import parse_yaml
 from sim.evidence.loader import Evidence
-from sim.parsing.yaml_reader import parse_yaml
 from sim.policy.builtin import registry
 from sim.scenario.description import ScenarioDescription, get_or_generate_scenario_texts
 from sim.scenario.loader import load_scenario, scenario_from_resolved_dict

@@ -31,7 +31,7 @@ class Pushing(Policy):
 PROGRAM = """
 from pathlib import Path
 import lever_settings, sim
-from sim.simulation.provenance import list_changed_plugin_warnings
+from sim.studies.simulation.provenance import list_changed_plugin_warnings
 
 def run():
     scenario = {"extends": "status_quo", "horizon": {"end": 2027}, "policies": [{"type": "pushing", "start": 2027}]}

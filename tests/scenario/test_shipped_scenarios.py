@@ -21,9 +21,9 @@ from sim.scenario.catalogue import list_scenarios
 from sim.scenario.loader import load_scenario, scenario_from_resolved_dict
 from sim.scenario.models import Scenario
 from sim.scenario.study import load_and_harmonise_scenarios
-from sim.simulation.batches import simulate_world_batch
-from sim.simulation.factory import ModelFactory
-from sim.simulation.request import check_scenarios_comparable
+from sim.studies.simulation.batches import simulate_world_batch
+from sim.studies.simulation.factory import ModelFactory
+from sim.studies.simulation.request import check_scenarios_comparable
 
 TWELVE = {"AUS", "IDN", "IND", "JPN", "KOR", "MYS", "NZL", "PHL", "SGP", "THA", "TWN", "VNM"}
 FOLDER = Path(__file__).parents[2] / "scenarios"

@@ -9,8 +9,8 @@ from typing import Any
 
 import pytest
 
-from sim.web.endpoint import answer_explorer_request
-from sim.web.server import ANSWER_ROUTE, DashboardServer
+from sim.extras.web.endpoint import answer_explorer_request
+from sim.extras.web.server import ANSWER_ROUTE, DashboardServer
 
 RUNS = 110
 """Number of runs of the fixture `live_study`: slightly more than a preview has."""

@@ -11,7 +11,7 @@ from sim.model.batch_model import BatchModel
 from sim.model.phases import Phase, iter_year_phases
 from sim.model.recorder import COUNTRY_COLUMNS, FLASHPOINT_COLUMNS
 from sim.scenario.loader import load_scenario
-from sim.simulation.factory import ModelFactory
+from sim.studies.simulation.factory import ModelFactory
 
 IMPOSED_PACT = {
     "type": "formal_pact",

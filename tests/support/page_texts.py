@@ -12,20 +12,20 @@ from pathlib import Path
 from typing import Any
 
 import sim
-from sim.analysis.results import StudyResults
+from sim.common.utils.formatting import attach_unit
+from sim.common.utils.messages import Message
 from sim.evidence.loader import load_evidence
 from sim.evidence.provenance import PROVENANCE_LEGEND
+from sim.extras.web.endpoint import simulate_web_request
+from sim.extras.web.explorer.page import build_explorer_and_dashboard_data, build_scenario_display_texts
+from sim.extras.web.explorer.translations import TRANSLATIONS_FILE, iter_translatable_texts
 from sim.model.equations import HOME_PARTS
+from sim.output.text.phrases import format_posture_as_verb_phrase
+from sim.output.text.scorecard import INTERVALS_NOTE, describe_model_limitations
 from sim.scenario.catalogue import list_scenarios
 from sim.scenario.description import get_or_generate_scenario_texts
 from sim.scenario.loader import load_scenario
-from sim.text.phrases import format_posture_as_verb_phrase
-from sim.text.scorecard import INTERVALS_NOTE, describe_model_limitations
-from sim.utils.formatting import attach_unit
-from sim.utils.messages import Message
-from sim.web.endpoint import simulate_web_request
-from sim.web.explorer.page import build_explorer_and_dashboard_data, build_scenario_display_texts
-from sim.web.explorer.translations import TRANSLATIONS_FILE, iter_translatable_texts
+from sim.studies.analysis.results import StudyResults
 
 STORED_PHRASES = (
     "article 9",

@@ -20,8 +20,8 @@ from sim.scenario.file_schema import list_settable_parameters
 from sim.scenario.loader import load_scenario
 from sim.scenario.lookup import find_evidence_value
 from sim.scenario.models import Scenario
-from sim.simulation.batches import simulate_world_batch
-from sim.simulation.factory import ModelFactory
+from sim.studies.simulation.batches import simulate_world_batch
+from sim.studies.simulation.factory import ModelFactory
 
 PAKISTAN = {"name": "Pakistan", "like": "IDN", "near": "IND", "gdp": 375, "hub_trust": 0.3}
 TEXT_FIELD_VALUES = {  # values for fields that the schema declares only as text

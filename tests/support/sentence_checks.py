@@ -13,8 +13,8 @@ from typing import Any
 
 import numpy as np
 
-from sim.analysis.results import StudyResults
-from sim.schema.tables import HUB_COMES, HUB_STAYS_OUT
+from sim.common.schema.tables import HUB_COMES, HUB_STAYS_OUT
+from sim.studies.analysis.results import StudyResults
 
 NUMBER = r"[+-]?\d+(?:\.\d+)?"
 SHARE = r"[<>]?\d+(?:\.\d+)?%(?: of runs)?"

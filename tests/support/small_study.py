@@ -10,10 +10,10 @@ from typing import Any
 import pandas as pd
 import pyarrow as pa
 
-from sim.schema.manifest import Manifest
-from sim.schema.metadata import StudyReferenceData
-from sim.storage.publishing import write_study
-from sim.storage.studies import StoredStudy, open_study
+from sim.common.schema.manifest import Manifest
+from sim.common.schema.metadata import StudyReferenceData
+from sim.common.storage.publishing import write_study
+from sim.common.storage.studies import StoredStudy, open_study
 
 POSTURE_SIDES = {"accommodate": -1.0, "hedge": 0.0, "network": 0.45, "ally": 0.8, "pact": 1.0}
 BASE_METADATA = {

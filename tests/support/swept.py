@@ -5,9 +5,9 @@ from __future__ import annotations
 from pathlib import Path
 from typing import Any
 
+from sim.common.storage.publishing import write_study
 from sim.evidence.loader import Evidence
-from sim.storage.publishing import write_study
-from sim.sweeps.job import SweepJob, execute_sweep
+from sim.studies.sweeps.job import SweepJob, execute_sweep
 
 
 def run_and_save_sweep(job: SweepJob, evidence: Evidence, **options: Any) -> Path:

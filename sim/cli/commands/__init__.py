@@ -1,5 +1,5 @@
-"""Subcommands that list, check or publish, rather than run an analysis.
+"""Subcommands that list, check or export, rather than run an analysis.
 
 Each command is a function with Typer annotations that returns an exit code. It needs an entry in the table in
-`sim.schema.commands`, and example command lines in its module's `EXAMPLES`. Its docstring is its help text.
+`sim.common.schema.commands`, and example command lines in its module's `EXAMPLES`. Its docstring is its help text.
 """

@@ -9,9 +9,9 @@ from typing import Annotated
 import typer
 
 from sim.cli.terminal import print_json
+from sim.common.storage.output_files import write_output_file
 from sim.errors import EXIT_OK, InputError, suggest_similar_name
 from sim.pipeline.options import LeversOption, SeedsOption
-from sim.storage.output_files import write_output_file
 
 EXAMPLES = {
     "new": (
@@ -82,7 +82,7 @@ def write_json_schema(
     from sim.evidence.loader import load_evidence
     from sim.policy.plugins import load_plugins
     from sim.scenario.templates import build_scenario_json_schema
-    from sim.sweeps.file_schema import build_sweep_json_schema
+    from sim.studies.sweeps.file_schema import build_sweep_json_schema
 
     load_plugins(levers or ())
     evidence = load_evidence(seeds)

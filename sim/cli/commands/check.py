@@ -27,6 +27,7 @@ EXAMPLES = {
         "pactsim check mine.csv",
     ),
 }
+_CARDS_READER = "sim.extras.classroom.deck:load_game_deck"
 _LINE_WIDTH = 80
 _TABLE_SUFFIXES = (".csv", ".tsv", ".xlsx", ".xls", ".ods", ".zip", ".gz", ".dta", ".parquet")
 
@@ -95,8 +96,8 @@ def validate_input_file(
 
 def _identify_file_kind_and_path(file: str) -> tuple[str, Path]:
     """Return the kind and the path of a file, given its name or path. The kind defaults to "scenario"."""
+    from sim.common.utils.quoting import format_shell_command
     from sim.scenario.files import find_scenario_files, looks_like_file_path
-    from sim.utils.quoting import format_shell_command
 
     path = Path(file)
     if path.suffix == ".py":
@@ -107,18 +108,23 @@ def _identify_file_kind_and_path(file: str) -> tuple[str, Path]:
     if looks_like_file_path(file):
         return _infer_file_kind_from_keys(path), path
 
-    subfolders = {"scenario": "", "sweep": "sweeps"}
-    subfolders.update({kind: kind for kind in _get_file_readers()})
-    for kind, subfolder in subfolders.items():
+    for kind, subfolder in _iter_file_kinds():
         known_files = find_scenario_files(subfolder)
         if file in known_files:
             return kind, known_files[file]
     return "scenario", path
 
 
+def _iter_file_kinds() -> Iterator[tuple[str, str]]:
+    """Yield each kind of named file with its subfolder. The optional analyses are imported only if they are reached."""
+    yield from (("scenario", ""), ("sweep", "sweeps"))
+    yield from ((kind, kind) for kind in _get_file_readers())
+
+
 def _infer_file_kind_from_keys(path: Path) -> str:
     """Infer the kind of a YAML file from its top-level keys."""
-    from sim.parsing.yaml_reader import read_yaml
+    from sim.common.parsing.yaml_reader import read_yaml
+    from sim.scenario.models import OVERRIDE_SECTIONS, ScenarioFileSchema
 
     try:
         data = read_yaml(path, []).data
@@ -129,12 +135,14 @@ def _infer_file_kind_from_keys(path: Path) -> str:
         return "sweep"
     if keys & {"cards", "rounds"} and "policies" not in keys:
         return "cards"
+    if keys <= {*ScenarioFileSchema.model_fields, *OVERRIDE_SECTIONS}:
+        return "scenario"
     return next((kind for kind in _get_file_readers() if kind in keys), "scenario")
 
 
 def _get_file_readers() -> dict[str, str]:
     """Return the `module:function` reader for each kind of file that a question package defines."""
-    from sim.schema.registry import discover_question_specs
+    from sim.common.schema.registry import discover_question_specs
 
     readers: dict[str, str] = {}
     for spec in discover_question_specs().values():
@@ -145,10 +153,10 @@ def _get_file_readers() -> dict[str, str]:
 def _validate_and_summarise_scenario(name: str, sets: Sequence[str], evidence: Evidence) -> ValidatedFileSummary:
     """Validate a scenario, print its warnings and summarise it."""
     from sim.model.inputs import ScenarioArrays
+    from sim.output.text.country_parameters import format_country_changes, format_tariff_changes
     from sim.scenario.description import get_or_generate_scenario_texts
     from sim.scenario.input_warnings import describe_scenario_warnings
     from sim.scenario.loader import load_scenario
-    from sim.text.country_parameters import format_country_changes, format_tariff_changes
 
     scenario = load_scenario(name, sets, evidence)
     print_warnings(describe_scenario_warnings([scenario], evidence))
@@ -180,11 +188,11 @@ def _validate_and_summarise_scenario(name: str, sets: Sequence[str], evidence: E
 
 def _validate_and_summarise_country_table(path: Path, sets: Sequence[str], evidence: Evidence) -> ValidatedFileSummary:
     """Validate a country table against the status quo, print its warnings and list what it changes."""
+    from sim.common.utils.formatting import format_count
+    from sim.output.text.country_parameters import format_country_changes
     from sim.scenario.input_warnings import describe_input_warnings
     from sim.scenario.loader import load_scenario
     from sim.scenario.table_references import prepend_country_table
-    from sim.text.country_parameters import format_country_changes
-    from sim.utils.formatting import format_count
 
     scenario = load_scenario("status_quo", prepend_country_table(path, sets), evidence)
     print_warnings(describe_input_warnings([scenario], evidence))
@@ -195,6 +203,7 @@ def _validate_and_summarise_country_table(path: Path, sets: Sequence[str], evide
 
 def _describe_changes(scenario: Scenario) -> Iterator[str]:
     """Yield which changes are what-ifs and which recalibrate, and what it means to set a country's trust."""
+    from sim.common.schema.labels import replace_roles_with_power_names
     from sim.scenario.calibration_mode import (
         TRUST_IS_A_BELIEF,
         describe_calibration_modes,
@@ -204,7 +213,6 @@ def _describe_changes(scenario: Scenario) -> Iterator[str]:
     )
     from sim.scenario.description import build_great_power_metadata
     from sim.scenario.effective import EffectiveValues
-    from sim.schema.labels import replace_roles_with_power_names
 
     evidence = scenario.evidence
     changes = group_changes_by_calibration_mode([scenario.resolved()], evidence.root)
@@ -217,8 +225,8 @@ def _describe_changes(scenario: Scenario) -> Iterator[str]:
 
 def _warn_about_long_title(scenario: Scenario) -> None:
     """Suggest a label if charts would truncate a scenario's title."""
+    from sim.common.utils.formatting import MAX_SCENARIO_TITLE_LENGTH, truncate_text
     from sim.scenario.models import MAX_LABEL_LENGTH
-    from sim.utils.formatting import MAX_SCENARIO_TITLE_LENGTH, truncate_text
 
     if len(scenario.title) > MAX_SCENARIO_TITLE_LENGTH:
         truncated = truncate_text(scenario.title, MAX_SCENARIO_TITLE_LENGTH)
@@ -228,12 +236,12 @@ def _warn_about_long_title(scenario: Scenario) -> None:
 
 def _validate_and_summarise_sweep(path: Path, sets: Sequence[str], evidence: Evidence) -> ValidatedFileSummary:
     """Validate a sweep and its base scenarios, print its warnings and summarise it."""
+    from sim.common.utils.formatting import format_count
     from sim.model.inputs import ScenarioArrays
     from sim.scenario.calibration_mode import describe_calibration_modes
     from sim.scenario.loader import scenario_from_resolved_dict
-    from sim.sweeps.loader import load_sweep_file
-    from sim.sweeps.plan import SweepCommandLineOverrides
-    from sim.utils.formatting import format_count
+    from sim.studies.sweeps.loader import load_sweep_file
+    from sim.studies.sweeps.plan import SweepCommandLineOverrides
 
     sweep = load_sweep_file(path, evidence, SweepCommandLineOverrides(sets=tuple(sets)))
     plan = sweep.plan
@@ -256,12 +264,11 @@ def _validate_and_summarise_sweep(path: Path, sets: Sequence[str], evidence: Evi
 
 def _validate_and_summarise_cards(path: Path, sets: Sequence[str], evidence: Evidence) -> ValidatedFileSummary:
     """Validate a cards file of the classroom game and summarise it."""
-    from sim.classroom.deck import load_game_deck
-    from sim.utils.formatting import format_count
+    from sim.common.utils.formatting import format_count
 
     if sets:
         raise InputError.at("--set", "applies to scenarios, not to a cards file")
-    deck = load_game_deck(path, evidence=evidence)
+    deck = resolve_name(_CARDS_READER)(path, evidence=evidence)
     lines = [
         f"{path.stem} is valid: {deck.title}",
         f"{format_count(len(deck.cards), 'card')} for {format_count(len(deck.rounds), 'round')}, "
@@ -275,7 +282,7 @@ def _validate_and_summarise_cards(path: Path, sets: Sequence[str], evidence: Evi
 
 def _check_question_file(kind: str, path: Path, sets: Sequence[str]) -> ValidatedFileSummary:
     """Validate and summarise a kind of file that a question package defines, such as a levers file."""
-    from sim.utils.formatting import format_count
+    from sim.common.utils.formatting import format_count
 
     if sets:
         raise InputError.at("--set", f"applies to scenarios, not to a {kind} file")

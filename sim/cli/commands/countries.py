@@ -61,12 +61,12 @@ def show_country_parameters(
     not read. `pactsim check FILE` validates a table.
     """
     from sim.evidence.loader import load_evidence
+    from sim.output.text import country_parameters
     from sim.policy.plugins import load_plugins
     from sim.scenario.country_table.values import select_countries
     from sim.scenario.input_warnings import describe_input_warnings
     from sim.scenario.loader import load_scenario
     from sim.scenario.table_references import prepend_country_table
-    from sim.text import country_parameters
 
     if output is not None:
         _check_output_path(output, overwrite=force)
@@ -99,7 +99,7 @@ def show_country_parameters(
 
 def _check_output_path(path: Path, *, overwrite: bool) -> None:
     """Raise `InputError` if the table cannot be written to a path, or would replace a file."""
-    from sim.storage.output_files import check_output_file
+    from sim.common.storage.output_files import check_output_file
 
     check_output_file(path, "the table", "mine.csv")
     if path.suffix.lower() not in _OUTPUT_SUFFIXES:
@@ -110,8 +110,8 @@ def _check_output_path(path: Path, *, overwrite: bool) -> None:
 
 def _write_country_table(path: Path, scenario: Scenario, codes: Sequence[str]) -> None:
     """Write the table of some countries, in the format that the suffix of the path names."""
+    from sim.common.storage.output_files import write_output_file
     from sim.scenario.country_table.writer import build_country_table, render_country_csv, render_country_workbook
-    from sim.storage.output_files import write_output_file
 
     columns = build_country_table(scenario, codes)
     render = render_country_workbook if path.suffix.lower() == _WORKBOOK_SUFFIX else render_country_csv
@@ -119,8 +119,8 @@ def _write_country_table(path: Path, scenario: Scenario, codes: Sequence[str]) -
 
 
 def _describe_next_steps(path: Path, country_count: int) -> list[str]:
-    from sim.utils.formatting import format_count
-    from sim.utils.quoting import format_shell_command
+    from sim.common.utils.formatting import format_count
+    from sim.common.utils.quoting import format_shell_command
 
     command = format_shell_command(["pactsim", "compare", "asian_nato", "--countries", str(path)])
     return [

@@ -11,11 +11,11 @@ import typer
 
 from sim.cli.evidence_record import EvidenceRecord, print_evidence_record
 from sim.cli.terminal import print_json, print_warnings, stdout_console
+from sim.common.schema.parameter_names import to_display_parameter_name
+from sim.common.utils.text_table import TextTable
 from sim.errors import EXIT_OK, InputError
 from sim.evidence.provenance import PROVENANCE_LEGEND, count_provenances, format_provenance_counts
 from sim.pipeline.options import JsonOption, SeedsOption
-from sim.schema.parameter_names import to_display_parameter_name
-from sim.utils.text_table import TextTable
 
 if TYPE_CHECKING:
     from sim.evidence.loader import Evidence
@@ -77,7 +77,7 @@ def show_input_evidence(
     new value, so the results differ from those of --set.
     """
     from sim.evidence.loader import load_evidence
-    from sim.text.evidence_lookup import list_evidence_entries, list_evidence_entry_names, look_up_evidence
+    from sim.output.text.evidence_lookup import list_evidence_entries, list_evidence_entry_names, look_up_evidence
 
     _check_option_conflicts(name, check, copy, edition)
     console = stdout_console()
@@ -139,11 +139,11 @@ def _print_json_or_text(data: Mapping[str, Any], blocks: Blocks, *, as_json: boo
 
 def _copy_evidence_folder(seeds: Path | None, target: Path) -> tuple[dict[str, Any], str]:
     """Copy the evidence folder, and return the JSON output and a confirmation."""
+    from sim.common.parsing.files import display_path
+    from sim.common.storage.output_files import describe_os_error
+    from sim.common.storage.staging import list_files, temporary_folder
+    from sim.common.utils.retry import rename_folder
     from sim.evidence.paths import find_evidence_folder
-    from sim.parsing.files import display_path
-    from sim.storage.output_files import describe_os_error
-    from sim.storage.staging import list_files, temporary_folder
-    from sim.utils.retry import rename_folder
 
     source = find_evidence_folder(seeds)
     if target.exists():
@@ -165,11 +165,11 @@ def _copy_evidence_folder(seeds: Path | None, target: Path) -> tuple[dict[str, A
 
 def _validate_evidence_editions(seeds: Path | None) -> tuple[dict[str, Any], str]:
     """Validate all editions, and return the JSON output and a confirmation. Raise `InputError` with every problem."""
+    from sim.common.parsing.files import display_path
     from sim.evidence.citations import iter_parameters
     from sim.evidence.history_loader import validate_history_files
     from sim.evidence.loader import load_evidence
     from sim.evidence.paths import find_evidence_folder
-    from sim.parsing.files import display_path
     from sim.scenario.evidence_checks import validate_evidence_folder
 
     root = find_evidence_folder(seeds)
@@ -202,9 +202,9 @@ def _validate_evidence_editions(seeds: Path | None) -> tuple[dict[str, Any], str
 
 def _build_evidence_overview(evidence: Evidence) -> tuple[dict[str, Any], Blocks]:
     """Summarise the size and provenance of the evidence and list its names, as JSON data and as text."""
+    from sim.common.parsing.files import display_path
     from sim.evidence.citations import iter_parameters, list_country_and_power_evidence
-    from sim.parsing.files import display_path
-    from sim.text.evidence_lookup import list_evidence_entry_names
+    from sim.output.text.evidence_lookup import list_evidence_entry_names
 
     names_by_category = list_evidence_entry_names(evidence)
     parameters = list(iter_parameters(evidence))

@@ -21,7 +21,7 @@ from sim.pipeline.options import (
 )
 
 if TYPE_CHECKING:
-    from sim.storage.studies import StoredStudy
+    from sim.common.storage.studies import StoredStudy
 
 EXAMPLES = {
     "export": (
@@ -83,12 +83,12 @@ def export_study_tables(
     For an interrupted sweep, the finished runs are exported. The same study always
     produces identical files.
     """
-    from sim.analysis.tidy import TIDY_TABLE, add_tidy_table
-    from sim.parsing.files import display_path
+    from sim.common.parsing.files import display_path
+    from sim.common.storage.export import export_study
+    from sim.common.storage.output_files import check_output_folder
+    from sim.common.storage.studies import find_study_folder
     from sim.policy.plugins import load_plugins
-    from sim.storage.export import export_study
-    from sim.storage.output_files import check_output_folder
-    from sim.storage.studies import find_study_folder
+    from sim.studies.analysis.tidy import TIDY_TABLE, add_tidy_table
 
     stored_study = _open_possibly_unfinished_study(find_study_folder(study, results or DEFAULT_RESULTS_DIR))
     table_names = tables or []
@@ -120,14 +120,14 @@ def _describe_main_tables(table_names: Collection[str]) -> list[str]:
 
 def _open_possibly_unfinished_study(folder: Path) -> StoredStudy:
     """Open a finished study, or the finished part of an interrupted sweep."""
-    from sim.parsing.files import display_path
-    from sim.storage.studies import is_unfinished_sweep, open_study
+    from sim.common.parsing.files import display_path
+    from sim.common.storage.studies import is_unfinished_sweep, open_study
 
     if not is_unfinished_sweep(folder):
         return open_study(folder)
 
     from sim.evidence.loader import load_evidence
-    from sim.sweeps.job import open_partial_sweep
+    from sim.studies.sweeps.job import open_partial_sweep
 
     study = open_partial_sweep(folder, load_evidence())
     print_warnings([f"{display_path(folder)} is unfinished; only its finished runs are exported"])

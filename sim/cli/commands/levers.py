@@ -10,9 +10,9 @@ from typing import TYPE_CHECKING, Annotated, Any
 import typer
 
 from sim.cli.terminal import stdout_console
+from sim.common.utils.text_table import RowStyle, TextTable, WrappedText
 from sim.errors import EXIT_OK, InputError, suggest_similar_name
 from sim.pipeline.options import LeversOption, SeedsOption
-from sim.utils.text_table import RowStyle, TextTable, WrappedText
 
 if TYPE_CHECKING:
     from sim.evidence.loader import Evidence
@@ -56,12 +56,12 @@ def show_policy_types(
           def apply(self, levers, grid):
               levers.coercion *= 1 - self.calm * grid.cover(self.span)
     """  # noqa: D301 - "\b" stops Typer from rewrapping the next paragraph
+    from sim.common.schema.labels import replace_roles_with_power_names
     from sim.evidence.loader import load_evidence
     from sim.policy.builtin import registry
     from sim.policy.plugins import load_plugins
     from sim.scenario.error_messages import RELIABILITY_ADVICE, is_name_for_hub_reliability
-    from sim.schema.labels import replace_roles_with_power_names
-    from sim.simulation.provenance import extract_evidence_for_analysis
+    from sim.studies.simulation.provenance import extract_evidence_for_analysis
 
     load_plugins(plugin_files or ())
     policy_types = registry()

@@ -11,7 +11,10 @@ from typing import TYPE_CHECKING, Annotated
 import typer
 
 from sim.cli.terminal import TerminalProgressBar, print_warnings
+from sim.common.schema.registry import all_figure_names, get_figure_spec
+from sim.common.utils.parallel import MAX_WORKERS
 from sim.errors import EXIT_OK, InputError, suggest_similar_name
+from sim.output.plotting.options import DEFAULT_FORMATS, DPI, FigureOptions
 from sim.pipeline.options import (
     DEFAULT_RESULTS_DIR,
     DEFAULT_STUDY,
@@ -19,12 +22,9 @@ from sim.pipeline.options import (
     StudyArgument,
     make_cli_value_option,
 )
-from sim.plotting.options import DEFAULT_FORMATS, DPI, FigureOptions
-from sim.schema.registry import all_figure_names, get_figure_spec
-from sim.utils.parallel import MAX_WORKERS
 
 if TYPE_CHECKING:
-    from sim.storage.studies import StoredStudy
+    from sim.common.storage.studies import StoredStudy
 
 EXAMPLES = {
     "plot": (
@@ -101,11 +101,11 @@ def replot_study(
     The selection is added to the file name, as in trust-JPN-KOR.png, so the study's
     standard figures are kept.
     """
-    from sim.parsing.files import display_path
+    from sim.common.parsing.files import display_path
+    from sim.common.storage.output_files import check_output_folder
+    from sim.common.storage.studies import find_study_folder, open_study
     from sim.pipeline.figure_selection import resolve_study_countries
     from sim.pipeline.save import FIGURE_FOLDER, redraw_study_figures
-    from sim.storage.output_files import check_output_folder
-    from sim.storage.studies import find_study_folder, open_study
 
     stored = open_study(find_study_folder(study, results or DEFAULT_RESULTS_DIR))
     standard_folder = stored.path / FIGURE_FOLDER
@@ -159,7 +159,9 @@ def _format_appearance_suffix(options: FigureOptions) -> str:
 
 def _check_figure_names(study: StoredStudy, names: Sequence[str]) -> None:
     """Raise `InputError` for a figure that this kind of study does not have."""
-    known_names = all_figure_names(study.manifest.kind)
+    if set(names) <= set(all_figure_names(study.manifest.kind)):
+        return
+    known_names = all_figure_names(study.manifest.kind, None)
     for name in names:
         if name not in known_names:
             message = f"the study has no figure '{name}'; it has {', '.join(known_names)}"
@@ -168,14 +170,14 @@ def _check_figure_names(study: StoredStudy, names: Sequence[str]) -> None:
 
 def _find_figures_for_selection(study: StoredStudy, options: FigureOptions) -> list[str]:
     """Return the figures that accept the most of the selection. Without a selection, these are all figures."""
-    names = all_figure_names(study.manifest.kind)
+    names = all_figure_names(study.manifest.kind, study.manifest.tables)
     n_accepted = {name: len(options.get_drawing_arguments(get_figure_spec(name))) for name in names}
     return [name for name in names if n_accepted[name] == max(n_accepted.values())]
 
 
 def _explain_missing_figures(study: StoredStudy, names: Sequence[str]) -> dict[str, str]:
     """Return why each figure was left out, or an empty string if the study simply has no data for it."""
-    from sim.analysis.loader import load_stored_study_results
+    from sim.studies.analysis.loader import load_stored_study_results
 
     return {name: get_figure_spec(name).explain_absence(load_stored_study_results(study)) for name in names}
 

@@ -15,7 +15,7 @@ from sim.pipeline.options import DEFAULT_RESULTS_DIR, DEFAULT_STUDY, DetailsOpti
 if TYPE_CHECKING:
     from rich.console import Console
 
-    from sim.storage.listing import StudyFolderSummary
+    from sim.common.storage.listing import StudyFolderSummary
 
 EXAMPLES = {
     "results": ("pactsim results", "pactsim results latest --details", "pactsim results --results elsewhere --json")
@@ -52,14 +52,14 @@ def list_or_show_studies(
 
 def _show_study(name: Path, results_dir: Path, *, details: bool, as_json: bool) -> None:
     """Print a saved study from its stored tables. For a study of another question, print its summary."""
-    from sim.analysis.loader import load_stored_study_results
     from sim.cli.footer import format_overview_footer
-    from sim.parsing.files import display_path
+    from sim.common.parsing.files import display_path
+    from sim.common.storage.listing import describe_missing_tables
+    from sim.common.storage.studies import find_study_folder, open_study
+    from sim.output.text.overview.page import has_overview
+    from sim.output.text.terminal import list_terminal_parts, render_study_for_terminal, study_to_dict
     from sim.pipeline.save import SUMMARY_FILE
-    from sim.storage.listing import describe_missing_tables
-    from sim.storage.studies import find_study_folder, open_study
-    from sim.text.overview.page import has_overview
-    from sim.text.terminal import list_terminal_parts, render_study_for_terminal, study_to_dict
+    from sim.studies.analysis.loader import load_stored_study_results
 
     study = open_study(find_study_folder(name, results_dir))
     if study.manifest.missing_tables:
@@ -82,8 +82,8 @@ def _show_study(name: Path, results_dir: Path, *, details: bool, as_json: bool) 
 
 def _list_studies(results_dir: Path, *, as_json: bool) -> None:
     """Print the studies in a folder, newest first."""
-    from sim.storage.listing import list_studies
-    from sim.utils.formatting import format_count
+    from sim.common.storage.listing import list_studies
+    from sim.common.utils.formatting import format_count
 
     studies = list_studies(results_dir)
     if as_json:
@@ -102,7 +102,7 @@ def _list_studies(results_dir: Path, *, as_json: bool) -> None:
 
 def _print_study_summary(console: Console, study: StudyFolderSummary) -> None:
     """Print a study's name, state, settings and overrides."""
-    from sim.utils.formatting import truncate_text
+    from sim.common.utils.formatting import truncate_text
 
     state = f"{study.state} ({study.about})" if study.about else study.state
     timestamp = study.date[:16].replace("T", " ")  # to the minute
@@ -117,7 +117,7 @@ def _print_study_summary(console: Console, study: StudyFolderSummary) -> None:
 
 def _describe_study_settings(study: StudyFolderSummary) -> str:
     """Describe a study's kind, scenarios, design, size and seed in one line."""
-    from sim.utils.formatting import format_count
+    from sim.common.utils.formatting import format_count
 
     options = study.settings.get("options", study.settings)
     parts = [study.kind]

@@ -10,9 +10,9 @@ from typing import TYPE_CHECKING, Annotated
 import typer
 
 from sim.cli.terminal import print_json, stdout_console
+from sim.common.utils.text_table import RowStyle, TextTable
 from sim.errors import EXIT_OK, InputError, suggest_similar_name
 from sim.pipeline.options import JsonOption
-from sim.utils.text_table import RowStyle, TextTable
 
 if TYPE_CHECKING:
     from rich.console import Console
@@ -45,7 +45,7 @@ def list_scenarios_and_sweeps(
     Names are looked up in ./scenarios first, and then among the built-in
     scenarios. To use a file from anywhere else, give its path.
     """
-    from sim.parsing.files import display_path
+    from sim.common.parsing.files import display_path
     from sim.scenario.catalogue import list_scenarios, list_sweeps
 
     scenarios: Sequence[ScenarioCatalogueEntry] = list_scenarios()
@@ -108,7 +108,7 @@ def _print_hanging(console: Console, label: str, text: str, indent: int) -> None
 
 def _print_descriptions(console: Console, heading: str, entries: Sequence[ScenarioCatalogueEntry]) -> None:
     """Print a table of names and summaries for each folder."""
-    from sim.parsing.files import display_path
+    from sim.common.parsing.files import display_path
     from sim.scenario.catalogue import group_scenarios_by_heading
 
     for folder in sorted({entry.path.parent for entry in entries}, key=display_path):

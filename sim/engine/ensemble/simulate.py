@@ -19,11 +19,11 @@ from numpy.typing import NDArray
 from sim.errors import log_warning
 from sim.model.catalog import can_vary_by_world
 from sim.model.recorder import COUNTRY_COLUMNS, FLASHPOINT_COLUMNS, THEATRE_COLUMNS
-from sim.simulation.batches import BATCH_SIZE, simulate_world_batch
+from sim.studies.simulation.batches import BATCH_SIZE, simulate_world_batch
 
 if TYPE_CHECKING:
-    from sim.simulation.factory import ModelFactory
-    from sim.simulation.output import BatchResult
+    from sim.studies.simulation.factory import ModelFactory
+    from sim.studies.simulation.output import BatchResult
 
 Floats = NDArray[np.float64]
 Keep = Literal["trajectories", "end", "summary"]

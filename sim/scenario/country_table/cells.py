@@ -5,21 +5,21 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Mapping
 
-from sim.errors import suggest_similar_name
-from sim.evidence.loader import Evidence
-from sim.evidence.records import TREATY_STATES, CountryRecord
-from sim.parsing.country_names import (
+from sim.common.parsing.country_names import (
     find_country_codes,
     get_country_name,
     is_commented_out,
     normalize_unicode_and_spaces,
 )
-from sim.parsing.scalars import coerce_scalar
+from sim.common.parsing.scalars import coerce_scalar
+from sim.common.schema.labels import label_posture
+from sim.common.schema.parameter_names import to_display_parameter_name
+from sim.errors import suggest_similar_name
+from sim.evidence.loader import Evidence
+from sim.evidence.records import TREATY_STATES, CountryRecord
 from sim.scenario.country_table.columns import label_parameter_unit
 from sim.scenario.country_table.header import CellError, ParameterColumn, normalise_label
 from sim.scenario.description import build_great_power_metadata
-from sim.schema.labels import label_posture
-from sim.schema.parameter_names import to_display_parameter_name
 
 NumberParser = Callable[[str], float | None]
 """Reads a number in the notation of its table, such as `1.234,5`. Returns None for other text."""

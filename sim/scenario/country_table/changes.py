@@ -6,20 +6,20 @@ from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from pathlib import Path
 
+from sim.common.parsing.scalars import is_percent_unit
+from sim.common.parsing.yaml_tree import YamlNode, yaml_node_from_data
+from sim.common.schema.parameter_names import to_display_parameter_name
+from sim.common.utils.formatting import join_words
 from sim.errors import InputError, InputProblem
 from sim.evidence.loader import Evidence
 from sim.evidence.records import ALL_COUNTRIES, ALLIES
 from sim.evidence.what_if import WHAT_IF
-from sim.parsing.scalars import is_percent_unit
-from sim.parsing.yaml_tree import YamlNode, yaml_node_from_data
 from sim.scenario.country_table.reader import CountryTableReader, DifferingValue
 from sim.scenario.effective import EffectiveValues
 from sim.scenario.models import Scenario, ScenarioOverride
 from sim.scenario.overrides import set_scenario_entry
 from sim.scenario.table_references import CountryTableReference
 from sim.scenario.validation import validate_scenario
-from sim.schema.parameter_names import to_display_parameter_name
-from sim.utils.formatting import join_words
 
 INLINE_TABLE_NAME = "countries"
 """What messages call a table that is given as rows, such as a DataFrame."""

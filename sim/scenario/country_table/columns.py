@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
+from sim.common.schema.labels import replace_roles_with_power_names
+from sim.common.utils.formatting import humanize_unit
 from sim.evidence.loader import Evidence
 from sim.evidence.records import WORKFORCE_HORIZON
 from sim.evidence.region_builder import UNUSED_PARAMETERS
 from sim.scenario.description import build_great_power_metadata
-from sim.schema.labels import replace_roles_with_power_names
-from sim.utils.formatting import humanize_unit
 
 KEY_PARAMETERS = (
     "hub_trust",

@@ -6,8 +6,8 @@ import re
 from collections import Counter
 from collections.abc import Collection, Mapping, Sequence
 
+from sim.common.parsing.csv_reader import InputTable
 from sim.evidence.records import CountryRecord
-from sim.parsing.csv_reader import InputTable
 from sim.scenario.country_table.header import normalise_label
 
 _YEAR_HEADER = re.compile(r"(?:yr|y|x|fy)?_?((?:19|20)\d\d)(?:\.0|_?[\[(].*|_\d{2,4}|_?[qm]\d\d?)?")

@@ -5,16 +5,16 @@ from __future__ import annotations
 import re
 from typing import Literal, NamedTuple
 
-from sim.errors import suggest_similar_name
-from sim.evidence.loader import Evidence
-from sim.parsing.country_names import normalize_unicode_and_spaces
-from sim.parsing.scalars import is_fraction_unit, is_percent_unit
-from sim.scenario.country_table.columns import STATUS_COLUMNS, label_parameter_unit, list_editable_parameters
-from sim.schema.parameter_names import (
+from sim.common.parsing.country_names import normalize_unicode_and_spaces
+from sim.common.parsing.scalars import is_fraction_unit, is_percent_unit
+from sim.common.schema.parameter_names import (
     find_parameters_by_search_word,
     to_display_parameter_name,
     to_stored_parameter_name,
 )
+from sim.errors import suggest_similar_name
+from sim.evidence.loader import Evidence
+from sim.scenario.country_table.columns import STATUS_COLUMNS, label_parameter_unit, list_editable_parameters
 
 COUNTRY_COLUMNS = ("country", "code", "name", "iso3", "iso", "country_code", "country_name", "countries", "state")
 """Names of the columns that say which country a row describes."""

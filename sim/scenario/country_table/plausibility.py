@@ -7,10 +7,10 @@ from dataclasses import dataclass
 from functools import cached_property
 from statistics import median
 
+from sim.common.parsing.scalars import is_fraction_unit, is_percent_unit
+from sim.common.parsing.table_numbers import has_plus_sign
 from sim.evidence.loader import Evidence
 from sim.evidence.records import MeasurementUnit
-from sim.parsing.scalars import is_fraction_unit, is_percent_unit
-from sim.parsing.table_numbers import has_plus_sign
 from sim.scenario.country_table.cells import advise_on_relative_change, has_percent_sign
 from sim.scenario.country_table.columns import label_parameter_unit
 from sim.scenario.country_table.header import CellError, ParameterColumn

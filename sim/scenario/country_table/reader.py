@@ -8,12 +8,13 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import NamedTuple
 
+from sim.common.parsing.csv_reader import InputTable
+from sim.common.parsing.repeated_problems import group_repeated_problems
+from sim.common.parsing.table_layout import TableRow, format_cell_name
+from sim.common.parsing.table_numbers import has_plus_sign
+from sim.common.schema.parameter_names import to_display_parameter_name
 from sim.errors import InputError, InputProblem, SourceLocation
 from sim.evidence.records import CountryRecord
-from sim.parsing.csv_reader import InputTable
-from sim.parsing.repeated_problems import group_repeated_problems
-from sim.parsing.table_layout import TableRow, format_cell_name
-from sim.parsing.table_numbers import has_plus_sign
 from sim.scenario.country_table.cells import (
     EMPTY_CELLS,
     find_country_code,
@@ -34,7 +35,6 @@ from sim.scenario.country_table.header import (
 from sim.scenario.country_table.plausibility import EnteredNumber, UnitError
 from sim.scenario.country_table.values import CountryValue, collect_evidence_values, collect_scenario_values
 from sim.scenario.models import Scenario
-from sim.schema.parameter_names import to_display_parameter_name
 
 _RELATIVE_TOLERANCE = 1e-8  # a spreadsheet may save as few as nine digits
 _MIN_EDITION_MATCHES = 5  # fewer cells may equal the values of a past year by chance

@@ -8,6 +8,8 @@ from collections.abc import Sequence
 from datetime import datetime
 from typing import NamedTuple
 
+from sim.common.schema.parameter_names import to_display_parameter_name
+from sim.common.utils.csv_writer import escape_spreadsheet_formula
 from sim.scenario.country_table.columns import (
     STATUS_COLUMNS,
     describe_parameter,
@@ -16,8 +18,6 @@ from sim.scenario.country_table.columns import (
 )
 from sim.scenario.country_table.values import CHANGED, CountryValue, collect_scenario_values
 from sim.scenario.models import Scenario
-from sim.schema.parameter_names import to_display_parameter_name
-from sim.utils.csv_writer import escape_spreadsheet_formula
 
 _LABEL_COLUMNS = 2  # the code and the name stay in view when a workbook is scrolled
 _MIN_COLUMN_WIDTH = 13

@@ -9,12 +9,12 @@ from typing import Any
 
 import numpy as np
 
+from sim.common.schema.parameter_names import to_display_path
 from sim.evidence.records import SANCTIONING_POWER, Projections
 from sim.policy.base import path_to_parameter_name
 from sim.scenario.effective import EffectiveValues
 from sim.scenario.models import Scenario
 from sim.scenario.schedule import apply_policies_to_neutral_levers, build_time_grid
-from sim.schema.parameter_names import to_display_path
 
 
 @dataclass(frozen=True)

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Any
 
+from sim.common.schema.metadata import CURRENT_EDITION
 from sim.evidence.records import ALL_COUNTRIES, COORDINATES, country_pair_key
 from sim.evidence.region_builder import MAP_PARAMETERS
 from sim.evidence.retired import describe_deprecated_parameter
@@ -15,7 +16,6 @@ from sim.scenario.effective import is_range_entry
 from sim.scenario.ineffective.coefficients import NO_PACT, explain_ineffective_coefficient
 from sim.scenario.ineffective.context import IneffectiveSetting, IneffectiveSettingContext, format_no_effect_warning
 from sim.scenario.paths import resolve_setting_path_aliases
-from sim.schema.metadata import CURRENT_EDITION
 
 
 def find_ineffective_parameters(context: IneffectiveSettingContext) -> Iterator[IneffectiveSetting]:

@@ -1,1 +1,1 @@
-"""Forwards to `sim.web.explorer`."""
+"""Forwards to `sim.extras.web.explorer`."""

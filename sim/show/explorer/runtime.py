@@ -5,4 +5,4 @@ import sys
 
 if __name__ == "__main__":
     print("warning: this command is deprecated; use `python -m sim.web.explorer.runtime`", file=sys.stderr)
-    runpy.run_module("sim.web.explorer.runtime", run_name="__main__")
+    runpy.run_module("sim.extras.web.explorer.runtime", run_name="__main__")

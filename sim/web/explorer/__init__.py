@@ -1,1 +1,1 @@
-"""Build the interactive page as a single HTML file."""
+"""Forwards to `sim.extras.web.explorer`."""

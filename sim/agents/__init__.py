@@ -1,0 +1,1 @@
+"""The Mesa interface of the model: `Country`, the Mesa model, and the support for custom rules."""

@@ -1,0 +1,407 @@
+"""`Country`, the Mesa agent. Subclass it to give countries a different decision rule."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Mapping
+from typing import TYPE_CHECKING, Any, ClassVar, NoReturn
+
+import numpy as np
+from mesa.agent import Agent
+
+from sim.agents.agent_rng import AgentRandom, PerWorldRandomGenerator
+from sim.agents.assignments import (
+    FLASHPOINT_STATE,
+    STATE_LIMITS,
+    THEATRE_STATE,
+    explain_unassignable_attribute,
+    suggest_attribute_name,
+    validate_assigned_value,
+)
+from sim.agents.rule_warnings import warn_once_per_rule
+from sim.agents.world_array import WorldArray, unwrap_rule_result
+from sim.common.schema.parameter_names import to_stored_parameter_name
+from sim.evidence.loader import load_evidence
+from sim.model.compat import UNRESERVED_NAMES
+from sim.model.equations import Coefficients, Conditions, compute_utility_terms, total_utility
+from sim.model.inputs import list_country_parameter_names
+from sim.model.numerics import expit
+from sim.model.state import INITIAL_VALUES
+
+if TYPE_CHECKING:
+    from sim.model.batch import WorldBatch
+
+FIXED_COUNTRIES = (
+    "countries cannot be added or removed during a run; choose them with `include` or `add` in the scenario, "
+    "or assign `fallen = True` to have one conquered"
+)
+_ORDINARY_ATTRIBUTES = ("model", "unique_id", "pos", "index", "name", "worth", "step")
+_STATE_DTYPES = {"treaty": np.bool_, "fallen": np.bool_, "posture": np.intp}
+
+
+class rule_readable_property(property):  # noqa: N801 - used as a decorator, like `property`
+    """A property that a rule can read: a Python number in a single world, or an array with one value per world."""
+
+    def __init__(self, read: Callable[[Country], Any]) -> None:
+        name = "posture" if read.__name__ == "declared" else read.__name__
+
+        def get(country: Country) -> Any:
+            if name in STATE_LIMITS and name in country._assigned:
+                return country._read_assigned(name)
+            return country.model.to_rule_value(read(country))
+
+        super().__init__(get, doc=read.__doc__)
+
+
+class Country(Agent):  # type: ignore[misc]
+    """A country. Subclass it and override `choose`, `step`, or `see` and `weigh`.
+
+    Write a rule as for a single world. A rule that uses only element-wise NumPy operations is evaluated for many worlds
+    at once, which is faster and gives the same results. Assigning a parameter such as `hub_trust`, or a state variable
+    such as `treaty`, takes effect in the next step. `sim/model/RULES.md` has the details and examples.
+
+    Attributes:
+        index: the country's position in the model's arrays.
+        name: its three-letter code.
+        utility: the utility of every posture, % of GDP a year; shape (postures, worlds).
+        records: attributes to record every year as columns of the table `countries`, with a description of each.
+    """
+
+    records: ClassVar[Mapping[str, str]] = {}
+
+    def __init__(self, model: WorldBatch, index: int) -> None:
+        self._assigned: dict[str, Any] = {}
+        super().__init__(model)
+        self.index = index
+        self.name = model.inputs.evidence.countries[index]
+        self.unique_id = index + 1
+
+    # --- Methods to override --------------------------------------------------------------------------------------
+    def step(self) -> None:
+        """Act at the start of a year. The model calls this once a year; by default it does nothing."""
+        if not self.model.rule_context.is_active:
+            warn_once_per_rule(type(self), "Country.step() does nothing; call model.step() to simulate a year")
+
+    def see(self) -> Conditions:
+        """Return the conditions that the country perceives. Override it with `super().see().replace(...)`."""
+        batch = self._batch
+        conditions = batch.visible_conditions.select_countries([self.index], len(batch.inputs.evidence.countries))
+        view: Conditions = self.model.expose(conditions)
+        return view
+
+    def weigh(self, view: Conditions) -> Any:
+        """Return the utility of every posture, in % of GDP a year; shape (postures, worlds).
+
+        Args:
+            view: the conditions that `see` returned.
+        """
+        batch = self._batch
+        context = self.model.rule_context
+        coefficients = batch.coefficients
+        if context.worlds < batch.worlds:
+            selected = {name: self.model.select_worlds(values) for name, values in vars(coefficients).items()}
+            coefficients = Coefficients(**selected)
+        conditions = Conditions(**{name: unwrap_rule_result(value, context) for name, value in vars(view).items()})
+
+        utility = total_utility(compute_utility_terms(coefficients, conditions, batch.posture_table))
+        utility = np.broadcast_to(utility, (len(batch.postures), 1, context.worlds))[:, 0]
+        self.worth = self._copy_utility(utility)
+        return self.worth
+
+    def choose(self) -> Any:
+        """Return the posture to take, by name or by its index in `postures`. By default, what the model proposes.
+
+        The model calls this every year, and when a treaty or pact is on offer. If the posture is not available, the
+        country keeps its current one.
+        """
+        return self.model.to_rule_value(self.model.select_worlds(self._batch.proposed))
+
+    # --- Observable values ----------------------------------------------------------------------------------------
+    @rule_readable_property
+    def declared(self) -> Any:
+        """The country's current posture, as an index into `postures`."""
+        return self._row(self._batch.state.posture)
+
+    @rule_readable_property
+    def trust(self) -> Any:
+        """The believed probability that the hub would keep its promise in a serious challenge."""
+        return expit(self._row(self._batch.state.trust))
+
+    @rule_readable_property
+    def effort(self) -> Any:
+        """Defence effort, % of GDP."""
+        return self._row(self._batch.state.effort)
+
+    @rule_readable_property
+    def gdp(self) -> Any:
+        """Current output, billion US dollars."""
+        return self._row(self._batch.state.gdp)
+
+    @rule_readable_property
+    def alarm(self) -> Any:
+        """Alarm after crises, 0 to 1."""
+        return self._row(self._batch.state.alarm)
+
+    @rule_readable_property
+    def government(self) -> Any:
+        """The leaning of the government, from -1 (towards the challenger) to 1 (towards the hub)."""
+        return self._row(self._batch.state.government)
+
+    @rule_readable_property
+    def armed(self) -> Any:
+        """1 if the country has nuclear weapons, else 0."""
+        return self._row(self._batch.state.armed)
+
+    @rule_readable_property
+    def deterrence(self) -> Any:
+        """The probability that the country holds out in a serious challenge, including all help."""
+        return self._row(self._batch.deterrence)
+
+    @rule_readable_property
+    def exports_challenger(self) -> Any:
+        """Exports to the challenger, % of GDP."""
+        return self._condition("exports_challenger")
+
+    @rule_readable_property
+    def exports_hub(self) -> Any:
+        """Exports to the hub, % of GDP."""
+        return self._condition("exports_hub")
+
+    @rule_readable_property
+    def forces(self) -> Any:
+        """The country's own forces, billion US dollars a year."""
+        return self._condition("own_forces")
+
+    @rule_readable_property
+    def challenger_forces(self) -> Any:
+        """The challenger's forces that reach the country, billion US dollars a year."""
+        return self._condition("challenger_forces")
+
+    @rule_readable_property
+    def hub_forces(self) -> Any:
+        """The hub's forces that are available to the country if the hub intervenes, billion US dollars a year."""
+        return self._row(self._batch.hub_forces)
+
+    # --- Other countries and postures -----------------------------------------------------------------------------
+    @property
+    def neighbours(self) -> list[Country]:
+        """All other countries, the nearest first."""
+        countries = self.model.countries
+        return [countries[index] for index in self._batch.neighbour_indices[self.index]]
+
+    def distance(self, other: Country | str) -> float:
+        """Return the distance in kilometres to another country, given as an agent or by its code."""
+        evidence = self._batch.inputs.evidence
+        other_index = evidence.countries.index(getattr(other, "name", other))
+        return float(evidence.distance_km[self.index, other_index])
+
+    @property
+    def postures(self) -> tuple[str, ...]:
+        """The names of the postures, from the challenger's side to the hub's."""
+        return tuple(self._batch.posture_names)
+
+    def holds(self, posture: str) -> Any:
+        """Return whether the country currently holds a posture."""
+        return self.declared == self._batch.posture_index(posture)
+
+    def can(self, posture: str) -> Any:
+        """Return whether the country can take a posture now. Some need a treaty, or an invitation to a pact."""
+        batch = self._batch
+        return self.model.to_rule_value(self._row(batch.offered[batch.posture_index(posture)]))
+
+    # --- Random numbers -------------------------------------------------------------------------------------------
+    @property
+    def random(self) -> AgentRandom:
+        """A generator like Python's `random`. Each world has its own stream, which is the same in every scenario."""
+        context = self.model.rule_context
+        if ("random", self.name) not in context.scratch:
+            keys = self.model.stream_keys(self.name + context.stream)
+            context.scratch["random", self.name] = AgentRandom().start(keys, self.model.to_rule_value)
+        generator: AgentRandom = context.scratch["random", self.name]
+        return generator
+
+    @property
+    def rng(self) -> PerWorldRandomGenerator:
+        """A generator like NumPy's. Each world has its own stream, which is the same in every scenario."""
+        context = self.model.rule_context
+        if ("rng", self.name) not in context.scratch:
+            keys = self.model.stream_keys(self.name + context.stream)
+            context.scratch["rng", self.name] = PerWorldRandomGenerator(keys, context)
+        generator: PerWorldRandomGenerator = context.scratch["rng", self.name]
+        return generator
+
+    # --- Reading and assigning parameters and state ---------------------------------------------------------------
+    def get_parameter(self, name: str) -> Any:
+        """Return the value of one of the country's parameters.
+
+        Args:
+            name: the parameter's name, such as `trust_in_us`.
+        """
+        name = to_stored_parameter_name(name)
+        self._check_parameter(name)
+        if name in self._assigned:
+            return self._read_assigned(name)
+        return self.model.to_rule_value(self._row(self._batch.parameters.countries[name]))
+
+    def set_parameter(self, name: str, value: Any) -> None:
+        """Change a parameter from the next step on, as a `set_parameter` policy would.
+
+        Args:
+            name: the parameter's name, such as `trust_in_us`.
+            value: its new value.
+        """
+        name = to_stored_parameter_name(name)
+        self._check_parameter(name)
+        self._assign(name, value)
+
+    def __getattr__(self, name: str) -> Any:
+        """Return a parameter or a state variable."""
+        if name.startswith("_") or not self._is_initialised:
+            raise AttributeError(f"a country has no attribute '{name}'")
+        if to_stored_parameter_name(name) in self._parameter_names:
+            return self.get_parameter(name)
+        if name in self._assigned:
+            return self._read_assigned(name)
+        if name == "utility":  # not a property, so that a rule can use this name for an attribute of its own
+            return self.worth
+        if name == "barred":
+            return self.model.to_rule_value(self._row(self._batch.barred))
+
+        state = self._batch.state
+        if name in FLASHPOINT_STATE or name in UNRESERVED_NAMES or not hasattr(state, name):
+            raise AttributeError(f"a country has no attribute '{name}'")
+        values = getattr(state, name)
+        if not isinstance(values, np.ndarray):
+            return self.model.expose(values)
+        if name in THEATRE_STATE:
+            return self.model.to_rule_value(self.model.select_worlds(values))
+        return self.model.to_rule_value(self._row(values))
+
+    def __setattr__(self, name: str, value: Any) -> None:
+        """Assign a parameter or a state variable, or else store an ordinary attribute."""
+        if self._is_ordinary_attribute(name):
+            super().__setattr__(name, value)
+            return
+        in_rule = not self._is_initialised or self.model.rule_context.is_active
+        is_strict = (not in_rule and name not in UNRESERVED_NAMES) or hasattr(Country, name)
+        parameter_names = self._parameter_names
+        limits = self._batch.limits if self._is_initialised else {}
+
+        stored_name = to_stored_parameter_name(name)
+        problem = explain_unassignable_attribute(name, vars(self).get("name", "CODE"), parameter_names, limits)
+        if problem is None and (stored_name in parameter_names or name in STATE_LIMITS or name == "declared"):
+            is_posture = name in ("posture", "declared")
+            is_number = isinstance(value, int | float | np.generic | np.ndarray | WorldArray)
+            if self._is_initialised and (is_number or is_posture or is_strict):
+                self._assign("posture" if is_posture else stored_name, value)
+                return
+            problem = f"`{name}` must be assigned a number, after super().__init__()"
+        elif problem is None and (intended := suggest_attribute_name(name, parameter_names)):
+            problem = f"a country has no `{name}`; did you mean `{intended}`? To add it, declare it in a subclass"
+
+        if problem is not None:
+            if is_strict:
+                raise AttributeError(problem)
+            # A rule may use these names for attributes of its own, but that is often a mistake.
+            warn_once_per_rule(
+                type(self), f"{type(self).__name__} assigns `{name}`, which the model does not read: {problem}"
+            )
+        super().__setattr__(name, value)
+
+    def _is_ordinary_attribute(self, name: str) -> bool:
+        """Return whether assigning to a name stores the value on the agent without further checks."""
+        if name.startswith("_") or name in _ORDINARY_ATTRIBUTES or name in vars(self):
+            return True
+        # A subclass may declare the name itself.
+        missing = object()
+        return getattr(type(self), name, missing) is not getattr(Country, name, missing)
+
+    def _assign(self, name: str, value: Any) -> None:
+        """Validate a value and hold it until the next step."""
+        batch = self._batch
+        context = self.model.rule_context
+        value = unwrap_rule_result(value, context)
+        if name == "posture":
+            value = batch.parse_postures(value, context.worlds)
+            self._check_posture(value)
+        validate_assigned_value(name, value, batch.limits)
+        if np.size(value) not in (1, context.worlds):
+            raise ValueError(f"{name} must be a single number, not an array of shape {np.shape(value)}")
+        self._assigned[name] = np.array(value, _STATE_DTYPES.get(name, np.float64)).reshape(-1)
+        if name in INITIAL_VALUES:
+            self._assigned[INITIAL_VALUES[name]] = self._assigned[name]
+
+    def _check_posture(self, postures: Any) -> None:
+        state = self._batch.state
+        evidence = self._batch.inputs.evidence
+        if not hasattr(state, "posture"):  # the agent is still being created
+            return
+        changed = postures != self._row(state.posture)
+        if (changed & (postures == evidence.member)).any():
+            raise ValueError("a country cannot be assigned to the pact; use a `formal_pact` policy in the scenario")
+        has_treaty = self._assigned.get("treaty", self._row(state.treaty))
+        if (changed & (np.array(evidence.needs)[postures] == "treaty") & ~has_treaty).any():
+            raise ValueError(f"{self.name} has no treaty; assign `treaty = True` first")
+
+    def _check_parameter(self, name: str) -> None:
+        names = self._parameter_names
+        if name not in names:
+            raise ValueError(f"a country has no parameter '{name}'; the parameters are {', '.join(names)}")
+
+    # --- Access to the model's arrays -----------------------------------------------------------------------------
+    @property
+    def _is_initialised(self) -> bool:
+        return "index" in vars(self)
+
+    @property
+    def _batch(self) -> Any:
+        """The model with the data of all worlds; `self.model` may be a view of it."""
+        return self.model._batch
+
+    @property
+    def _parameter_names(self) -> Collection[str]:
+        if not self._is_initialised:
+            return list_country_parameter_names(load_evidence())
+        names: Collection[str] = self._batch.parameters.countries.keys()
+        return names
+
+    def _row(self, values: Any) -> Any:
+        """Return this country's row of an array of the batch, for the worlds of `self.model`."""
+        return self.model.select_worlds(values[self.index])
+
+    def _condition(self, name: str) -> Any:
+        """Return this country's row of a field of the model's conditions."""
+        batch = self._batch
+        return self._row(np.broadcast_to(getattr(batch.conditions, name), batch.state.posture.shape))
+
+    def _read_assigned(self, name: str) -> Any:
+        """Return a pending assignment as the rule sees it."""
+        return self.model.to_rule_value(np.broadcast_to(self._assigned[name], self.model.rule_context.worlds))
+
+    def _copy_utility(self, utility: Any) -> Any:
+        if self.model.rule_context.is_single_world:
+            return utility.copy()
+        return self.model.to_rule_value(utility)
+
+    # --- Mesa features that are not supported ---------------------------------------------------------------------
+    def remove(self) -> NoReturn:
+        """Raise `NotImplementedError`, because the countries of a run are fixed."""
+        raise NotImplementedError(FIXED_COUNTRIES)
+
+    @classmethod
+    def create_agents(cls, *args: Any, **kwargs: Any) -> NoReturn:
+        """Raise `NotImplementedError`, because the countries of a run are fixed."""
+        raise NotImplementedError(FIXED_COUNTRIES)
+
+    # --- Compatibility --------------------------------------------------------------------------------------------
+    @property
+    def worth(self) -> Any:
+        """Alias of `utility`. A `weigh` method may assign it instead of returning the utilities."""
+        scratch = self.model.rule_context.scratch
+        if ("utility", self.name) not in scratch:
+            utility = self.model.select_worlds(self._batch.utility[:, self.index])
+            scratch["utility", self.name] = self._copy_utility(utility)
+        return scratch["utility", self.name]
+
+    @worth.setter
+    def worth(self, utility: Any) -> None:
+        self.model.rule_context.scratch["utility", self.name] = utility

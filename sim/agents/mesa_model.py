@@ -1,0 +1,406 @@
+"""`MesaBatchModel`: a batch of worlds as a Mesa model whose agents are the countries."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from functools import cached_property
+from typing import Any, NoReturn
+
+import numpy as np
+from mesa.model import Model
+from numpy.typing import NDArray
+
+from sim.agents.agent_rng import AgentRandom, PerWorldRandomGenerator
+from sim.agents.agent_state import AgentAttributeSnapshot
+from sim.agents.assignments import (
+    STATE_LIMITS,
+    Limits,
+    ParametersAssignedToAgents,
+    is_state_variable_fixed_by_policy,
+    write_country_state_variable,
+)
+from sim.agents.country import FIXED_COUNTRIES, Country
+from sim.agents.custom_rules import (
+    BARRED,
+    get_custom_rule_columns,
+    list_ignored_class_attribute_warnings,
+    overrides_method,
+    rule_needs_numpy_values,
+)
+from sim.agents.rule_context import RuleExecutionState
+from sim.agents.rule_warnings import warn_once_per_rule
+from sim.agents.scalar_view import BatchView, SingleWorldView
+from sim.agents.world_array import unwrap_rule_result
+from sim.errors import suggest_similar_name
+from sim.model.base_year import calibrate_base_year
+from sim.model.batch_model import BatchModel
+from sim.model.draws import RandomDraws, StreamKeys
+from sim.model.equations import Conditions
+from sim.model.inputs import ScenarioArrays, ValuesByName
+from sim.model.mechanisms.offers import available_or_offered_postures, mask_postures_open_without_offer
+from sim.model.numerics import Flags, Floats, Ints, select_by_posture
+from sim.model.parameters import ParameterValues
+from sim.model.recorder import ALL_COLUMNS, RecordedColumns
+from sim.model.subset import Subset
+from sim.model.world_policies import WorldPolicies
+
+
+class MesaBatchModel(BatchModel, Model):  # type: ignore[misc]
+    """A batch of worlds with a Mesa interface, in which a custom rule can replace the countries' behaviour.
+
+    The phases compute all countries and worlds at once with NumPy. Agents are called only for the methods that the
+    rule overrides.
+
+    Attributes:
+        rule: the `Country` class that decides for the countries.
+        countries: the model's Mesa agents, in the order of the arrays.
+        views: the objects that the rule's agents have as `self.model`: this model, one view of all worlds, or one view
+            for each world.
+        is_single_world: whether the model has one world, whose values the agents see as Python numbers.
+        has_custom_utility: whether the rule overrides `see` or `weigh`.
+        limits: the allowed range of each country parameter.
+        visible_conditions: the conditions that `Country.see` returns.
+        proposed: the posture that the model proposes to the country that is being asked; shape (worlds,).
+        barred: the unavailable posture that the rule chose last, or -1; shape (countries, worlds).
+    """
+
+    visible_conditions: Conditions
+    proposed: Ints
+
+    def __init__(
+        self,
+        inputs: ScenarioArrays,
+        draws: RandomDraws,
+        parameters: ParameterValues,
+        *,
+        overrides: ValuesByName | None = None,
+        policies: WorldPolicies | None = None,
+        agent: type[Country] = Country,
+        single_world: bool = False,
+        world_by_world: bool = False,
+        limits: Limits | None = None,
+        columns: RecordedColumns = ALL_COLUMNS,
+    ) -> None:
+        """Create the agents, calibrate the base year and set up the scenario's initial state.
+
+        Args:
+            inputs: the scenario and its evidence.
+            draws: the random numbers of the worlds.
+            parameters: the parameter values sampled for the worlds.
+            overrides: values to set in addition to the scenario's own, by full name.
+            policies: the policies of each world if they differ; by default those of the scenario.
+            agent: the rule.
+            single_world: whether the batch has one world, whose values the agents should see as Python numbers.
+            world_by_world: whether to call the rule separately for each world.
+            limits: the allowed range of each country parameter, for assignments.
+            columns: the columns to record.
+        """
+        self.mesa_seeds = draws.stream_keys("agent order", 0)
+        Model.__init__(self, rng=int(self.mesa_seeds[0]))
+        BatchModel.__init__(self, inputs, draws, parameters)
+        self.is_single_world = single_world
+        self.limits = limits or {}
+        self.countries: list[Any] = []
+        self._stream_keys: dict[tuple[str, int], StreamKeys] = {}
+        self._offered: Flags | None = None
+        self._assigned_parameters = ParametersAssignedToAgents()
+
+        scenario_parameters = self.compute_scenario_parameters(overrides)
+        self._create_agents(agent, scenario_parameters, world_by_world=world_by_world)
+        calibrate_base_year(self)
+        self.initialise_scenario(scenario_parameters, policies, columns, tuple(get_custom_rule_columns(agent)))
+
+    # --- Running --------------------------------------------------------------------------------------------------
+    def begin_step(self) -> None:
+        """Restart the model's random streams, step the agents and apply the values that were assigned to them."""
+        keys = self.stream_keys("model")
+        self.random = AgentRandom().start(keys, self.to_rule_value)
+        self.rng = PerWorldRandomGenerator(keys, self.rule_context)
+        self.rule_context.scratch.clear()
+        if self.t > 0:
+            if overrides_method(self.rule, "step"):
+                self._step_agents()
+            self._apply_assignments()
+        if self.is_single_world:
+            self.clear_caches()  # users can reach this model's parameters and evidence, and modify them in place
+
+    def record_step(self) -> None:
+        """Store the results of a step, including the values that the rule lists in `records`."""
+        rule_values = {name: self._read_recorded(name) for name in self.record.rule_columns}
+        self.record.write(self, rule_values)
+        self.rule_context.scratch.clear()
+
+    def _read_recorded(self, name: str) -> Floats:
+        """Return a value that the rule lists in `records`; shape (countries, worlds)."""
+        if name == BARRED and self.has_custom_choice:
+            return self.barred.astype(float)
+
+        def read(country: Country) -> Any:
+            if not hasattr(type(country), name) and not hasattr(country, name):
+                advice = f"give it an initial value, such as `{name} = 0.0` in class {self.rule.__qualname__}"
+                raise AttributeError(f"'{name}' is listed in `records` but has no value yet; {advice}")
+            return unwrap_rule_result(getattr(country, name), country.model.rule_context)
+
+        values = np.empty(self.barred.shape)
+        for position, view in enumerate(self.views):
+            for country in view.countries:
+                values[country.index, self._worlds_of_view(position)] = view.rule_context.call(read, country)
+        return values
+
+    # --- Agents ---------------------------------------------------------------------------------------------------
+    def _create_agents(self, rule: type[Country], parameters: ParameterValues, *, world_by_world: bool) -> None:
+        """Create the countries. In a batch, a rule's agents get views of the model that keep the worlds separate."""
+        country_count = len(self.inputs.evidence.countries)
+        use_arrays = rule_needs_numpy_values(rule)
+        self.rule = rule
+        self.rule_context = RuleExecutionState(self.worlds, is_single_world=self.is_single_world, use_arrays=use_arrays)
+        self.barred: Ints = np.full((country_count, self.worlds), -1)
+        for warning in list_ignored_class_attribute_warnings(rule, self.parameters.countries):
+            warn_once_per_rule(rule, warning)
+
+        self.parameters = parameters  # a rule's __init__ reads the scenario's parameters
+        agent_class = rule if self.is_single_world else Country
+        self.countries = [self.rule_context.run(agent_class, self, index) for index in range(country_count)]
+        self.views: list[Any]
+        if agent_class is rule:
+            self.views = [self]
+        elif world_by_world:
+            self.views = [SingleWorldView(self, world, rule, use_arrays=use_arrays) for world in range(self.worlds)]
+        else:
+            self.views = [BatchView(self, rule)]
+        self.parameters = self.base_parameters
+
+        self.has_custom_utility = overrides_method(rule, "see", "weigh")
+        self.has_custom_choice = overrides_method(rule, "choose")
+
+    def register_agent(self, agent: Any) -> None:
+        """Register a country while the model is being created; later, raise `NotImplementedError`."""
+        if self.countries:
+            raise NotImplementedError(FIXED_COUNTRIES)
+        super().register_agent(agent)
+
+    def deregister_agent(self, agent: Any) -> NoReturn:
+        """Raise `NotImplementedError`, because the countries of a run are fixed."""
+        raise NotImplementedError(FIXED_COUNTRIES)
+
+    @cached_property
+    def neighbour_indices(self) -> list[list[int]]:
+        """For each country, the indices of all others, the nearest first."""
+        neighbours = np.argsort(self.inputs.evidence.distance_km, kind="stable").tolist()
+        for index, by_distance in enumerate(neighbours):
+            by_distance.remove(index)
+        return list(neighbours)
+
+    def _worlds_of_view(self, position: int) -> slice:
+        """Return the worlds that the view at a position covers."""
+        return slice(None) if len(self.views) == 1 else slice(position, position + 1)
+
+    def _save_agent_state(self) -> AgentAttributeSnapshot | None:
+        """Save the agents' attributes if one set of agents stands for all worlds."""
+        return AgentAttributeSnapshot(self.views[0]) if isinstance(self.views[0], BatchView) else None
+
+    # --- Rules that override `step` or assign values --------------------------------------------------------------
+    def step_agent(self, country: Country) -> None:
+        """Call the rule's `step()` for one country."""
+        country.model.rule_context.call(self.rule.step, country, stream=" step")
+
+    def _step_agents(self) -> None:
+        self.visible_conditions = self.conditions
+        self._offered = self.offered
+        for index, postures in enumerate(self.state.posture):
+            self.proposed = postures
+            for view in self.views:
+                self.step_agent(view.countries[index])
+        self._offered = None
+
+    def _collect_assignments(self) -> dict[tuple[str, int], Floats]:
+        """Take the pending assignments from all agents, by name and country index; NaN in worlds without one."""
+        assignments: dict[tuple[str, int], Floats] = {}
+        for position, view in enumerate(self.views):
+            for country in view.countries:
+                while country._assigned:
+                    name, value = country._assigned.popitem()
+                    if (name, country.index) not in assignments:
+                        assignments[name, country.index] = np.full(self.worlds, np.nan)
+                    assignments[name, country.index][self._worlds_of_view(position)] = value
+        return assignments
+
+    def _apply_assignments(self) -> None:
+        """Move the values that were assigned to agents into the model."""
+        for (name, index), values in self._collect_assignments().items():
+            if name not in STATE_LIMITS:
+                self._assigned_parameters.add(name, index, values, self.t)
+                continue
+            write_country_state_variable(self, name, index, values)
+            if is_state_variable_fixed_by_policy(self, name, index):
+                code = self.inputs.evidence.countries[index]
+                warn_once_per_rule(
+                    self.rule, f"a policy of the scenario also sets `{name}` for {code}, and takes precedence"
+                )
+
+    def apply_assigned_parameters(self) -> None:
+        """Apply the parameter values that were assigned to agents, on top of those that policies set."""
+        self._assigned_parameters.apply(self)
+
+    # --- Rules that override `see` or `weigh` ---------------------------------------------------------------------
+    def update_utilities(self, conditions: Conditions, changed: Subset | None = None) -> None:
+        """Adopt new conditions and compute the utility of every posture, using the rule's own if it has any."""
+        super().update_utilities(conditions, changed)
+
+        # A rule may read state that has moved on, so the other worlds must keep the utilities that they have.
+        worlds = slice(None) if changed is None or changed.worlds is None else changed.worlds
+        for index, utilities in enumerate(self._compute_custom_utilities(conditions)):
+            self.utility[:, index, worlds] = np.broadcast_to(utilities, (len(utilities), self.worlds))[:, worlds]
+
+    def compute_utility(self, conditions: Conditions, posture: Ints | int, countries: Ints | None = None) -> Floats:
+        """Compute the utility of one posture per country and world, using the rule's own utilities if it has any."""
+        utility = super().compute_utility(conditions, posture, countries)
+        postures = np.broadcast_to(posture, utility.shape)
+        for index, utilities in enumerate(self._compute_custom_utilities(conditions)):
+            utility[index] = select_by_posture(utilities[:, None], postures[index : index + 1])[0]
+        return utility
+
+    def _compute_custom_utilities(self, conditions: Conditions) -> list[Floats]:
+        """Return the rule's utilities for each country, of shape (postures, worlds); none if it has no own ones."""
+        self.visible_conditions = conditions
+        if not self.has_custom_utility:
+            return []
+        (view,) = self.views
+
+        def weigh(country: Country) -> Floats:
+            utilities = country.weigh(country.see())
+            if utilities is None:
+                utilities = country.worth
+            utilities = unwrap_rule_result(utilities, view.rule_context)
+            return np.asarray(utilities, dtype=np.float64).reshape(len(self.postures), -1)
+
+        # How often postures are weighed depends on the whole batch, so a rule must not remember anything here.
+        agent_state = self._save_agent_state()
+        by_country = [view.rule_context.call(weigh, country) for country in view.countries]
+        if agent_state:
+            agent_state.check_unchanged()
+        return by_country
+
+    # --- Rules that override `choose` -----------------------------------------------------------------------------
+    @property
+    def offered(self) -> Flags:
+        """The postures that each country can take, including those on offer; shape (postures, countries, worlds)."""
+        if self._offered is not None:
+            return self._offered
+        return available_or_offered_postures(self)
+
+    def ask_countries(self, proposed: Ints, asked: Flags) -> Ints:
+        """Return the postures that the `asked` countries choose, given those that the model proposes."""
+        if not self.has_custom_choice or not asked.any():
+            return proposed
+        self._offered = self.offered  # cached while the countries are being asked
+        self.visible_conditions = self.conditions
+        asked_worlds = np.asarray(asked.any(0))
+        view_positions = np.flatnonzero(asked_worlds).tolist() if len(self.views) > 1 else [0]
+
+        agent_state = self._save_agent_state()
+        chosen = proposed.copy()
+        for index in range(len(self.countries)):
+            self.proposed = proposed[index].copy()
+            for position in view_positions:
+                view = self.views[position]
+                answer = view.rule_context.call(self._choose, view.countries[index])
+                chosen[index, self._worlds_of_view(position)] = answer
+        if agent_state:
+            agent_state.keep_changes_in(asked_worlds)
+        self._offered = None
+        return np.where(asked, chosen, proposed)
+
+    def _choose(self, country: Country) -> Ints | int:
+        context = country.model.rule_context
+        return self.parse_postures(unwrap_rule_result(country.choose(), context), context.worlds)
+
+    def parse_postures(self, chosen: Any, worlds: int) -> Ints | int:
+        """Convert postures given by name or by index to indices: one for all worlds, or one for each."""
+        if chosen is None:
+            raise ValueError("the rule returned no posture; end it with a `return` statement")
+        if isinstance(chosen, np.ndarray | np.generic) and chosen.size == 1:
+            chosen = chosen.item()
+        if type(chosen) is str:
+            chosen = self._parse_posture_text(chosen)
+        if type(chosen) is int and 0 <= chosen < len(self.postures):
+            return chosen
+
+        postures = np.asarray(chosen)
+        if postures.dtype.kind in "UO":
+            texts, positions = np.unique(postures.astype(str), return_inverse=True)
+            indices = np.array([self._parse_posture_text(text) for text in texts.tolist()])
+            postures = indices[positions].reshape(postures.shape)
+        if postures.size not in (1, worlds):
+            raise ValueError(f"the rule returned postures of shape {postures.shape}; return a single posture")
+        is_invalid = (postures != postures.astype(np.intp)) | (postures < 0) | (postures >= len(self.postures))
+        if is_invalid.any():
+            names = ", ".join(self.posture_names)
+            raise ValueError(f"there is no posture {postures.reshape(-1)[0]}; the postures are {names}")
+        return np.broadcast_to(postures.reshape(-1), (worlds,)).astype(np.intp)
+
+    def _parse_posture_text(self, text: str) -> int:
+        # `np.where` converts indices to text when its other argument is a name.
+        return int(text) if text.isdigit() else self.posture_index(text)
+
+    def posture_index(self, name: str) -> int:
+        """Return the index of a posture, or raise `ValueError` if the scenario has none of that name."""
+        if name not in self.posture_names:
+            suggestion = suggest_similar_name(name, self.posture_names)
+            hint = f"; did you mean {suggestion}?" if suggestion else ""
+            raise ValueError(f"there is no posture '{name}'{hint}")
+        return self.posture_names.index(name)
+
+    def reject_unavailable(self, chosen: Ints, may_choose: Flags) -> Ints:
+        """Return the chosen postures, with the current posture in place of any that is not available."""
+        current = self.state.posture
+        is_available = np.take_along_axis(mask_postures_open_without_offer(self), chosen[None], 0)[0]
+        is_offered = np.take_along_axis(self.offered, chosen[None], 0)[0]
+        rejected = may_choose & (chosen != current) & ~is_available
+
+        # Asking for a posture that is on offer is not reported: it is taken by signing, in an earlier phase.
+        self.barred[:] = np.where(rejected & ~is_offered, chosen, -1)
+        return np.where(rejected, current, chosen)
+
+    def find_signatories(
+        self,
+        compute_gain: Callable[[Flags], Floats],
+        group: Flags,
+        may_leave: Flags,
+        keep_viable: Callable[[Flags], Flags],
+    ) -> Flags:
+        """Return the countries that sign the pact. A rule that overrides `choose` has the last word."""
+        signatories = super().find_signatories(compute_gain, group, may_leave, keep_viable)
+        if not self.has_custom_choice:
+            return signatories
+        member = self.inputs.evidence.member
+        proposed = np.where(signatories & may_leave, member, self.state.posture)
+        wants_to_sign = self.ask_countries(proposed, may_leave) == member
+        group = np.where(may_leave, wants_to_sign, group)
+        return group & keep_viable(group)
+
+    # --- The interface that `Country` uses, which the views implement too -----------------------------------------
+    @property
+    def _batch(self) -> MesaBatchModel:
+        return self
+
+    def to_rule_value(self, values: Any) -> Any:
+        """Convert an array over worlds to the form in which the agents see it."""
+        if not self.is_single_world:
+            return values
+        context = self.rule_context
+        return values.copy() if context.is_active and context.use_arrays else values.item()
+
+    def select_worlds(self, values: NDArray[Any]) -> NDArray[Any]:
+        """Return the values of this model's worlds, which are all of them. A view returns fewer."""
+        return values
+
+    def expose(self, value: Any) -> Any:
+        """Return a part of the model as its own agents see it, which is unchanged. A view restricts it."""
+        return value
+
+    def stream_keys(self, name: str) -> StreamKeys:
+        """Return the keys of a rule's random stream in the current step."""
+        if (name, self.t) not in self._stream_keys:
+            self._stream_keys[name, self.t] = self.draws.stream_keys(name, self.t)
+        return self._stream_keys[name, self.t]

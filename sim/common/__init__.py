@@ -1,0 +1,1 @@
+"""What all other packages build on: declarations, parsers, storage and utilities."""

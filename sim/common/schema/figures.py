@@ -1,0 +1,171 @@
+"""Declarations of the figures for simulations and sweeps.
+
+A question package declares its own figures in its `QuestionSpec`; see `sim.common.schema.registry`.
+"""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from pkgutil import resolve_name
+from typing import Literal
+
+
+@dataclass(frozen=True, slots=True)
+class FigureSpec:
+    """Declaration of a figure that a study can have.
+
+    Attributes:
+        name: Unique name without hyphens. The figure's file names start with it.
+        function: Reference to the drawing function, as `module:function`. It takes the study's results and returns
+            Matplotlib figures by file stem, or an empty dictionary if the figure does not apply to the study.
+        caption: What the figure shows, as a lower-case phrase.
+        kinds: Kinds of study that have the figure. If empty, every kind that declares no figures of its own.
+        supplementary: Whether the figure is left out when the study is created. `pactsim plot` draws it, and reports
+            show it at the end.
+        page: For a figure that a question adds to an existing study, the Markdown file that it belongs to.
+        table: Table that reports show as the text alternative, if the figure's labels do not provide one.
+        selectors: What users can select for the figure. The drawing function takes each as a keyword argument, which
+            is passed only if the user chose a value: `countries` is a tuple of codes, and `outcome` is a name.
+        absence: For a figure that is left out when it would show only noise, a reference to a function that takes
+            the study's results and says why there is no figure.
+    """
+
+    name: str
+    function: str
+    caption: str
+    kinds: tuple[str, ...] = ()
+    supplementary: bool = False
+    page: str = ""
+    table: str = ""
+    selectors: tuple[Literal["countries", "outcome"], ...] = ()
+    absence: str = ""
+
+    def explain_absence(self, results: object) -> str:
+        """Say why the figure was left out of a study's results. Empty if the study simply has no data for it."""
+        return str(resolve_name(self.absence)(results)) if self.absence else ""
+
+
+CORE_FIGURES = (
+    FigureSpec(
+        "alignment",
+        "sim.output.plotting.figures.alignment:plot_alignment_over_time",
+        "each country's alignment over time",
+        selectors=("countries", "outcome"),
+    ),
+    FigureSpec(
+        "votes",
+        "sim.output.plotting.figures.pact:plot_pact_signing_utility",
+        "who is willing to sign a pact on offer, and why others refuse",
+    ),
+    FigureSpec(
+        "pact",
+        "sim.output.plotting.figures.pact:plot_pact_probability_over_time",
+        "the share of runs with a pact in force, over time",
+    ),
+    FigureSpec(
+        "sides",
+        "sim.output.plotting.figures.comparison:plot_final_posture_shares",
+        "each country's posture in the last year",
+        selectors=("countries",),
+    ),
+    FigureSpec(
+        "postures",
+        "sim.output.plotting.figures.comparison:plot_posture_shares_over_time",
+        "postures over time, where they change most",
+        supplementary=True,
+        selectors=("countries",),
+    ),
+    FigureSpec(
+        "network",
+        "sim.output.plotting.figures.network:plot_alliance_network",
+        "the alliance network in the last year: treaties, partnerships and the pact",
+        selectors=("countries",),
+    ),
+    FigureSpec(
+        "map",
+        "sim.output.plotting.figures.maps:plot_alignment_map",
+        "each country's most common posture or, in a comparison, who moves towards whom, on a map",
+        supplementary=True,
+    ),
+    FigureSpec(
+        "flashpoints",
+        "sim.output.plotting.figures.flashpoints:plot_crises_by_flashpoint",
+        "crises at each flashpoint, by severity",
+    ),
+    FigureSpec(
+        "timeline",
+        "sim.output.plotting.figures.timeline:plot_scenario_timelines",
+        "what happens in a scenario, and what changes by it, year by year",
+        supplementary=True,
+    ),
+    FigureSpec(
+        "assumptions",
+        "sim.output.plotting.figures.assumptions:plot_key_assumptions",
+        "the assumptions on which the headline depends most",
+    ),
+    FigureSpec(
+        "disputed",
+        "sim.output.plotting.figures.disputed:plot_results_by_disputed_parameter",
+        "the main result by the disputed parameters that significantly affect it",
+        absence="sim.output.plotting.figures.disputed:explain_missing_disputed_figure",
+    ),
+    FigureSpec(
+        "choice",
+        "sim.output.plotting.figures.choice:plot_posture_utility_gaps",
+        "the utility terms for and against the most common posture",
+        kinds=("explain",),
+    ),
+    FigureSpec(
+        "drift",
+        "sim.output.plotting.figures.drift:plot_drift_causes",
+        "why the country's alignment differs from its posture's usual value",
+        kinds=("explain",),
+    ),
+    FigureSpec(
+        "differences",
+        "sim.output.plotting.figures.sweep_differences:plot_sweep_differences",
+        "where on a grid a scenario beats the first",
+        kinds=("sweep",),
+    ),
+    FigureSpec(
+        "heatmap",
+        "sim.output.plotting.figures.sweep_heatmaps:plot_main_sweep_heatmap",
+        "one outcome over a grid of two dimensions",
+        kinds=("sweep",),
+        selectors=("outcome", "countries"),
+    ),
+    FigureSpec(
+        "response",
+        "sim.output.plotting.figures.sweeps:plot_main_response_curves",
+        "one outcome along at most two dimensions",
+        kinds=("sweep",),
+        selectors=("outcome", "countries"),
+    ),
+    FigureSpec(
+        "heatmaps",
+        "sim.output.plotting.figures.sweep_heatmaps:plot_extra_sweep_heatmaps",
+        "up to three other outcomes over that grid",
+        kinds=("sweep",),
+        supplementary=True,
+    ),
+    FigureSpec(
+        "responses",
+        "sim.output.plotting.figures.sweeps:plot_extra_response_curves",
+        "up to six further curves of outcomes along dimensions",
+        kinds=("sweep",),
+        supplementary=True,
+    ),
+    FigureSpec(
+        "effects",
+        "sim.output.plotting.figures.sweeps:plot_largest_sweep_effects",
+        "the largest effects of dimensions on up to four outcomes",
+        kinds=("sweep",),
+        supplementary=True,
+    ),
+)
+"""The built-in figures, in the order in which they are presented."""
+
+
+def figure_caption(name: str) -> str:
+    """Return the caption of a built-in figure."""
+    return next(figure.caption for figure in CORE_FIGURES if figure.name == name)

@@ -1,0 +1,238 @@
+"""The manifest of a study (manifest.json), which records everything needed to reproduce it."""
+
+from __future__ import annotations
+
+import hashlib
+import json
+from collections.abc import Mapping
+from string import ascii_uppercase
+from typing import Annotated, Any, Literal
+
+from pydantic import Field, SerializerFunctionWrapHandler, model_serializer
+
+from sim.common.schema.metadata import ManifestBaseModel, StudyReferenceData
+from sim.common.schema.migrations import FORMAT_VERSION
+from sim.common.utils.local_paths import make_paths_relative
+
+MODEL_VERSION = 4
+"""Version of the model, stored as `law`. Increase it when the same scenario, evidence and seed give new results."""
+
+SEAL_KEY = "seal"
+"""Key in manifest.json that holds the SHA-256 of all other entries."""
+
+ChangeMode = Literal["what_if", "recalibrated"]
+"""Whether a change to the evidence applies after the base year is calibrated, or is part of that calibration."""
+
+TableFormat = Literal["parquet", "csv"]
+EngineName = Literal["ensemble", "mesa"]
+
+
+class ManifestTableEntry(ManifestBaseModel):
+    """Manifest entry for one stored table.
+
+    Attributes:
+        file: Path relative to the study folder.
+        size: File size in bytes. None in studies of format 1.
+        rows: Number of rows.
+        sha256: Checksum of the file.
+    """
+
+    file: str
+    size: int | None = None
+    rows: Annotated[int, Field(ge=0)]
+    sha256: Annotated[str, Field(pattern="^[0-9a-f]{64}$")]
+
+
+class ManifestPluginEntry(ManifestBaseModel):
+    """Manifest entry for a Python file that was passed to `--levers`.
+
+    Attributes:
+        file: Path as the user gave it.
+        sha256: Checksum of the file.
+        types: Names of the policy types and outcomes that it defines.
+    """
+
+    file: str
+    sha256: Annotated[str, Field(pattern="^[0-9a-f]{64}$")]
+    types: tuple[str, ...]
+
+
+class ValueChange(ManifestBaseModel):
+    """The lowest, central and highest value that runs take before and after an override."""
+
+    before: tuple[float, float, float]
+    after: tuple[float, float, float]
+
+
+class OverrideEffect(ManifestBaseModel):
+    """What an override changed in the simulation, which can differ from the value that was written.
+
+    Attributes:
+        values: The change of a parameter, or of the tariff paid, by country. The key of a coefficient is empty.
+        left_out: The countries that the override names but does not reach, because they have a value of their own.
+        remarks: Conditions under which the new values do not hold, such as an exemption from a tariff.
+    """
+
+    values: dict[str, ValueChange]
+    left_out: tuple[str, ...] = ()
+    remarks: tuple[str, ...] = ()
+
+
+class ManifestOverrideEntry(ManifestBaseModel):
+    """Manifest entry for a scenario setting that was overridden, for example with `--set`.
+
+    Attributes:
+        path: Dotted path of the setting.
+        before: Previous value, or None if it was not set.
+        after: New value. After a relative change, this is the new central value.
+        effect: The values simulated; None for other settings than parameters and tariffs, and before version 0.4.2.
+    """
+
+    path: str
+    before: Any = None
+    after: Any
+    effect: OverrideEffect | None = None
+
+    @model_serializer(mode="wrap")
+    def _omit_missing_effect(self, serialize: SerializerFunctionWrapHandler) -> dict[str, Any]:
+        return {key: value for key, value in serialize(self).items() if key != "effect" or value is not None}
+
+
+class ParentStudyLink(ManifestBaseModel):
+    """Manifest entry that links a study to the one it was derived from.
+
+    Attributes:
+        study: Name of the original study.
+        changes: Differences from the original, by scenario.
+    """
+
+    study: str
+    changes: dict[str, tuple[ManifestOverrideEntry, ...]]
+
+
+class Manifest(ManifestBaseModel):
+    """The inputs, software versions and stored tables of a study.
+
+    Attributes:
+        format_version: Version of the storage format; see `sim.common.schema.migrations`.
+        study: Name of the study folder.
+        kind: Command that made the study.
+        version: Version of Pactsim.
+        law: Version of the model; see `MODEL_VERSION`.
+        commit: Git commit of the program, with `-dirty` if it had changes. None outside a checkout.
+        python: Version of Python.
+        packages: Versions of the packages that can affect the results.
+        created: Creation time in UTC, in ISO 8601 format.
+        wall_seconds: Time from the start of the command until the tables were written.
+        command: Command-line arguments.
+        scenarios: Resolved scenarios by name, starting with the baseline. Empty if a network was read from files.
+        overrides: Settings that differ from the scenario files, by scenario. `scenarios` already includes them.
+        modes: Changes to the evidence, under `what_if` and `recalibrated`. Empty before version 0.3.0.
+        replaced_ranges: The parameters that a scenario file or a sweep fixes, instead of drawing them from a range.
+        varies: The study that this one was derived from, unless it is an exact repetition.
+        seed: Random seed.
+        replicates: Number of worlds requested for each scenario.
+        workers: Number of processes or threads used.
+        engine: Engine that ran the worlds. The tables do not depend on it.
+        seeds_fingerprint: SHA-256 of the evidence. Empty if none was used.
+        inputs_fingerprint: SHA-256 of all inputs that determine the tables.
+        failures: Number of worlds that failed.
+        levers: The user's Python files that the study needs.
+        options: Other inputs that depend on the command, such as the country and year of an explanation, the number of
+            saved trajectories, or the design of a sweep.
+        facts: Static metadata for figures and baselines.
+        format: File format of the tables.
+        tables: The stored tables by name.
+        missing_tables: Names of the tables that were not computed because the command was interrupted.
+        generated_files: SHA-256 of each page and figure as it was written, by its path in the study's folder. It shows
+            whether the user has edited the file. Empty in studies of version 0.4.1 and earlier.
+    """
+
+    format_version: int = FORMAT_VERSION
+    study: str
+    kind: Annotated[str, Field(pattern=r"^[a-z][a-z-]*$")]
+    version: str
+    law: int = MODEL_VERSION
+    commit: str | None = None
+    python: str
+    packages: dict[str, str] = Field(default_factory=dict)
+    created: str
+    wall_seconds: Annotated[float, Field(ge=0)]
+    command: tuple[str, ...] = ()
+    scenarios: dict[str, dict[str, Any]]
+    overrides: dict[str, tuple[ManifestOverrideEntry, ...]] = Field(default_factory=dict)
+    modes: dict[ChangeMode, list[str]] = Field(default_factory=dict)
+    replaced_ranges: tuple[str, ...] = ()
+    varies: ParentStudyLink | None = None
+    seed: int
+    replicates: Annotated[int, Field(ge=1)]
+    workers: Annotated[int, Field(ge=1)] = 1
+    engine: EngineName = "mesa"
+    seeds_fingerprint: str
+    inputs_fingerprint: str
+    failures: Annotated[int, Field(ge=0)] = 0
+    levers: tuple[ManifestPluginEntry, ...] = ()
+    options: dict[str, Any] = Field(default_factory=dict)
+    facts: StudyReferenceData = Field(default_factory=StudyReferenceData)
+    format: TableFormat = "parquet"
+    tables: dict[str, ManifestTableEntry] = Field(default_factory=dict)
+    missing_tables: tuple[str, ...] = ()
+    generated_files: dict[str, str] = Field(default_factory=dict)
+
+    @property
+    def names(self) -> tuple[str, ...]:
+        """Scenario names, starting with the baseline."""
+        return tuple(self.scenarios)
+
+    def title(self, scenario: str) -> str:
+        """Return the title of a scenario, or its name with spaces for underscores if it has none."""
+        title = self.scenarios.get(scenario, {}).get("title")
+        if isinstance(title, str) and title:
+            return title
+        name = scenario.replace("_", " ")
+        return name[:1].upper() + name[1:]
+
+    def letter(self, scenario: str) -> str:
+        """Return the letter of a scenario in tables and in `--set`: A, B, C and so on, or its number after Z."""
+        index = self.names.index(scenario)
+        if index < len(ascii_uppercase):
+            return ascii_uppercase[index]
+        return str(index + 1)
+
+    def country(self, code: str) -> str:
+        """Return the name of a country, or its code if the name is unknown."""
+        country = self.facts.countries.get(code)
+        return country.name if country else code
+
+    def flashpoint(self, name: str) -> str:
+        """Return the display name of a flashpoint."""
+        flashpoint = self.facts.flashpoints.get(name)
+        return flashpoint.name if flashpoint else name.replace("_", " ").capitalize()
+
+    def to_json(self) -> str:
+        """Return the text of manifest.json, including a checksum that `is_manifest_edited` verifies."""
+        content = make_paths_relative(self.model_dump(mode="json"))
+        content[SEAL_KEY] = hash_json(content)
+        return json.dumps(content, indent=2, ensure_ascii=False, allow_nan=False) + "\n"
+
+
+def hash_json(content: Mapping[str, Any]) -> str:
+    """Return the SHA-256 of JSON-like data. The order of keys does not affect it."""
+    return hashlib.sha256(json.dumps(content, sort_keys=True).encode()).hexdigest()
+
+
+def is_manifest_edited(text: str) -> bool:
+    """Return whether the text of a manifest fails its checksum. Manifests of format 1 have none and always pass."""
+    content = json.loads(text)
+    seal = content.pop(SEAL_KEY, None)
+    return seal is not None and seal != hash_json(content)
+
+
+def find_common_year_range(manifest: Manifest) -> tuple[int, int] | None:
+    """Return the first and last year of a study's scenarios, or None if they do not share one horizon."""
+    spans = set()
+    for scenario in manifest.scenarios.values():
+        horizon = scenario.get("horizon") or {}
+        if "start" in horizon and "end" in horizon:
+            spans.add((int(horizon["start"]), int(horizon["end"])))
+    return spans.pop() if len(spans) == 1 else None

@@ -1,0 +1,945 @@
+"""Definitions of the tables of simulated studies and sweeps.
+
+The descriptions appear in exported codebooks.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import replace
+from types import MappingProxyType
+from typing import Any
+
+from sim.common.schema.columns import (
+    ColumnSpec,
+    TableSpec,
+    define_boolean_column,
+    define_float_column,
+    define_fraction_column,
+    define_integer_column,
+    define_interval_columns,
+    define_probability_column,
+    define_required_float_column,
+    define_table,
+    define_text_column,
+)
+from sim.common.schema.drift import DRIFT_CAUSES, DRIFT_INDICATORS
+
+
+def _index_by_name(*tables: TableSpec) -> Mapping[str, TableSpec]:
+    return MappingProxyType({table.name: table for table in tables})
+
+
+# --- Tables written by the simulation ---
+SCENARIO = define_text_column("scenario", "name of the scenario")
+REPLICATE = define_integer_column("replicate", "index of the run; runs with the same index share their random draws")
+YEAR = ColumnSpec("year", "year", "year", "calendar year at the end of the step")
+COUNTRY = define_text_column("country", "ISO code of the country")
+CONQUERED = "conquered"
+"""Value of the `posture` column for a country that the challenger has conquered."""
+
+HUB_COMES = "hub"
+"""Value of `who` in the `wars` table for the worlds in which the hub fights."""
+
+HUB_STAYS_OUT = "no_hub"
+"""Value of `who` in the `wars` table for the worlds in which the hub does not fight."""
+
+POSTURE = define_text_column(
+    "posture", f"current posture; '{CONQUERED}' where the challenger has conquered the country"
+)
+KIND = define_text_column("kind", "all, country or flashpoint")
+SCOPE = define_text_column("scope", "all, or the country or flashpoint meant")
+
+RUN_TABLES = _index_by_name(
+    define_table(
+        "countries",
+        "one country in one year of one run",
+        "scenario replicate year country",
+        SCENARIO,
+        REPLICATE,
+        YEAR,
+        COUNTRY,
+        POSTURE,
+        define_boolean_column("signed", "has signed the pact, which requires that enough others are willing too"),
+        define_boolean_column("member", "is a member of the pact"),
+        define_required_float_column(
+            "side", "side taken: -1 with the challenger, +1 with the hub", "signed_share", -1, 1
+        ),
+        define_probability_column("trust", "belief that the hub would honour its promise"),
+        define_required_float_column("effort", "defence spending", "percent_of_gdp", 0),
+        define_required_float_column(
+            "capability", "annual military spending at prices between market rates and parity", "billion_mixed_usd", 0
+        ),
+        define_required_float_column("gdp", "gross domestic product", "billion_usd", 0),
+        define_probability_column("deterrence", "probability that it holds out against the challenger"),
+        define_required_float_column(
+            "coercion_loss",
+            "loss from the challenger's coercion and embargoes, excluding its inducements",
+            "percent_of_gdp_signed",
+        ),
+        define_required_float_column("tariff_loss", "loss from the hub's tariffs", "percent_of_gdp_signed"),
+        define_required_float_column("trade_loss", "all trade lost to coercion and tariffs", "percent_of_gdp_signed"),
+        define_required_float_column(
+            "government", "leaning of the government: -1 challenger, +1 hub", "signed_share", -1, 1
+        ),
+        define_fraction_column("nuclear", "national nuclear deterrent: 0 none, 1 armed"),
+        define_boolean_column("changed", "changed posture since the previous year"),
+        define_integer_column("minilaterals", "minilateral security bodies that it belongs to"),
+        define_required_float_column(
+            "margin",
+            "utility margin of its posture over the best alternative; negative if that is better",
+            "percent_of_gdp_signed",
+            added_later=True,
+        ),
+        define_required_float_column(
+            "fallen", "1 where the challenger has conquered it", "share", 0, 1, added_later=True
+        ),
+        define_required_float_column(
+            "attack_risk",
+            "annual probability that the challenger invades it, excluding wars imposed by the scenario",
+            "probability",
+            0,
+            1,
+            added_later=True,
+        ),
+        define_required_float_column(
+            "conquest_risk",
+            "annual probability of invasion and conquest; both keep their last value after a conquest",
+            "probability",
+            0,
+            1,
+            added_later=True,
+        ),
+        define_required_float_column(
+            "war",
+            "role in an invasion: 0 none, 1 opens bases, 2 fights, 3 is attacked",
+            "count",
+            0,
+            3,
+            added_later=True,
+        ),
+        define_required_float_column(
+            "war_loss", "cost of an invasion to it in that year", "percent_of_gdp", 0, added_later=True
+        ),
+        define_required_float_column(
+            "alignment",
+            "side plus the country's drift within its posture: -1 with the challenger, +1 with the hub",
+            "signed_share",
+            -1,
+            1,
+            added_later=True,
+        ),
+        define_fraction_column(
+            "cooperation", "base access, exercises and joint planning with the hub", added_later=True
+        ),
+        define_required_float_column(
+            "reputation", "public estimate that the hub would honour its promise", "probability", 0, 1, added_later=True
+        ),
+        define_required_float_column(
+            "reliability", "probability that the hub would in fact honour it", "probability", 0, 1, added_later=True
+        ),
+        define_fraction_column(
+            "sanction", "share of exports to the challenger that are under its sanctions", added_later=True
+        ),
+        define_required_float_column(
+            "export_share", "the challenger's share of exports", "percent", 0, 100, added_later=True
+        ),
+        define_required_float_column("median_age", "median age of the population", "years", 0, added_later=True),
+        extra_columns=define_float_column("", "recorded by the study's custom Country class", missing=False),
+    ),
+    define_table(
+        "theatre",
+        "the region in one year of one run",
+        "scenario replicate year",
+        SCENARIO,
+        REPLICATE,
+        YEAR,
+        define_text_column("administration", "administration of the hub"),
+        define_boolean_column("pact_offered", "a pact is on offer"),
+        define_boolean_column("pact_in_force", "a pact is in force"),
+        define_integer_column("signatories", "countries that have signed"),
+        define_integer_column("members", "countries that are members"),
+        define_fraction_column("hub_side_share", "share of the region's capability on the hub's side (side above 0)"),
+        define_fraction_column(
+            "challenger_side_share", "share of the region's capability on the challenger's side (side below 0)"
+        ),
+        define_fraction_column("unaligned_share", "share of the region's capability on neither side"),
+        define_fraction_column("polarisation", "how far the region is split into two camps"),
+        define_probability_column("mean_trust", "mean trust in the hub over countries"),
+        define_required_float_column(
+            "hub_capability", "capability the hub commits to the theatre", "billion_mixed_usd", 0
+        ),
+        define_required_float_column("challenger_capability", "capability of the challenger", "billion_mixed_usd", 0),
+        define_required_float_column("assertiveness", "assertiveness of the challenger", "ratio", 0),
+        define_fraction_column("mean_tie", "mean depth of security cooperation between pairs of countries"),
+        define_required_float_column(
+            "hub_fights", "1 where the hub fights an invasion", "share", 0, 1, added_later=True
+        ),
+    ),
+    define_table(
+        "flashpoints",
+        "one flashpoint in one year of one run",
+        "scenario replicate year flashpoint",
+        SCENARIO,
+        REPLICATE,
+        YEAR,
+        define_text_column("flashpoint", "name of the flashpoint"),
+        define_probability_column("deterrence", "probability that the defenders prevail"),
+        define_required_float_column(
+            "provocation", "how provoking the defenders' alignment is to the adversary", "ratio", 0
+        ),
+        define_required_float_column("hazard", "crisis hazard", "per_year", 0),
+        define_integer_column("severity", "worst crisis of the step: 0 none, 1 minor, 2 serious, 3 war", 0, 3),
+        define_boolean_column("helped", "the hub helped in that crisis", legacy=True),
+    ),
+    define_table(
+        "draws",
+        "the value of one uncertain parameter in one run, the same in every scenario (only the disputed "
+        "ones for runs that are not kept year by year)",
+        "replicate parameter",
+        REPLICATE,
+        define_text_column("parameter", "full name of the parameter, such as law.deterrence"),
+        define_required_float_column("value", "value drawn"),
+    ),
+    define_table(
+        "numbers",
+        "one parameter in one scenario, if runs draw it or scenarios set it",
+        "scenario path",
+        SCENARIO,
+        define_text_column("path", "entry of the scenario, as --set takes it"),
+        define_required_float_column("low", "lower end of the range that runs draw it from"),
+        define_required_float_column("value", "median of the draws; for a fixed parameter, all three equal its value"),
+        define_required_float_column("high", "upper end"),
+        define_required_float_column("first", "its value in run 0"),
+        define_fraction_column("set_for", "share of the years in which policies set it"),
+        define_required_float_column("set_to", "mean of what they set it to; the value where they do not"),
+        define_text_column("unit", "unit of the numbers in the row"),
+        define_text_column("meaning", "what it measures"),
+    ),
+    define_table(
+        "outcomes",
+        "the outcomes of one run: for the region, one country or one flashpoint",
+        "replicate scenario kind scope",
+        REPLICATE,
+        SCENARIO,
+        KIND,
+        SCOPE,
+        extra_columns=define_float_column(
+            "", "the outcome of that name, or after `part.` the scope's part of it", "outcome"
+        ),
+    ),
+    define_table(
+        "tidy",
+        "one run of one scenario, with what was set, what was drawn and what came out, for regressions",
+        "scenario point replicate",
+        SCENARIO,
+        define_integer_column("point", "point of a sweep; 0 where there is none"),
+        REPLICATE,
+        define_integer_column("seed", "seed of all random draws"),
+        extra_columns=ColumnSpec(
+            "", "cell", "own", "set by the scenario; absent where it has no such entry", missing=True
+        ),
+    ),
+    define_table(
+        "failures",
+        "one failed run",
+        "scenario replicate",
+        SCENARIO,
+        REPLICATE,
+        define_text_column("error", "error message"),
+        define_text_column("traceback", "location of the error"),
+    ),
+    define_table(
+        "terms",
+        "one utility term of one posture to one country in one year of one run",
+        "scenario replicate year country posture term",
+        SCENARIO,
+        REPLICATE,
+        YEAR,
+        COUNTRY,
+        POSTURE,
+        define_boolean_column("available", "the posture was available to the country"),
+        define_text_column("term", "utility term"),
+        define_required_float_column("value", "value of the term", "percent_of_gdp_signed"),
+    ),
+    define_table(
+        "choices",
+        "one posture evaluated by one country in one year of one run",
+        "scenario replicate year country posture",
+        SCENARIO,
+        REPLICATE,
+        YEAR,
+        COUNTRY,
+        POSTURE,
+        define_required_float_column("utility", "sum of the terms", "percent_of_gdp_signed"),
+        define_probability_column("probability", "probability of being chosen in that year"),
+        define_boolean_column("held", "the posture that the country has at the end of the year"),
+        define_boolean_column(
+            "refused", "the posture that it has if it signs nothing that is on offer to it", added_later=True
+        ),
+    ),
+    define_table(
+        "drift",
+        "one cause of the drift (alignment minus side) of one country in one year of one run",
+        "scenario replicate year country cause",
+        SCENARIO,
+        REPLICATE,
+        YEAR,
+        COUNTRY,
+        define_text_column("cause", f"one of {', '.join(DRIFT_CAUSES)}"),
+        define_required_float_column("value", "alignment that is due to the cause", "signed_share"),
+    ),
+    define_table(
+        "flips",
+        "what a country would do if governments acted otherwise, in the same runs; in studies of earlier "
+        "versions, how far a condition would have to change for it to prefer another posture",
+        "scenario country year knob",
+        SCENARIO,
+        define_text_column("knob", "short name of the act or condition"),
+        define_text_column("meaning", "the act or condition in words"),
+        define_text_column("unit", "unit of the next two; an act is not done (0) or done (1)"),
+        define_required_float_column("now", "its value in that year, mean over runs"),
+        define_text_column("posture", "posture held in most runs"),
+        define_float_column("needed", "nearest value at which it would have another posture in most runs"),
+        define_text_column("rival", "that other posture; empty where there is none"),
+        COUNTRY,
+        YEAR,
+        define_boolean_column("offered", "a treaty or pact is on offer to it", added_later=True),
+        define_text_column(
+            "towards",
+            "what it would have with that; else the posture that the act brings about most often",
+            added_later=True,
+        ),
+        define_required_float_column(
+            "level_a",
+            "share of runs in which it has or is willing to sign that, as things are",
+            "share",
+            0,
+            1,
+            added_later=True,
+        ),
+        define_required_float_column("level_b", "the same share with the action", "share", 0, 1, added_later=True),
+        define_required_float_column("difference", "mean over paired runs", "share", -1, 1, added_later=True),
+        define_required_float_column("ci_low", "lower end of the 90% interval of that mean", "share", added_later=True),
+        define_required_float_column(
+            "ci_high", "upper end of the 90% interval of that mean", "share", added_later=True
+        ),
+        define_required_float_column("worlds", "number of runs", "count", 0, added_later=True),
+        define_text_column(
+            "sets", "options that reproduce it in any command that takes the scenario", added_later=True
+        ),
+    ),
+    define_table(
+        "politics",
+        "one domestic factor in the utility of signing, for a country that refuses",
+        "scenario country part",
+        SCENARIO,
+        COUNTRY,
+        define_text_column(
+            "part",
+            "limit (on fighting for others), tradition (non-alignment), leaning (who governs, and opinion) or "
+            "mistrust (of fellow members)",
+        ),
+        define_text_column("meaning", "the part in words"),
+        define_required_float_column("value", "mean over the runs in which it refuses", "percent_of_gdp_signed"),
+        define_required_float_column("worlds", "number of runs in which it refuses", "count", 0),
+        YEAR,
+    ),
+)
+
+# --- Tables computed by sim.studies.analysis ---
+OUTCOME = define_text_column("outcome", "name of the outcome")
+WORLDS = define_integer_column("worlds", "number of runs")
+A = define_text_column("a", "scenario compared with")
+B = define_text_column("b", "scenario compared")
+DIFFERENCE = define_float_column("difference", "mean over paired runs of B minus A", "outcome")
+CI_LOW, CI_HIGH = define_interval_columns("ci", "the 90% interval of that mean", "outcome")
+
+ANALYSIS_TABLES = _index_by_name(
+    define_table(
+        "levels",
+        "one outcome of one scenario over its runs",
+        "scenario outcome kind scope",
+        SCENARIO,
+        OUTCOME,
+        KIND,
+        SCOPE,
+        define_float_column("mean", "mean over runs", "outcome"),
+        define_float_column("low", "5th percentile over runs", "outcome"),
+        define_float_column("high", "95th percentile over runs", "outcome"),
+        WORLDS,
+    ),
+    define_table(
+        "comparison",
+        "one outcome of scenario B against scenario A, over paired runs",
+        "a b outcome kind scope",
+        A,
+        B,
+        OUTCOME,
+        KIND,
+        SCOPE,
+        define_float_column("level_a", "mean over runs of A", "outcome"),
+        define_float_column("low_a", "5th percentile over runs of A", "outcome"),
+        define_float_column("high_a", "95th percentile over runs of A", "outcome"),
+        define_float_column("level_b", "mean over runs of B", "outcome"),
+        define_float_column("low_b", "5th percentile over runs of B", "outcome"),
+        define_float_column("high_b", "95th percentile over runs of B", "outcome"),
+        DIFFERENCE,
+        CI_LOW,
+        CI_HIGH,
+        define_float_column("spread_low", "5th percentile of the paired differences", "outcome"),
+        define_float_column("spread_high", "95th percentile of the paired differences", "outcome"),
+        define_fraction_column(
+            "p_better",
+            "share of runs in which B is better (higher, for a neutral outcome); ties count as half",
+            missing=True,
+        ),
+        WORLDS,
+        define_text_column("drivers", "largest parts of the difference, by country or flashpoint"),
+    ),
+    define_table(
+        "contributions",
+        "what one country or flashpoint contributes to a difference, where the outcome is a sum or mean over them",
+        "a b outcome kind scope",
+        A,
+        B,
+        OUTCOME,
+        KIND,
+        SCOPE,
+        DIFFERENCE,
+        CI_LOW,
+        CI_HIGH,
+        define_integer_column("rank", "1 is the largest part", 1),
+    ),
+    define_table(
+        "conditional",
+        "the difference in an outcome within a group of runs",
+        "a b outcome kind scope split group",
+        A,
+        B,
+        OUTCOME,
+        KIND,
+        SCOPE,
+        define_text_column("split", "uncertain parameter by whose value the runs are grouped"),
+        define_text_column("group", "third of the runs: 1 low, 2 middle or 3 high"),
+        define_float_column("group_low", "lowest value of the parameter in the group"),
+        define_float_column("group_high", "highest value of the parameter in the group"),
+        define_float_column("level_a", "mean over runs of A", "outcome"),
+        define_float_column("level_b", "mean over runs of B", "outcome"),
+        *define_interval_columns("level_b", "the 90% interval of that mean", "outcome"),
+        DIFFERENCE,
+        CI_LOW,
+        CI_HIGH,
+        WORLDS,
+    ),
+    define_table(
+        "beliefs",
+        "the difference in an outcome of the region, within a third of the runs by each of two parameters",
+        "a b outcome split group other_split other_group",
+        A,
+        B,
+        OUTCOME,
+        define_text_column("split", "first uncertain parameter by whose value the runs are grouped"),
+        define_text_column("group", "third of the runs by the first parameter: 1 low, 2 middle or 3 high"),
+        define_text_column("other_split", "second uncertain parameter"),
+        define_text_column("other_group", "third of the runs by the second parameter"),
+        define_float_column("level_a", "mean over runs of A", "outcome"),
+        define_float_column("level_b", "mean over runs of B", "outcome"),
+        DIFFERENCE,
+        CI_LOW,
+        CI_HIGH,
+        WORLDS,
+    ),
+    define_table(
+        "trends",
+        "the test of a disputed parameter for a trend in an outcome of the region",
+        "a b outcome measure parameter",
+        A,
+        B,
+        OUTCOME,
+        define_text_column("measure", "'level' of the outcome under B, or paired 'difference' from A"),
+        define_text_column("parameter", "full name of the parameter, such as law.heed"),
+        define_integer_column("rank", "1 is the largest correlation by size", 1),
+        define_boolean_column("significant", "statistically significant at a false discovery rate of 1%"),
+        define_float_column(
+            "correlation", "correlation of the measure with the parameter's rank", "signed_share", -1, 1
+        ),
+        define_fraction_column("q_value", "p-value, adjusted for all disputed parameters (Benjamini-Hochberg)"),
+        WORLDS,
+    ),
+    define_table(
+        "sensitivity",
+        "how the difference in an outcome depends on an uncertain parameter",
+        "a b outcome parameter",
+        A,
+        B,
+        OUTCOME,
+        define_text_column("parameter", "full name of the parameter, such as law.heed"),
+        define_float_column(
+            "correlation", "rank correlation over runs between the difference and the parameter", "signed_share", -1, 1
+        ),
+        define_float_column("chance", "critical value of the largest absolute correlation at the 5% level", "share", 0),
+        define_integer_column("rank", "1 is the largest correlation by size", 1),
+    ),
+    define_table(
+        "assumptions",
+        "one of the three sampled parameters on which a scenario's headline result depends most",
+        "scenario rank",
+        SCENARIO,
+        define_integer_column("rank", "significant parameters first, by the gap between their two ends", 1),
+        OUTCOME,
+        define_text_column("scope", "all, or the country meant"),
+        define_text_column("measure", "'level' of the outcome, or paired 'difference' from the first scenario"),
+        define_text_column("parameter", "entry of the scenario, as --set takes it"),
+        define_text_column("unit", "unit of the parameter"),
+        define_text_column("meaning", "what the parameter measures"),
+        define_boolean_column("significant", "statistically significant at a false discovery rate of 1%"),
+        define_float_column(
+            "correlation", "correlation of the result with the parameter's rank", "signed_share", -1, 1
+        ),
+        define_fraction_column(
+            "q_value", "p-value of the correlation, adjusted for all candidates (Benjamini-Hochberg)"
+        ),
+        define_float_column("result", "mean result over all runs", "outcome"),
+        define_float_column("low_from", "smallest value in the fifth of runs with the parameter's lowest values"),
+        define_float_column("low_to", "largest value in that fifth"),
+        define_float_column("low_result", "mean result in that fifth", "outcome"),
+        *define_interval_columns("low_ci", "the 90% interval of that mean", "outcome"),
+        define_float_column("high_from", "smallest value in the fifth of runs with the parameter's highest values"),
+        define_float_column("high_to", "largest value in that fifth"),
+        define_float_column("high_result", "mean result in that fifth", "outcome"),
+        *define_interval_columns("high_ci", "the 90% interval of that mean", "outcome"),
+        define_integer_column("candidates", "number of sampled parameters that were tested", 1),
+        WORLDS,
+    ),
+    define_table(
+        "postures",
+        "share of runs in which a country holds a posture in a year",
+        "scenario year country posture",
+        SCENARIO,
+        YEAR,
+        COUNTRY,
+        POSTURE,
+        define_fraction_column("share", "share of runs"),
+    ),
+    define_table(
+        "pact_postures",
+        "share of the runs that end with a pact in force in which a country ends in a posture",
+        "scenario country posture",
+        SCENARIO,
+        COUNTRY,
+        POSTURE,
+        define_fraction_column("share", "share of those runs"),
+        define_integer_column("worlds", "number of runs that end with a pact in force", 1),
+    ),
+    define_table(
+        "paths",
+        "a quantity of the region, a country or a flashpoint in one year, over runs",
+        "scenario quantity scope year",
+        SCENARIO,
+        define_text_column("quantity", "table and column, such as theatre.pact_in_force"),
+        SCOPE,
+        YEAR,
+        define_float_column("mean", "mean over runs"),
+        define_float_column("low", "5th percentile over runs"),
+        define_float_column("high", "95th percentile over runs"),
+        WORLDS,
+    ),
+    define_table(
+        "links",
+        "a tie at the end of the study",
+        "scenario kind first second",
+        SCENARIO,
+        define_text_column(
+            "kind", "'hub' (treaty with the hub), 'pact' (both are members) or 'tie' (cooperation in the base year)"
+        ),
+        define_text_column("first", "ISO code"),
+        define_text_column("second", "ISO code"),
+        define_fraction_column("value", "share of runs; depth for a tie"),
+    ),
+    define_table(
+        "wars",
+        "who supports a country that a scenario has invaded, and how often it then holds out, in "
+        "the runs kept year by year",
+        "scenario year attacked who",
+        SCENARIO,
+        YEAR,
+        define_text_column("attacked", "ISO code of the state"),
+        define_text_column(
+            "who",
+            f"in which runs: 'all'; '{HUB_COMES}', where the hub fights; '{HUB_STAYS_OUT}', where it does "
+            "not; ISO code, where that country lends the hub its bases or fights",
+        ),
+        define_fraction_column("comes", "share of runs in which that is so"),
+        define_fraction_column("holds", "share of these in which the state holds out"),
+        define_fraction_column("low", "lower end of the 90% interval of that share"),
+        define_fraction_column("high", "upper end of the 90% interval of that share"),
+        define_float_column(
+            "difference", "how much more often it holds out than in the first scenario, if that has the same war"
+        ),
+        *define_interval_columns("ci", "the 90% interval of that difference"),
+        define_fraction_column("fights", "share of all runs in which the country fights", missing=True),
+        define_float_column("loss", "what the war costs the country in that year", "percent_of_gdp", 0),
+        define_float_column("loss_with_hub", "the same where the hub fights", "percent_of_gdp", 0),
+        WORLDS,
+    ),
+    define_table(
+        "baselines",
+        "where the model and three simple rules put one country in the last year",
+        "scenario country",
+        SCENARIO,
+        COUNTRY,
+        define_text_column("observed", "posture observed at the start"),
+        define_text_column(
+            "observed_camp", "camp of that posture: 'hub' (the hub), 'challenger' (the challenger) or 'neither'"
+        ),
+        define_text_column("modal", "posture in most runs at the end"),
+        define_fraction_column("modal_share", "share of runs in that posture"),
+        define_text_column("modal_camp", "camp in most runs at the end"),
+        define_text_column("persistence", "camp if nothing changed"),
+        define_text_column(
+            "nearest_power", "camp of the power that is nearer, counting the hub's forces in the region"
+        ),
+        define_text_column("trade_partner", "camp of the power that buys more of its exports"),
+        define_boolean_column("model_agrees", "the model's camp is the observed one"),
+        define_boolean_column("nearest_agrees", "the nearer power's camp is the observed one"),
+        define_boolean_column("trade_agrees", "the bigger customer's camp is the observed one"),
+    ),
+    define_table(
+        "choice_postures",
+        "one posture in a choice that is explained",
+        "scenario year country posture",
+        SCENARIO,
+        YEAR,
+        COUNTRY,
+        POSTURE,
+        define_fraction_column("available", "share of runs in which it was available"),
+        define_fraction_column("best", "share of runs in which it was the best of those available"),
+        define_fraction_column("chosen", "share of runs in which it was held at the end of the year", missing=True),
+        define_float_column("mean", "mean utility over the runs in which it was available", "percent_of_gdp_signed"),
+        define_float_column("low", "5th percentile over runs", "percent_of_gdp_signed"),
+        define_float_column("high", "95th percentile over runs", "percent_of_gdp_signed"),
+        define_required_float_column(
+            "margin",
+            "utility margin over the next best, mean over the runs in which it was held",
+            "percent_of_gdp_signed",
+            added_later=True,
+        ),
+    ),
+    define_table(
+        "choice_terms",
+        "one term of one posture in a choice that is explained",
+        "scenario year country posture term",
+        SCENARIO,
+        YEAR,
+        COUNTRY,
+        POSTURE,
+        define_text_column("term", "utility term, or total"),
+        define_float_column("mean", "mean over runs, where the posture was available", "percent_of_gdp_signed"),
+        define_float_column("low", "5th percentile over runs", "percent_of_gdp_signed"),
+        define_float_column("high", "95th percentile over runs", "percent_of_gdp_signed"),
+    ),
+    define_table(
+        "choice_gaps",
+        "how much one term adds to the advantage of the leading posture over another",
+        "scenario year country leading other term",
+        SCENARIO,
+        YEAR,
+        COUNTRY,
+        define_text_column("leading", "posture held in most runs"),
+        define_text_column("other", "posture that it is compared with"),
+        define_text_column("term", "utility term, or total"),
+        define_float_column(
+            "mean", "leading minus other, mean over runs where both were available", "percent_of_gdp_signed"
+        ),
+        define_float_column("low", "5th percentile over runs", "percent_of_gdp_signed"),
+        define_float_column("high", "95th percentile over runs", "percent_of_gdp_signed"),
+        define_float_column("flip", "factor on this term's difference alone that would make the two equal", "ratio"),
+        WORLDS,
+    ),
+    define_table(
+        "drift_causes",
+        "one cause of the drift (alignment minus side) of a country that is explained",
+        "scenario year country cause",
+        SCENARIO,
+        YEAR,
+        COUNTRY,
+        define_text_column("cause", f"one of {', '.join(DRIFT_CAUSES)}, or total"),
+        define_float_column("mean", "alignment that is due to the cause, mean over runs", "signed_share"),
+        define_float_column("low", "5th percentile over runs", "signed_share"),
+        define_float_column("high", "95th percentile over runs", "signed_share"),
+    ),
+    define_table(
+        "drift_indicators",
+        "the means over runs for a country that is explained, in the base year or the explained year",
+        "scenario year country",
+        SCENARIO,
+        YEAR,
+        COUNTRY,
+        *(replace(RUN_TABLES["countries"].column(name), added_later=False) for name in DRIFT_INDICATORS),
+    ),
+)
+
+# --- Tables about a pact that is on offer ---
+AS_OFFERED = "as offered"
+"""Value of `change` in the `pact_changes` table for the unchanged offer."""
+
+PACT_TERMS = ("security", "yielding", "trade", "market", "demands", "home")
+"""Utility terms that add up to the value of signing a pact."""
+
+REFUSAL_THRESHOLD = 0.5
+"""A country is said to refuse a pact if it is willing to sign in less than this share of worlds."""
+
+PACT_TABLES = _index_by_name(
+    define_table(
+        "pact_votes",
+        "utility of signing for a country, compared with its present posture, when the pact is first "
+        "offered, together with those who are still willing when it has to decide",
+        "scenario country",
+        SCENARIO,
+        COUNTRY,
+        define_fraction_column("signs", "share of runs in which it is willing to sign at the first offer"),
+        define_fraction_column(
+            "joins",
+            "share of runs in which it is a member after ten years (at the end, if the run is shorter or "
+            "the offer comes later)",
+            added_later=True,
+        ),
+        define_required_float_column("worth", "mean over runs, the sum of the six terms", "percent_of_gdp_signed"),
+        define_required_float_column("low", "5th percentile over runs", "percent_of_gdp_signed"),
+        define_required_float_column("high", "95th percentile over runs", "percent_of_gdp_signed"),
+        define_required_float_column(
+            "security", "part of that: better protection against threats", "percent_of_gdp_signed"
+        ),
+        define_required_float_column(
+            "yielding", "part of that: independence, lost by accommodating the challenger", "percent_of_gdp_signed"
+        ),
+        define_required_float_column(
+            "trade", "part of that: exports that the challenger may punish", "percent_of_gdp_signed"
+        ),
+        define_required_float_column("market", "part of that: access to the hub's market", "percent_of_gdp_signed"),
+        define_required_float_column(
+            "demands", "part of that: defence spending and other countries' wars", "percent_of_gdp_signed"
+        ),
+        define_required_float_column(
+            "home", "part of that: politics, constitution, mistrust of members, tradition", "percent_of_gdp_signed"
+        ),
+        define_float_column(
+            "payment", "median payment that would make it willing to sign, where it refuses", "percent_of_gdp_signed", 0
+        ),
+        WORLDS,
+    ),
+    define_table(
+        "pact_changes",
+        "on which terms the pact would form, and who is willing to sign it",
+        "scenario change country",
+        SCENARIO,
+        define_text_column("change", "what differs from the offer"),
+        define_text_column("country", "ISO code of the country; 'all': the pact"),
+        define_fraction_column(
+            "signs", "share of runs in which it is willing to sign at first; of the pact, in which enough signed"
+        ),
+        define_fraction_column(
+            "joins",
+            "share of runs in which it is a member after ten years; of the pact, in which it was in force "
+            "within them (by the end, if the run is shorter or the offer comes later)",
+            added_later=True,
+        ),
+        define_float_column(
+            "safety",
+            "of the pact: by how much more often defenders would prevail if it were in force",
+            "share",
+            added_later=True,
+        ),
+        define_float_column(
+            "crises",
+            "how many more crises there would be until the end with the pact in force; of it alone",
+            "count",
+            added_later=True,
+        ),
+        WORLDS,
+    ),
+    define_table(
+        "pact_effects",
+        "one outcome with the pact put in force among all invited, against the same scenario without a pact",
+        "scenario outcome kind scope",
+        SCENARIO,
+        OUTCOME,
+        KIND,
+        SCOPE,
+        define_float_column("without", "mean over runs without a pact", "outcome"),
+        define_float_column("in_force", "mean over runs with the pact in force", "outcome"),
+        define_float_column("difference", "mean over paired runs", "outcome"),
+        CI_LOW,
+        CI_HIGH,
+        WORLDS,
+    ),
+)
+
+# --- Tables of a comparison before and after a change ---
+CHANGE_TABLES = _index_by_name(
+    define_table(
+        "choice_shifts",
+        "how a change to the baseline moves the utility lead of a country's most frequent posture over its best "
+        "alternative in the last year; from the first 100 runs, where it holds that posture in the baseline",
+        "scenario country",
+        SCENARIO,
+        COUNTRY,
+        YEAR,
+        define_text_column("posture", "its most frequent posture in the baseline"),
+        define_text_column("alternative", "the available posture with the highest mean utility otherwise"),
+        define_required_float_column("lead_before", "mean lead in the baseline", "percent_of_gdp_signed"),
+        define_required_float_column("lead_after", "mean lead after the change", "percent_of_gdp_signed"),
+        *(
+            define_required_float_column(term, f"part of the difference: {meaning}", "percent_of_gdp_signed")
+            for term, meaning in (
+                ("security", "protection against threats"),
+                ("yielding", "independence"),
+                ("trade", "trade with the challenger"),
+                ("market", "the hub's market"),
+                ("demands", "defence costs"),
+                ("home", "domestic politics"),
+                ("unexplained", "the baseline residual"),
+            )
+        ),
+        WORLDS,
+    ),
+)
+
+# --- Tables of sweeps ---
+NUMBER = define_integer_column("number", "index of the dimension, from 1, levers first", 1)
+POINT = define_integer_column("point", "number of the point, from 0")
+SWEPT_SCOPE = define_text_column("scope", "all, or the country meant")
+
+SWEEP_TABLES = _index_by_name(
+    define_table(
+        "dimensions",
+        "one dimension of the sweep",
+        "number",
+        NUMBER,
+        define_text_column("path", "entry of the scenario, as --set takes it"),
+        define_text_column("role", "'lever' (somebody chooses it) or 'uncertainty' (nobody controls it)"),
+        define_text_column(
+            "given", "uncertain parameter that it sets from the base year on; empty where it changes the scenario"
+        ),
+        define_text_column(
+            "distribution", "'uniform' between the ends, 'even' around the middle, 'listed' or from a 'table'"
+        ),
+        define_float_column("low", "lower end"),
+        define_float_column("mode", "middle of the range, half of an even distribution below it"),
+        define_float_column("high", "upper end"),
+        define_text_column("values", "those listed"),
+        define_float_column("central", "value in a design that moves one dimension at a time"),
+        define_text_column("unit", "unit of the values"),
+        define_text_column("meaning", "what is varied"),
+    ),
+    define_table(
+        "points",
+        "one point of the design",
+        "point",
+        POINT,
+        extra_columns=ColumnSpec(
+            "",
+            "cell",
+            "own",
+            "value of the dimension of that name; absent where the scenario keeps its own",
+            missing=True,
+        ),
+    ),
+    define_table(
+        "worlds",
+        "the outcomes of one run",
+        "scenario point replicate",
+        SCENARIO,
+        POINT,
+        REPLICATE,
+        extra_columns=define_float_column(
+            "", "the outcome of that name, of the country after the last dot where there is one", "outcome"
+        ),
+    ),
+    define_table(
+        "summary",
+        "one outcome of one scenario at one point, over its runs",
+        "scenario point outcome scope",
+        SCENARIO,
+        POINT,
+        OUTCOME,
+        SWEPT_SCOPE,
+        define_float_column("mean", "mean over runs", "outcome"),
+        define_float_column("low", "5th percentile over runs", "outcome"),
+        define_float_column("high", "95th percentile over runs", "outcome"),
+        define_integer_column("failures", "runs that failed"),
+        define_float_column(
+            "ci_low", "lower end of the 90% confidence interval of the mean", "outcome", added_later=True
+        ),
+        define_float_column("ci_high", "upper end of that interval", "outcome", added_later=True),
+    ),
+    define_table(
+        "responses",
+        "one outcome of one scenario at one level of a dimension, over points and runs",
+        "scenario number outcome scope level",
+        SCENARIO,
+        NUMBER,
+        OUTCOME,
+        SWEPT_SCOPE,
+        define_integer_column(
+            "level", "of the dimension, from 1; neighbouring values share a level where there are many", 1
+        ),
+        define_text_column("value", "label of the level; empty if it is numeric"),
+        define_float_column("begin", "smallest value at the level"),
+        define_float_column("end", "largest value at the level"),
+        define_float_column("middle", "mean value at the level"),
+        define_integer_column("points", "points at the level", 1),
+        define_float_column("mean", "mean over points and runs", "outcome"),
+        *define_interval_columns(
+            "ci", "its 90% interval, covering Monte Carlo error and the sampling of points", "outcome"
+        ),
+    ),
+    define_table(
+        "effects",
+        "the effect of one dimension on one outcome of one scenario",
+        "scenario number outcome scope",
+        SCENARIO,
+        NUMBER,
+        OUTCOME,
+        SWEPT_SCOPE,
+        define_text_column("from", "baseline: the low end or third, or the first word"),
+        define_text_column("to", "compared with it: the high end or third, or the word that differs most"),
+        define_float_column("mean_from", "mean at the baseline, over points and runs", "outcome"),
+        define_float_column("mean_to", "mean of what is compared with it", "outcome"),
+        define_float_column("difference", "mean difference", "outcome"),
+        *define_interval_columns("ci", "its 90% interval, widened for the number of words compared", "outcome"),
+        define_boolean_column("clear", "statistically significant after also correcting for the number of dimensions"),
+        define_float_column("spread", "standard deviation of the outcome over all runs of the scenario", "outcome"),
+    ),
+    define_table(
+        "differences",
+        "one outcome of a later scenario minus that of the first, at one point of a small grid",
+        "scenario point outcome scope",
+        SCENARIO,
+        POINT,
+        OUTCOME,
+        SWEPT_SCOPE,
+        define_float_column("difference", "mean difference over paired runs", "outcome"),
+        *define_interval_columns("ci", "its 90% interval, covering Monte Carlo error", "outcome"),
+    ),
+    define_table(
+        "failed",
+        "one failed run",
+        "scenario point replicate",
+        SCENARIO,
+        POINT,
+        REPLICATE,
+        define_text_column("error", "error message"),
+    ),
+)
+
+
+CORE_TABLES: Mapping[str, TableSpec] = {**RUN_TABLES, **ANALYSIS_TABLES, **PACT_TABLES, **CHANGE_TABLES, **SWEEP_TABLES}
+"""Tables of simulated studies and sweeps. `sim.common.schema.registry` adds those that question packages define."""
+
+
+def list_custom_country_columns(options: Mapping[str, Any]) -> list[ColumnSpec]:
+    """Return the columns that a custom `Country` class adds to the `countries` table, given the manifest's options."""
+    records = options.get("agent", {}).get("records", {})
+    return [define_required_float_column(name, meaning, "") for name, meaning in records.items()]

@@ -1,0 +1,62 @@
+"""Read a stored table as Arrow data, in chunks if it is large."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+import pyarrow as pa
+import pyarrow.parquet as pq
+
+from sim.common.schema.replaceable import find_columns_replaced_by_rule
+from sim.common.storage.studies import StoredStudy
+from sim.common.storage.tables import verify_table_file
+from sim.common.storage.validation import conform_to_schema
+
+STREAMING_MIN_ROWS = 1 << 20
+"""Parquet tables with at least this many rows are read in chunks."""
+
+
+class StudyTableExportReader:
+    """Reads one table of a study for export.
+
+    Attributes:
+        name: Table name.
+        row_count: Number of rows.
+        schema: Arrow schema of the table, without dictionary encoding.
+    """
+
+    def __init__(self, study: StoredStudy, name: str) -> None:
+        """Open a table.
+
+        Raises:
+            InputError: If its file is missing, damaged, or not the one that the manifest records.
+        """
+        self.name = name
+        self._source: pa.Table | pq.ParquetFile
+        record = study.manifest.tables.get(name)
+        if record is not None and record.rows >= STREAMING_MIN_ROWS and record.file.endswith(".parquet"):
+            self._source = pq.ParquetFile(verify_table_file(study.path, record))
+            self.row_count = record.rows
+            self.schema = _remove_dictionary_encoding(self._source.schema_arrow)
+        else:
+            table = pa.Table.from_pandas(study.table(name), preserve_index=False)
+            self._source = conform_to_schema(name, table, find_columns_replaced_by_rule(study.manifest.options))
+            self.row_count = self._source.num_rows
+            self.schema = _remove_dictionary_encoding(self._source.schema)
+
+    def iter_chunks(self) -> Iterator[pa.Table]:
+        """Yield the rows in order, in one or more chunks."""
+        if isinstance(self._source, pa.Table):
+            yield self._source
+            return
+        for batch in self._source.iter_batches(STREAMING_MIN_ROWS // 8):
+            yield pa.Table.from_batches([batch]).cast(self.schema)
+
+
+def _remove_dictionary_encoding(schema: pa.Schema) -> pa.Schema:
+    """Return a schema in which dictionary-encoded columns have the type of their values."""
+    fields = []
+    for field in schema:
+        is_encoded = pa.types.is_dictionary(field.type)
+        fields.append(field.with_type(field.type.value_type) if is_encoded else field)
+    return pa.schema(fields)

@@ -1,0 +1,255 @@
+"""Write and read the table files of a study, as Parquet or CSV, and verify their checksums."""
+
+from __future__ import annotations
+
+import hashlib
+import math
+import shutil
+from collections.abc import Collection, Mapping, Sequence
+from pathlib import Path
+from typing import Any, Self, TypeAlias
+
+import pandas as pd
+import pyarrow as pa
+import pyarrow.compute as pc
+import pyarrow.parquet as pq
+from pyarrow import csv
+
+from sim.common.schema.manifest import ManifestTableEntry, TableFormat
+from sim.common.schema.registry import get_table_schema
+from sim.common.storage.validation import TableSchemaError, arrow_type, conform_to_schema
+from sim.common.utils.csv_writer import unescape_formulas_in_table, write_csv_frame
+from sim.common.utils.hashing import normalize_newlines
+from sim.common.utils.parallel import map_in_threads
+from sim.common.utils.retry import replace_file
+from sim.errors import InputError
+
+TABLES_FOLDER = "tables"
+
+_MIN_DICTIONARY_REPEATS = 8
+"""A float column is dictionary-encoded if each of its values occurs at least this often on average."""
+
+TableData: TypeAlias = "pa.Table | Path | Sequence[Mapping[str, Any]]"
+"""A table to be saved: an Arrow table, the path of a finished file, or a sequence of rows."""
+
+
+def replace_non_finite(row: Mapping[str, Any]) -> dict[str, Any]:
+    """Return a copy of a row with None in place of NaN and infinity."""
+    return {key: None if isinstance(value, float) and not math.isfinite(value) else value for key, value in row.items()}
+
+
+# --- Writing ---
+
+
+def write_study_tables(
+    folder: Path,
+    tables: Mapping[str, TableData],
+    file_format: TableFormat = "parquet",
+    replaced_columns: Collection[str] = (),
+) -> dict[str, ManifestTableEntry]:
+    """Write tables into a study folder and return their manifest entries.
+
+    Finished files are moved into place unchanged, and empty sequences of rows are skipped. For `replaced_columns`, see
+    `conform_to_schema`.
+    """
+    tables_folder = folder / TABLES_FOLDER
+    tables_folder.mkdir(parents=True, exist_ok=True)
+
+    def write_table(name: str) -> ManifestTableEntry:
+        data = tables[name]
+        if isinstance(data, Path):
+            return build_entry_for_table_file(_move_table(data, tables_folder / data.name), folder)
+        if isinstance(data, Sequence):
+            data = pa.Table.from_pylist(list(data))
+        table = conform_to_schema(name, data, replaced_columns)
+        path = tables_folder / f"{name}.{file_format}"
+        if file_format == "csv":
+            with path.open("w", encoding="utf-8", newline="") as file:
+                write_csv_frame(file, table.to_pandas())
+        else:
+            _write_parquet(path, table)
+        return _make_manifest_table_entry(path, folder, table.num_rows)
+
+    names = sorted(name for name, data in tables.items() if not isinstance(data, Sequence) or data)
+    return dict(zip(names, map_in_threads(write_table, names), strict=True))
+
+
+def _write_parquet(path: Path, table: pa.Table) -> None:
+    """Write a Parquet file with fixed options, so that equal tables give equal bytes."""
+    float_columns = [field.name for field in table.schema if pa.types.is_floating(field.type)]
+    pq.write_table(
+        table,
+        path,
+        version="2.6",
+        compression="zstd",
+        compression_level=1,
+        use_dictionary=[name for name in table.column_names if name not in float_columns],
+        use_byte_stream_split=float_columns,
+        write_statistics=True,
+        data_page_version="1.0",
+        row_group_size=1 << 20,
+        store_schema=False,
+    )
+
+
+def _move_table(source: Path, target: Path) -> Path:
+    """Move a table into a study, or copy it if another program keeps it open or it is on another file system."""
+    try:
+        return replace_file(source, target)
+    except OSError:
+        return shutil.copyfile(source, target)
+
+
+def build_entry_for_table_file(path: Path, folder: Path) -> ManifestTableEntry:
+    """Return the manifest entry for a table file that is already in a study folder."""
+    return _make_manifest_table_entry(path, folder, _count_rows(path))
+
+
+def _make_manifest_table_entry(path: Path, folder: Path, row_count: int) -> ManifestTableEntry:
+    file = path.relative_to(folder).as_posix()
+    return ManifestTableEntry(file=file, rows=row_count, size=path.stat().st_size, sha256=hash_file(path))
+
+
+def _count_rows(path: Path) -> int:
+    """Return the number of rows in a table file. A CSV file must have one line per row."""
+    if path.suffix == ".csv":
+        with path.open("rb") as file:
+            return sum(1 for _ in file) - 1
+    return int(pq.read_metadata(path).num_rows)
+
+
+class IncrementalTableWriter:
+    """Writes a large table in chunks. Use it as a context manager, or call `close`.
+
+    Attributes:
+        path: Output file, whose suffix selects Parquet or CSV. It is created by the first `write`.
+    """
+
+    def __init__(self, path: Path) -> None:
+        self.path = path
+        self._writer: Any = None
+
+    def __enter__(self) -> Self:
+        return self
+
+    def __exit__(self, *exc_info: object) -> None:
+        self.close()
+
+    def write(self, table: pa.Table) -> None:
+        """Append a chunk of rows to the file."""
+        is_first_chunk = self._writer is None
+        if is_first_chunk:
+            self._writer = self._open(table)
+        if self.path.suffix == ".csv":
+            write_csv_frame(self._writer, table.to_pandas(), header=is_first_chunk)
+        else:
+            self._writer.write_table(table, row_group_size=table.num_rows)
+
+    def close(self) -> None:
+        """Close the file, if it was opened."""
+        if self._writer is not None:
+            self._writer.close()
+
+    def _open(self, first_chunk: pa.Table) -> Any:
+        """Open the file, choosing the Parquet encoding of each column from the first chunk."""
+        self.path.parent.mkdir(parents=True, exist_ok=True)
+        if self.path.suffix == ".csv":
+            return self.path.open("w", encoding="utf-8", newline="")
+        continuous = [name for name in first_chunk.column_names if _has_many_distinct_floats(first_chunk[name])]
+        return pq.ParquetWriter(
+            self.path,
+            first_chunk.schema,
+            version="2.6",
+            compression="zstd",
+            compression_level=3,
+            use_dictionary=[name for name in first_chunk.column_names if name not in continuous],
+            use_byte_stream_split=continuous,
+            write_statistics=["replicate"],
+            data_page_version="1.0",
+            store_schema=False,
+        )
+
+
+def _has_many_distinct_floats(column: pa.ChunkedArray) -> bool:
+    """Return whether a column holds floats with too many distinct values for dictionary encoding."""
+    if not pa.types.is_float64(column.type):
+        return False
+    distinct_count: int = pc.count_distinct(column).as_py()
+    return bool(distinct_count * _MIN_DICTIONARY_REPEATS > len(column) - column.null_count)
+
+
+# --- Reading ---
+
+
+def read_study_table(
+    folder: Path, name: str, record: ManifestTableEntry, replaced_columns: Collection[str] = ()
+) -> pd.DataFrame:
+    """Read a table from a study folder. For `replaced_columns`, see `conform_to_schema`.
+
+    Raises:
+        InputError: If the file is missing, has the wrong checksum or does not match its schema.
+    """
+    pa.default_memory_pool().release_unused()  # Arrow holds on to freed memory, which a large table may need.
+    path = verify_table_file(folder, record)
+    try:
+        table = _read_csv(path, name) if path.suffix == ".csv" else pq.ParquetFile(path).read()
+        table = conform_to_schema(name, table, replaced_columns)
+        frame: pd.DataFrame = table.to_pandas()
+    except (pa.ArrowException, TableSchemaError, ValueError, OSError) as error:
+        raise InputError.at(path, f"the table cannot be read: {str(error).splitlines()[0]}") from None
+    return frame
+
+
+def _read_csv(path: Path, name: str) -> pa.Table:
+    """Read a stored CSV table, restoring its numbers exactly."""
+    types = {column.name: arrow_type(column, whole_years=False) for column in get_table_schema(name).columns}
+    convert_options = csv.ConvertOptions(
+        column_types=types, null_values=[""], strings_can_be_null=False, true_values=["True"], false_values=["False"]
+    )
+    parse_options = csv.ParseOptions(newlines_in_values=True)
+    return unescape_formulas_in_table(csv.read_csv(path, parse_options=parse_options, convert_options=convert_options))
+
+
+def copy_table_file(folder: Path, record: ManifestTableEntry, target_folder: Path) -> Path:
+    """Verify a table file of a study, copy it to another folder, and return the path of the copy."""
+    path = verify_table_file(folder, record)
+    return shutil.copyfile(path, target_folder / path.name)
+
+
+# --- Checksums ---
+
+
+def verify_table_file(folder: Path, record: ManifestTableEntry) -> Path:
+    """Return the path of a table file after verifying its checksum.
+
+    Raises:
+        InputError: If the file cannot be read or is not the one that the manifest records.
+    """
+    path = folder / record.file
+    try:
+        if matches_checksum(path, record):
+            return path
+    except OSError as error:
+        raise InputError.at(path, f"the table cannot be read: {error.strerror or error}") from None
+    raise InputError.at(
+        path, "the table is not the one recorded in manifest.json (its checksum differs); run the study again"
+    )
+
+
+def matches_checksum(path: Path, record: ManifestTableEntry) -> bool:
+    """Return whether a file is the recorded table. A CSV file may have been checked out by git with CRLF."""
+    if hash_file(path) == record.sha256:
+        return True
+    if path.suffix != ".csv":
+        return False
+    digest = hashlib.sha256()
+    with path.open("rb") as file:
+        for line in file:
+            digest.update(normalize_newlines(line))
+    return digest.hexdigest() == record.sha256
+
+
+def hash_file(path: Path) -> str:
+    """Return the SHA-256 of a file's bytes."""
+    with path.open("rb") as file:
+        return hashlib.file_digest(file, "sha256").hexdigest()

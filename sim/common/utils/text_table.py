@@ -1,0 +1,202 @@
+"""Tables of formatted text that can be rendered for the terminal, as Markdown or as HTML."""
+
+from __future__ import annotations
+
+import re
+import textwrap
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from functools import cached_property
+from typing import TYPE_CHECKING, Literal
+
+from markupsafe import escape
+
+from sim.common.utils.formatting import MISSING_VALUE, NO_DIFFERENCE, wrap_paragraph
+
+if TYPE_CHECKING:
+    from rich.console import Console, ConsoleOptions, RenderableType
+    from rich.text import Text
+
+_NUMBER = re.compile(r"^[<>+\N{MINUS SIGN}-]?\d[\d.,]*(e-?\d+)?(\N{NO-BREAK SPACE}?(%|pt))?( |$)")
+_BLANK_CELLS = ("", MISSING_VALUE, NO_DIFFERENCE)
+
+_MIN_HEADER_WIDTH = 11
+"""Width at which the header of a narrow numeric column is wrapped."""
+
+RowStyle = Literal["", "group", "strong", "faint", "better", "worse"]
+"""Emphasis of a table row. A `group` row is a heading for the rows below it."""
+
+_TERMINAL_ROW_STYLES = {"group": "bold cyan", "strong": "bold", "faint": "dim", "better": "green", "worse": "red"}
+
+HTML_ROW_STYLES: Mapping[RowStyle, str] = {
+    "": "",
+    "group": "font-weight: bold; background: rgb(128 128 128 / 15%)",
+    "strong": "font-weight: bold",
+    "faint": "opacity: 0.75",
+    "better": "color: #0072b2",
+    "worse": "color: #b84e00",
+}
+"""Inline CSS for each row style."""
+
+
+@dataclass(frozen=True)
+class WrappedText:
+    """Rich renderable that wraps paragraphs without separating a number from its sign or unit.
+
+    Attributes:
+        text: Paragraphs, separated by newlines.
+        style: Rich style.
+        indent: Number of spaces before each line.
+    """
+
+    text: str
+    style: str = ""
+    indent: int = 0
+
+    def __rich_console__(self, console: Console, options: ConsoleOptions) -> Iterator[Text]:
+        """Yield the text, wrapped to the width of the console."""
+        from rich.text import Text
+
+        width = options.max_width - self.indent
+        lines = "\n".join(wrap_paragraph(paragraph, width) for paragraph in self.text.split("\n"))
+        yield Text(textwrap.indent(lines, " " * self.indent), self.style)
+
+
+@dataclass(frozen=True)
+class TextTable:
+    """Table for display, whose cells are already rounded and formatted.
+
+    Attributes:
+        headers: Column headers.
+        rows: Cells, one for each header. In HTML, `Markup` cells are not escaped.
+        title: Caption above the table.
+        note: Text below the table.
+        row_styles: Emphasis of each row; empty if all rows are plain.
+        commands: A command to try for each row; may be empty. Shown below the row in the terminal, and as a last
+            column elsewhere.
+    """
+
+    headers: Sequence[str]
+    rows: Sequence[Sequence[str]]
+    title: str = ""
+    note: str = ""
+    row_styles: Sequence[RowStyle] = ()
+    commands: Sequence[str] = ()
+
+    @cached_property
+    def numeric_columns(self) -> tuple[bool, ...]:
+        """For each column, whether it holds numbers and is therefore right-aligned."""
+        return tuple(self._is_numeric(index) for index in range(len(self.headers)))
+
+    def drop_columns(self, *headers: str) -> TextTable:
+        """Return a copy of the table without the columns that have these headers."""
+        indices = [index for index, header in enumerate(self.headers) if header not in headers]
+
+        def select(cells: Sequence[str]) -> list[str]:
+            return [cells[index] for index in indices]
+
+        return replace(self, headers=select(self.headers), rows=[select(row) for row in self.rows])
+
+    def to_rich(self) -> RenderableType:
+        """Render the table for the terminal. Text columns wrap and numeric columns do not."""
+        from rich import box
+        from rich.console import Group
+        from rich.table import Table
+        from rich.text import Text
+
+        table = Table(
+            title=self.title or None,
+            title_justify="left",
+            title_style="bold",
+            box=box.SIMPLE_HEAD,
+            pad_edge=False,
+            padding=(0, 1, 0, 0),
+        )
+        for index, header in enumerate(self.headers):
+            if self.numeric_columns[index]:
+                widest_cell = max((len(row[index]) for row in self.rows), default=0)
+                header_lines = textwrap.wrap(header, max(_MIN_HEADER_WIDTH, widest_cell), break_long_words=False)
+                table.add_column(Text("\n".join(header_lines)), justify="right", no_wrap=True, overflow="fold")
+            else:
+                table.add_column(Text(header), justify="left", no_wrap=False, overflow="fold")
+
+        commands = self.commands or [""] * len(self.rows)
+        for row, style, command in zip(self.rows, self._all_row_styles, commands, strict=True):
+            one_option_per_line = re.sub("(^| )(?=--)", "\n  ", command)
+            first_cell = Text.assemble(row[0], (one_option_per_line, "dim"))
+            table.add_row(first_cell, *map(Text, row[1:]), style=_TERMINAL_ROW_STYLES.get(style))
+        return Group(table, WrappedText(self.note, "dim")) if self.note else table
+
+    def to_markdown_lines(self) -> list[str]:
+        """Render the table as lines of Markdown, ending with a blank line."""
+        if self.commands:
+            return self._with_command_column().to_markdown_lines()
+        lines = [f"**{self.title}**", ""] if self.title else []
+        lines.append(_markdown_row(self.headers))
+        lines.append(_markdown_row(["---:" if numeric else "---" for numeric in self.numeric_columns]))
+        for row, style in zip(self.rows, self._all_row_styles, strict=True):
+            cells = [cell.replace("|", "\\|") for cell in row]
+            if style == "group":
+                cells[0] = f"**{cells[0]}**"
+            lines.append(_markdown_row(cells))
+        lines.append("")
+        if self.note:
+            lines += [self.note, ""]
+        return lines
+
+    def to_html(self) -> str:
+        """Render the table as HTML for a notebook or a web page."""
+        if self.commands:
+            return self._with_command_column().to_html()
+        caption = f"<caption>{escape(self.title)}</caption>" if self.title else ""
+        header = self._html_row(self.headers, "col")
+        styled_rows = zip(self.rows, self._all_row_styles, strict=True)
+        body = "".join(self._html_row(row, "row", style) for row, style in styled_rows)
+        note = f"<p>{escape(self.note)}</p>" if self.note else ""
+        return f"<table>{caption}<thead>{header}</thead><tbody>{body}</tbody></table>{note}"
+
+    def _html_row(self, cells: Sequence[str], scope: Literal["col", "row"], style: RowStyle = "") -> str:
+        """Render the header row (`scope="col"`), or a body row whose first cell is its header."""
+        parts = []
+        for index, (cell, numeric) in enumerate(zip(cells, self.numeric_columns, strict=True)):
+            alignment = "right" if numeric else "left"
+            if index == 0 or scope == "col":
+                parts.append(f'<th scope="{scope}" style="text-align: {alignment}">{escape(cell)}</th>')
+            else:
+                parts.append(f'<td style="text-align: {alignment}">{escape(cell)}</td>')
+        css = f' class="{style}" style="{HTML_ROW_STYLES[style]}"' if style else ""
+        return f"<tr{css}>{''.join(parts)}</tr>"
+
+    def _is_numeric(self, index: int) -> bool:
+        cells = [row[index] for row in self.rows if row[index] not in _BLANK_CELLS]
+        return bool(cells) and all(map(_NUMBER.match, cells))
+
+    def _with_command_column(self) -> TextTable:
+        rows = [(*row, command) for row, command in zip(self.rows, self.commands, strict=True)]
+        return replace(self, headers=[*self.headers, "To try it"], rows=rows, commands=())
+
+    @property
+    def _all_row_styles(self) -> Sequence[RowStyle]:
+        return self.row_styles or [""] * len(self.rows)
+
+
+def format_markdown_page(parts: Iterable[TextTable | str]) -> str:
+    """Join paragraphs and tables into a Markdown page, skipping empty paragraphs."""
+    lines: list[str] = []
+    for part in parts:
+        if not part:
+            continue
+        if isinstance(part, str):
+            lines += [part, ""]
+        else:
+            lines += part.to_markdown_lines()
+    return "\n".join(lines).rstrip("\n") + "\n"
+
+
+def format_markdown_list(lines: Iterable[str]) -> str:
+    """Format lines as a Markdown bullet list."""
+    return "\n".join(f"- {line}" for line in lines)
+
+
+def _markdown_row(cells: Sequence[str]) -> str:
+    return f"| {' | '.join(cells)} |"

@@ -1,0 +1,100 @@
+"""Build the candidate scenario for a setting of the levers."""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+from dataclasses import dataclass, replace
+
+from sim.common.parsing.yaml_tree import YamlNode, yaml_node_from_data
+from sim.errors import InputError, InputProblem, SourceLocation, collect_input_errors
+from sim.evidence.loader import Evidence
+from sim.extras.analyses.advice.levers import OFF, LeverSearchSpace, LeverValue, Setting
+from sim.scenario.inheritance import merge_child_into_parent_scenario
+from sim.scenario.models import Scenario
+from sim.scenario.overrides import set_scenario_entry
+from sim.scenario.validation import validate_scenario
+
+
+@dataclass(frozen=True)
+class AdviceScenarioFactory:
+    """Applies settings of the levers to a baseline scenario.
+
+    Attributes:
+        baseline: The scenario with no lever applied.
+        space: The levers.
+        evidence: The evidence that candidates are validated against.
+    """
+
+    baseline: Scenario
+    space: LeverSearchSpace
+    evidence: Evidence
+
+    def build_scenario(self, setting: Setting) -> Scenario:
+        """Return the baseline with the lever file's policies added and the levers set.
+
+        Raises:
+            InputError: If the resulting scenario is invalid.
+        """
+        problems: list[InputProblem] = []
+        tree = yaml_node_from_data(self.baseline.resolved(), SourceLocation(self.baseline.name))
+        if self.space.policies is not None:
+            additions = replace(tree, children={"policies": self.space.policies})
+            tree = merge_child_into_parent_scenario(tree, additions, problems)
+        policies = tree.child("policies")
+        policy_ids = [entry.get_text("id") for entry in policies.child_nodes()] if policies else []
+
+        disabled = []
+        for lever, value in zip(self.space.levers, self.space.normalise(setting), strict=True):
+            if lever.is_switch:
+                if lever.policy_id not in policy_ids:
+                    message = "neither the scenario nor this file has a policy with this id"
+                    problems.append(InputProblem(lever.location, lever.path, message))
+                elif value == OFF:
+                    disabled.append(lever.policy_id)
+            elif value is not None:
+                with collect_input_errors(problems):
+                    tree = set_scenario_entry(tree, lever.path_parts, yaml_node_from_data(value, lever.location))
+
+        tree = _remove_policies(tree, disabled)
+        return validate_scenario(tree, self.baseline.name, self.evidence, problems)
+
+    def validate_levers(self) -> None:
+        """Check that every value of every lever can be used with the baseline.
+
+        Levers can constrain each other, so a value is accepted if it is valid either with the first values or with the
+        last values of all other levers.
+
+        Raises:
+            InputError: If a value is valid with neither.
+        """
+        ranges = list(self.space.list_ranges().values())
+        first_values = tuple(values[0] for values in ranges)
+        last_values = tuple(values[-1] for values in ranges)
+
+        problems: list[InputProblem] = []
+        for index, values in enumerate(ranges):
+            for value in values:
+                problems_with_first = self._find_problems(first_values, index, value)
+                problems_with_last = self._find_problems(last_values, index, value)
+                if problems_with_first and problems_with_last:
+                    problems += problems_with_first
+        if problems:
+            raise InputError(problems)
+
+    def _find_problems(self, setting: Setting, index: int, value: LeverValue) -> list[InputProblem]:
+        """Return the validation errors of `setting` with the lever at `index` changed to `value`."""
+        problems: list[InputProblem] = []
+        with collect_input_errors(problems):
+            self.build_scenario((*setting[:index], value, *setting[index + 1 :]))
+        return problems
+
+
+def _remove_policies(tree: YamlNode, policy_ids: Collection[str | None]) -> YamlNode:
+    """Return a scenario tree without the policies that have the given ids."""
+    policies = tree.child("policies")
+    if not policies or not policy_ids:
+        return tree
+    remaining = [entry for entry in policies.child_nodes() if entry.get_text("id") not in policy_ids]
+    children = dict(tree.children or {})
+    children["policies"] = policies.with_items(remaining)
+    return replace(tree, children=children)

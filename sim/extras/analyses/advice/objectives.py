@@ -1,0 +1,151 @@
+"""Parse goals and costs: the outcomes or levers that the search raises or lowers."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from typing import Literal
+
+from sim.common.schema.expressions import ExpressionParser
+from sim.common.schema.outcomes import Outcome
+from sim.common.utils.formatting import format_outcome_difference
+from sim.errors import InputError, InputProblem, SourceLocation, collect_input_errors, suggest_similar_name
+from sim.extras.analyses.advice.levers import LeverSearchSpace
+from sim.studies.analysis.conditions import ExpressionNameResolver
+from sim.studies.simulation.measurement import OutcomeToMeasure
+
+ObjectiveKind = Literal["goal", "cost"]
+
+_DIRECTIONS = ("higher", "lower")
+
+
+@dataclass(frozen=True)
+class OptimisationObjective:
+    """A goal or a cost. Exactly one of `outcome` and `lever_index` is set.
+
+    Attributes:
+        kind: "goal" or "cost". The search treats both alike.
+        text: Direction and full name, such as `lower trade_loss.mean`.
+        label: Display name.
+        outcome: The outcome to measure.
+        scopes: Countries or flashpoints over which the outcome is averaged. Empty for the whole region.
+        lever_index: Index of the lever whose value is the objective.
+    """
+
+    kind: ObjectiveKind
+    text: str
+    label: str
+    outcome: Outcome | None = None
+    scopes: tuple[str, ...] = ()
+    lever_index: int | None = None
+
+    @property
+    def sign(self) -> float:
+        """1 if higher values are better, -1 if lower values are."""
+        return 1.0 if self.text.startswith("higher") else -1.0
+
+    @property
+    def selection(self) -> OutcomeToMeasure | None:
+        """The value to measure in each world, or None if the objective is a lever."""
+        return None if self.outcome is None else OutcomeToMeasure(self.outcome.name, self.scopes)
+
+    @property
+    def inline_label(self) -> str:
+        """The label with a lower-case initial, for use within a sentence."""
+        return self.label[:1].lower() + self.label[1:]
+
+    @property
+    def display(self) -> str:
+        """The display format of the values, as in `Outcome.display`."""
+        return "number" if self.outcome is None else self.outcome.display
+
+    @property
+    def decimals(self) -> int:
+        """The decimals to show: one more than usual, because candidates differ only slightly."""
+        return 2 if self.outcome is None else min(self.outcome.decimals + 1, 3)
+
+    def format_difference(self, value: float) -> str:
+        """Format a difference in this objective, with its sign."""
+        suffix = " points" if self.display == "percent" else ""
+        return format_outcome_difference(self, value) + suffix
+
+
+def parse_goals_and_costs(
+    goals: Sequence[str], costs: Sequence[str], resolver: ExpressionNameResolver, space: LeverSearchSpace
+) -> tuple[OptimisationObjective, ...]:
+    """Parse the values of `--goal` and `--cost`.
+
+    Raises:
+        InputError: With every problem that was found.
+    """
+    problems: list[InputProblem] = []
+    objectives: list[OptimisationObjective] = []
+    options: dict[ObjectiveKind, Sequence[str]] = {"goal": goals, "cost": costs}
+    for kind, texts in options.items():
+        if not texts:
+            example = "lower wars" if kind == "goal" else "lower trade_loss"
+            message = f"is required, because the search weighs goals against costs; for example --{kind} '{example}'"
+            problems.append(InputProblem(SourceLocation(f"--{kind}"), "", message))
+        for text in texts:
+            with collect_input_errors(problems):
+                objectives.append(_parse_objective(kind, text, resolver, space))
+
+    labels = [objective.label for objective in objectives]
+    for label in dict.fromkeys(labels):
+        if labels.count(label) > 1:
+            message = f"'{label}' appears twice among the goals and costs"
+            problems.append(InputProblem(SourceLocation("advise"), "", message))
+    if problems:
+        raise InputError(problems)
+
+    if not find_outcome_objective_indices(objectives):
+        raise InputError.at("--goal", "at least one goal or cost must be an outcome, but all of them are levers")
+    return tuple(objectives)
+
+
+def find_outcome_objective_indices(objectives: Sequence[OptimisationObjective]) -> list[int]:
+    """Return the indices of the objectives that are outcomes rather than levers."""
+    return [index for index, objective in enumerate(objectives) if objective.outcome is not None]
+
+
+def _parse_objective(
+    kind: ObjectiveKind, text: str, resolver: ExpressionNameResolver, space: LeverSearchSpace
+) -> OptimisationObjective:
+    """Parse one objective, such as `lower trade_loss of JPN, KOR` or `lower policies.pact.quorum`."""
+    location = SourceLocation(f"--{kind} {text}")
+    parser = ExpressionParser(text, location, "'lower trade_loss' or 'lower trade_loss of JPN'")
+    direction = parser.next_token.text
+    if direction not in _DIRECTIONS:
+        message = "must have the form 'higher OUTCOME' or 'lower OUTCOME', such as 'lower trade_loss of JPN'"
+        parser.fail(1, message, suggest_similar_name(direction, _DIRECTIONS))
+    parser.consume("name", "a direction")
+    name = parser.consume("name", "an outcome or a lever")
+
+    lever_paths = [lever.path for lever in space.levers]
+    if name.text in lever_paths:
+        index = lever_paths.index(name.text)
+        lever = space.levers[index]
+        if not lever.is_numeric or lever.policy_id in space.switchable_policies:
+            parser.fail(name.column, f"{lever.path} cannot be a {kind}, because it is not a number in every candidate")
+        if parser.next_token.kind != "end":
+            parser.fail_expected("the end after a lever")
+        return OptimisationObjective(kind, f"{direction} {lever.path}", lever.label, lever_index=index)
+
+    stem, first_scope = resolver.split_name(parser, name, lever_paths)
+    outcome = resolver.resolve_outcome(parser, name, stem)
+    scopes = [first_scope] if first_scope else []
+    while parser.next_token.kind != "end":
+        if scopes:
+            parser.consume("mark", "',' or the end", ",")
+        else:
+            parser.consume("name", "'of' or the end", "of")
+        scope_token = parser.consume("name", "a country or flashpoint")
+        scopes.append(resolver.resolve_scope(parser, scope_token, outcome))
+
+    full_text = f"{direction} {outcome.name}"
+    label = outcome.label
+    if scopes:
+        codes = ", ".join(scopes)
+        full_text += f" of {codes}"
+        label += f" ({codes})"
+    return OptimisationObjective(kind, full_text, label, outcome, tuple(scopes))

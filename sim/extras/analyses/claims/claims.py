@@ -1,0 +1,283 @@
+"""The `pactsim claims` command."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
+from typing import Annotated
+
+import typer
+
+from sim.common.utils.formatting import format_count, format_failed_runs_warning
+from sim.common.utils.parallel import count_usable_cores
+from sim.common.utils.text_table import TextTable
+from sim.errors import InputError, InputProblem, SourceLocation, suggest_similar_name
+from sim.evidence.loader import Evidence
+from sim.extras.analyses.claims.details import describe_tested_claim, describe_untested_claim
+from sim.extras.analyses.claims.scoreboard import SHARE_HEADER, ClaimScoreboard
+from sim.extras.essays.experiments import (
+    collect_experiment_scenarios,
+    evaluate_claim_experiment,
+    format_author,
+    make_scenario_settings_key,
+    run_claim_experiments,
+)
+from sim.extras.essays.loader import (
+    THEORY,
+    UNTESTED_REASONS,
+    ClaimEntry,
+    ClaimExperiment,
+    UntestedClaim,
+    load_claim_experiments,
+)
+from sim.pipeline import options
+from sim.pipeline.options import make_cli_value_option
+from sim.pipeline.question import Answer, AnswerBasis, QuestionSession, question
+
+PAGE = "scoreboard.md"
+
+_HEADING = "Simulation tests of the essays' claims"
+
+_READING_GUIDE = (
+    "Both scenarios of an experiment share random draws and parameter values; means have 95% CIs. The "
+    "expectations were written down from the claims before any run. A claim is supported if every interval lies where "
+    "it is expected, and contradicted if one lies entirely on the other side. It depends on a parameter if "
+    "runs with a low and with a high value give opposite answers. Otherwise it is undecided. A claim is assumed "
+    "instead of supported if a coefficient or policy builds it into the model. As expected: share of runs that agree "
+    "with the expectation. Theories are expectations from works of theory, and do not count as claims."
+)
+
+_CAVEAT = "A verdict says what follows from the model's parameters, many of which are assumptions, not what is true."
+
+
+@question(
+    "claims",
+    "pactsim claims                      all experiments",
+    "pactsim claims C011 --why           one claim in full, and how to repeat it",
+    "pactsim claims C015 --why           why a claim is not tested",
+    "pactsim claims --author walt        the claims of one author",
+    "pactsim claims --author theory      predictions from works of theory",
+    key_files={
+        PAGE: "every claim, its question and its verdict",
+        "figures/scoreboard*.png": "simulated and expected effects",
+        "tables/scoreboard.*": "every expectation, with intervals",
+    },
+    excluded_options=("sets", "levers", "tables"),
+)
+def evaluate_essay_claims(
+    session: QuestionSession,
+    ids: Annotated[
+        list[str] | None,
+        typer.Argument(metavar="ID", help="IDs of claims or theories; all by default.", show_default=False),
+    ] = None,
+    author: Annotated[
+        str | None, make_cli_value_option("--author", "NAME", "Select one author's claims, or `theory`.")
+    ] = None,
+    why: Annotated[bool, typer.Option("--why", help="Show each claim in full: experiment, results, reasons.")] = False,
+    replicates: options.ReplicatesPerScenarioOption = 1000,
+    seed: options.FixedSeedOption = 2026,
+) -> Answer:
+    """Test the essays' claims with simulation experiments.
+
+    Each claim was translated into expectations before any simulation; see
+    scenarios/claims/. An experiment compares two scenarios using paired runs,
+    and the verdict follows from the 95% confidence intervals of the means:
+
+    supported: every interval lies entirely within the expected range.
+
+    assumed: the same, but a coefficient or policy builds the claim into the
+    model, so the result is no evidence for it.
+
+    contradicted: an interval lies entirely outside the expected range.
+
+    depends: runs with low and high values of an uncertain parameter give
+    opposite results (this requires at least 60 runs).
+
+    undecided: an interval includes the limit, so there may be no effect.
+
+    T01, T02 ... test predictions from works of theory instead of claims.
+    """
+    evidence = session.evidence
+    entries = _select_claims(evidence, load_claim_experiments(evidence), ids or [], author)
+    experiments = [entry for entry in entries.values() if isinstance(entry, ClaimExperiment)]
+    untested = [entry for entry in entries.values() if isinstance(entry, UntestedClaim)]
+    untested_rows = _build_untested_claim_rows(untested)
+    if not experiments:
+        details = _describe_claims(entries, evidence, scoreboard=None)
+        return Answer(_HEADING, AnswerBasis(), tables={}, details=details, data={"untested": untested_rows})
+
+    scoreboard = _simulate_and_judge_claims(session, experiments, untested, replicates, seed)
+    rows = scoreboard.to_rows()
+    count_table = scoreboard.format_count_table()
+    full_answer = Answer(
+        heading=_HEADING,
+        basis=_collect_claim_study_inputs(session, scoreboard, sorted(entries)),
+        tables={"scoreboard": rows, "untested": untested_rows},
+        sentences=[_summarise_tested_claim_counts(experiments, untested, replicates)],
+        details=[
+            _READING_GUIDE,
+            count_table,
+            *scoreboard.format_verdict_tables(),
+            *_list_untested_claims_by_reason(untested),
+        ],
+        data={"tally": scoreboard.count_verdicts(), "claims": rows, "untested": untested_rows},
+    )
+
+    # The saved page always has the full tables. The terminal shows either narrower ones or the --why details.
+    if why:
+        details = _describe_claims(entries, evidence, scoreboard)
+    else:
+        tables = scoreboard.format_verdict_tables(include_untested=bool(ids))
+        details = [table.drop_columns("question", SHARE_HEADER) for table in tables]
+        details.append(count_table)
+    return replace(full_answer, details=details, pages={PAGE: full_answer.to_markdown()})
+
+
+def _select_claims(
+    evidence: Evidence, entries: Mapping[str, ClaimEntry], ids: Sequence[str], author: str | None
+) -> dict[str, ClaimEntry]:
+    """Select claims and theories by ID and author, ignoring case and keeping the order of `entries`.
+
+    Raises:
+        InputError: If an ID or the author is unknown, or if none of the given claims is by that author.
+    """
+    problems = []
+    typed_ids = {typed_id.upper(): typed_id for typed_id in ids}
+    for claim_id, typed_id in typed_ids.items():
+        if claim_id not in entries:
+            message = f"there is no claim '{typed_id}'"
+            problems.append(
+                InputProblem(SourceLocation("claims"), "", message, suggest_similar_name(claim_id, entries))
+            )
+
+    documents = [*evidence.documents, THEORY]
+    if author is not None:
+        search_texts = {
+            document: f"{document} {format_author(evidence, document)}".casefold() for document in documents
+        }
+        documents = [document for document, text in search_texts.items() if author.casefold() in text]
+        if not author or not documents:
+            known_names = " ".join(search_texts.values()).replace(",", "").split()
+            message = f"there is no author named '{author}'"
+            problems.append(
+                InputProblem(SourceLocation("--author"), "", message, suggest_similar_name(author, known_names))
+            )
+    if problems:
+        raise InputError(problems)
+
+    selected = {claim_id: entry for claim_id, entry in entries.items() if entry.claim.document in documents}
+    if typed_ids:
+        selected = {claim_id: entry for claim_id, entry in selected.items() if claim_id in typed_ids}
+    if not selected:
+        raise InputError.at("--author", f"none of these claims is by '{author}'")
+    return selected
+
+
+def _simulate_and_judge_claims(
+    session: QuestionSession,
+    experiments: Sequence[ClaimExperiment],
+    untested: Sequence[UntestedClaim],
+    replicates: int,
+    seed: int,
+) -> ClaimScoreboard:
+    """Simulate the experiments and judge their results."""
+    n_scenarios = len(collect_experiment_scenarios(experiments))
+    label = f"{format_count(len(experiments), 'experiment')}, {format_count(n_scenarios, 'scenario')}"
+    with session.progress_bar(n_scenarios * replicates, label) as bar:
+        runs = run_claim_experiments(experiments, session.evidence, replicates, seed, session.workers, bar.advance)
+    if runs.failures:
+        session.warn([format_failed_runs_warning(len(runs.failures), runs.failures[0].error)])
+    judged = [evaluate_claim_experiment(experiment, runs) for experiment in experiments]
+    return ClaimScoreboard(judged, untested, runs, session.evidence, seed)
+
+
+def _collect_claim_study_inputs(
+    session: QuestionSession, scoreboard: ClaimScoreboard, claim_ids: list[str]
+) -> AnswerBasis:
+    """Collect the inputs that identify the study and the command that repeats it."""
+    runs = scoreboard.runs
+    first_scenario, *other_scenarios = runs.scenarios.values()
+
+    definitions = {}
+    for judged in scoreboard.judged:
+        experiment = judged.experiment
+        definitions[experiment.claim.id] = {
+            "scenarios": [make_scenario_settings_key(arm.scenario) for arm in experiment.arms],
+            "expect": [expectation.model_dump(mode="json") for expectation in experiment.expect],
+            "words": [experiment.question, experiment.because, experiment.assumption],
+        }
+
+    # The default selection, which is all claims plus the theories, is not recorded.
+    is_default = set(claim_ids) > set(scoreboard.evidence.claims)
+    recorded_ids = [] if is_default else claim_ids
+    return AnswerBasis(
+        scenario=first_scenario,
+        evidence=scoreboard.evidence,
+        options={"claims": recorded_ids} if recorded_ids else {},
+        seed=scoreboard.seed,
+        worlds=runs.replicates,
+        failures=len(runs.failures),
+        other_scenarios=other_scenarios,
+        unrecorded_options={"experiments": definitions, "untested": _build_untested_claim_rows(scoreboard.untested)},
+        name_parts=(),
+        workers=session.workers or count_usable_cores(),
+        command=[
+            "pactsim",
+            "claims",
+            *recorded_ids,
+            "--replicates",
+            str(runs.replicates),
+            "--seed",
+            str(scoreboard.seed),
+        ],
+    )
+
+
+def _build_untested_claim_rows(untested: Sequence[UntestedClaim]) -> list[dict[str, str]]:
+    return [
+        {"claim": entry.claim.id, "document": entry.claim.document, "reason": entry.reason, "why": entry.why}
+        for entry in untested
+    ]
+
+
+def _summarise_tested_claim_counts(
+    experiments: Sequence[ClaimExperiment], untested: Sequence[UntestedClaim], replicates: int
+) -> str:
+    """State how many claims were tested and how many were not. Theories are not counted."""
+    n_tested = sum(experiment.claim.document != THEORY for experiment in experiments)
+    return (
+        f"{format_count(n_tested, 'claim')} tested in {format_count(replicates, 'paired run')} each, "
+        f"{format_count(len(untested), 'claim')} not tested. {_CAVEAT}"
+    )
+
+
+def _list_untested_claims_by_reason(untested: Sequence[UntestedClaim]) -> list[str]:
+    """Return a paragraph for each reason, with the IDs of the claims that are not tested because of it."""
+    paragraphs = []
+    for reason, description in UNTESTED_REASONS.items():
+        claim_ids = [entry.claim.id for entry in untested if entry.reason == reason]
+        if claim_ids:
+            paragraphs.append(
+                f"Not tested ({reason}: {description}): {', '.join(claim_ids)}. "
+                f"`pactsim claims {claim_ids[0]} --why` says why."
+            )
+    return paragraphs
+
+
+def _describe_claims(
+    entries: Mapping[str, ClaimEntry], evidence: Evidence, scoreboard: ClaimScoreboard | None
+) -> list[TextTable | str]:
+    """Describe each claim in full, in the order of `entries`. `scoreboard` is None if no claim has an experiment."""
+    descriptions = {
+        claim_id: describe_untested_claim(entry, evidence)
+        for claim_id, entry in entries.items()
+        if isinstance(entry, UntestedClaim)
+    }
+    if scoreboard is not None:
+        for judged in scoreboard.judged:
+            descriptions[judged.experiment.claim.id] = describe_tested_claim(judged, scoreboard)
+
+    blocks: list[TextTable | str] = []
+    for claim_id in entries:
+        blocks.extend(descriptions[claim_id])
+    return blocks

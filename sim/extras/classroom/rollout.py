@@ -1,0 +1,185 @@
+"""Simulate a game's scenarios and score each year in points for every government."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+
+import numpy as np
+
+from sim.extras.classroom.deck import PlayableGovernment
+from sim.model.batch_model import BatchModel
+from sim.model.conditions import challenger_market_loss, compute_conditions_inside_pact
+from sim.model.equations import TERM_NAMES, hub_export_loss
+from sim.model.inputs import EvidenceArrays
+from sim.model.mechanisms.crises import compute_relative_crisis_sizes
+from sim.model.mechanisms.offers import find_invited_countries
+from sim.model.numerics import Floats, select_by_posture
+from sim.model.recorder import COUNTRY_COLUMNS, FLASHPOINT_COLUMNS, THEATRE_COLUMNS
+from sim.scenario.models import Scenario
+from sim.studies.explanation.utility_breakdown import build_multi_scenario_model, group_batchable_scenarios
+from sim.studies.simulation.batches import BATCH_SIZE
+from sim.studies.simulation.factory import ModelFactory
+
+GDP_PERCENT_PER_POINT = 0.1
+"""Value of one point, in per cent of annual GDP."""
+
+ALIGNMENT_POINTS = 30.0
+"""Points per year that a power gains if all countries, weighted by their forces, move from neutral to its side.
+
+This is a rule of the game and not part of the model.
+"""
+
+
+@dataclass(frozen=True)
+class ScoredClassroomSimulation:
+    """Results and scores of some worlds under one scenario, starting in the base year.
+
+    A seat's score has four components, which the pages show as bars.
+
+    Attributes:
+        evidence: Countries, flashpoints and postures.
+        first_year: Year of the first row of each array.
+        countries: Recorded country values, shape (years, countries, columns, worlds).
+        theatre: Recorded regional values, shape (years, columns, worlds).
+        flashpoints: Recorded flashpoint values, shape (years, flashpoints, columns, worlds).
+        bars: Points of the countries, shape (years, 4, countries, worlds).
+        powers: Points for each metric that a power's bars can use, by name, shape (years, worlds).
+        terms: Utility terms in per cent of annual GDP, shape (years, terms, postures, countries). The pact is valued
+            as if all invited countries were members. Empty unless a single world was simulated.
+    """
+
+    evidence: EvidenceArrays
+    first_year: int
+    countries: Floats
+    theatre: Floats
+    flashpoints: Floats
+    bars: Floats
+    powers: dict[str, Floats]
+    terms: Floats
+
+    def country_column(self, country: str, column: str) -> Floats:
+        """Return a recorded column of a country, shape (years, worlds)."""
+        return np.asarray(self.countries[:, self.evidence.countries.index(country), COUNTRY_COLUMNS.index(column)])
+
+    def theatre_column(self, column: str) -> Floats:
+        """Return a recorded column of the region, shape (years, worlds)."""
+        return np.asarray(self.theatre[:, THEATRE_COLUMNS.index(column)])
+
+    def flashpoint_column(self, column: str) -> Floats:
+        """Return a recorded column of all flashpoints, shape (years, flashpoints, worlds)."""
+        return np.asarray(self.flashpoints[:, :, FLASHPOINT_COLUMNS.index(column)])
+
+    def get_points(self, seat: PlayableGovernment) -> Floats:
+        """Return a seat's points, shape (years, 4, worlds), without the domestic points of a power's cards."""
+        if not seat.is_power:
+            return np.asarray(self.bars[:, :, self.evidence.countries.index(seat.code)])
+        role = self.evidence.roles[seat.code]
+        metrics = {
+            **self.powers,
+            "sides": self.powers["sides"] * (1 if role == "hub" else -1),
+            "trade": self.powers[f"trade of {role}"],
+            "home": np.zeros_like(self.powers["crises"]),
+        }
+        return np.stack([metrics[name] for name in seat.bar_metrics], 1)
+
+
+def simulate_classroom_game_points(
+    scenarios: Sequence[Scenario], worlds: Sequence[int], last_year: int, diverge_from: int | None = None
+) -> list[ScoredClassroomSimulation]:
+    """Simulate the same worlds under several scenarios, and compute their yearly game points.
+
+    Args:
+        scenarios: Scenarios with the same countries and years.
+        worlds: Zero-based world IDs.
+        last_year: Last year to simulate.
+        diverge_from: If given, all worlds share the random draws of the first world before this year.
+
+    Returns:
+        One rollout per scenario.
+    """
+    factory = ModelFactory(scenarios[0].evidence, tuple(scenarios))
+    first_year = scenarios[0].start
+    steps = last_year - first_year + 1
+    world_ids = np.asarray(worlds)
+    rollouts: dict[int, ScoredClassroomSimulation] = {}
+    for group in group_batchable_scenarios(factory, max(BATCH_SIZE // len(world_ids), 1)):
+        model, scenario_of_world = build_multi_scenario_model(factory, world_ids, group)
+        if diverge_from is not None:
+            model.draws = model.draws.share_first_steps(diverge_from - first_year)
+
+        scores = []
+        with np.errstate(all="ignore"):  # Extreme parameter values may overflow.
+            for _ in range(steps):
+                model.step()
+                scores.append(_compute_yearly_game_points(model))
+        yearly_bars, yearly_powers, yearly_terms = zip(*scores, strict=True)
+        bars = np.array(yearly_bars)
+        powers = {}
+        for name in yearly_powers[0]:
+            powers[name] = np.array([points[name] for points in yearly_powers])
+
+        record = model.record
+        for index in group:
+            selected = scenario_of_world == index
+            rollouts[index] = ScoredClassroomSimulation(
+                evidence=model.inputs.evidence,
+                first_year=first_year,
+                countries=np.ascontiguousarray(record.countries[:steps, ..., selected]),
+                theatre=np.ascontiguousarray(record.theatre[:steps, ..., selected]),
+                flashpoints=np.ascontiguousarray(record.flashpoints[:steps, ..., selected]),
+                bars=bars[..., selected],
+                powers={name: values[:, selected] for name, values in powers.items()},
+                terms=np.array(yearly_terms),
+            )
+        model.release()
+    return [rollouts[index] for index in range(len(scenarios))]
+
+
+def _compute_yearly_game_points(model: BatchModel) -> tuple[Floats, dict[str, Floats], Floats]:
+    """Score the latest year: the countries' points, the powers' points and, for a single world, the utility terms."""
+    state = model.state
+    coef = model.coefficients
+    conditions = model.conditions
+    terms = np.stack([np.broadcast_to(term, model.utility.shape) for term in model.terms])
+    held = {name: select_by_posture(term, state.posture) for name, term in zip(TERM_NAMES, terms, strict=True)}
+
+    # A crisis harms the countries exposed to it like fighting in a war, scaled by its size.
+    sizes = compute_relative_crisis_sizes(model)
+    crisis_harm = coef.war_cost * np.einsum("pc,pw->cw", model.inputs.evidence.exposure, sizes)
+    # This loss is before exemptions, which the market term credits.
+    hub_trade_loss = hub_export_loss(coef, conditions.exports_hub, conditions.hub_access)
+    challenger_trade_loss = challenger_market_loss(model)
+    others_wars = held["demands"] + select_by_posture(model.effects.burden, state.posture)
+
+    security = held["security"] + held["yielding"] - crisis_harm - state.war_loss
+    trade = held["trade"] + held["market"] - hub_trade_loss - challenger_trade_loss
+    bars = np.stack([security, trade, held["home"], others_wars - state.effort]) / GDP_PERCENT_PER_POINT
+
+    hub = model.parameters.powers["hub"]
+    challenger = model.parameters.powers["challenger"]
+    side = model.side_of(state.posture)
+    friendly_gdp = np.maximum(side, 0) * state.gdp
+    alignment = side + coef.pact_anger * select_by_posture(model.effects.pact_share, state.posture)
+    coercion_loss = np.maximum(-held["trade"], 0) + challenger_trade_loss
+    added_commitment = model.levers.commitment[model.t - 1] - 1
+    powers = {
+        "safety": (friendly_gdp * bars[0]).sum(0) / np.maximum(friendly_gdp.sum(0), 1e-9),
+        "crises": -(coef.war_cost * sizes).sum(0) / GDP_PERCENT_PER_POINT,
+        "sides": ALIGNMENT_POINTS * (conditions.own_forces * alignment).sum(0) / conditions.own_forces.sum(0),
+        "forces": -hub["defence_effort"] * hub["theatre_share"] * added_commitment / GDP_PERCENT_PER_POINT,
+        "trade of hub": -(hub_trade_loss * state.gdp).sum(0) / hub["gdp"] / GDP_PERCENT_PER_POINT,
+        "trade of challenger": -(coercion_loss * state.gdp).sum(0) / challenger["gdp"] / GDP_PERCENT_PER_POINT,
+    }
+    powers = {name: np.broadcast_to(points, model.worlds) for name, points in powers.items()}
+    if model.worlds > 1:
+        return bars, powers, np.zeros(0)
+
+    if model.pact:
+        # Value the pact as if all invited countries were members.
+        member = model.inputs.evidence.member
+        everyone = compute_conditions_inside_pact(
+            model, conditions, find_invited_countries(model, model.pact) | model.is_member
+        )
+        terms[:, member] = np.stack(model.compute_terms(everyone, np.full_like(state.posture, member)))
+    return bars, powers, terms[..., 0]

@@ -1,0 +1,74 @@
+"""The `pactsim brief` command."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from typing import Annotated
+
+import typer
+
+from sim.cli.terminal import print_json, stdout_console
+from sim.errors import EXIT_OK
+from sim.pipeline.options import DEFAULT_RESULTS_DIR, DEFAULT_STUDY, JsonOption, ResultsOption, StudyArgument
+
+EXAMPLES = {
+    "brief": (
+        "pactsim brief compare-status_quo-asian_nato-1a2b3c4d",
+        "pactsim brief compare-status_quo-asian_nato-1a2b3c4d -o brief.html",
+    )
+}
+
+
+def summarise_comparison_for_brief(
+    study: StudyArgument = DEFAULT_STUDY,
+    output: Annotated[
+        Path | None,
+        typer.Option("--output", "-o", metavar="FILE", help="HTML or Markdown file. [default: print the text]"),
+    ] = None,
+    results: ResultsOption = None,
+    json: JsonOption = False,
+) -> int:
+    """Summarise a comparison on one page.
+
+    The brief has fewer than 450 words. It gives the proposal, the answer, a chart
+    of each country's alignment over time, what would change the answer and the
+    limitations. If FILE ends in .md, it is written as Markdown with the chart in
+    a separate file; otherwise it is written as HTML.
+    """
+    from sim.common.storage.output_files import check_output_file
+    from sim.common.storage.studies import find_study_folder, open_study
+    from sim.extras.reports.brief import build_brief_from_study
+
+    folder = find_study_folder(study, results or DEFAULT_RESULTS_DIR, "compare")
+    if output is not None:
+        check_output_file(output, "the brief", "brief.html")
+    page = build_brief_from_study(open_study(folder))
+    files = [] if output is None else page.save(output)
+
+    if json:
+        print_json(
+            {
+                "question": page.question,
+                "answer": page.answer,
+                "happens": page.happens,
+                "parts": page.parts,
+                "again": page.again,
+                "files": [str(path) for path in files],
+            }
+        )
+    elif files:
+        for path in files:
+            print(path)
+    else:
+        _print_markdown(page.markdown())
+    return EXIT_OK
+
+
+def _print_markdown(text: str) -> None:
+    """Print Markdown, wrapped to the terminal's width. Indented commands stay on one line so they can be copied."""
+    from sim.common.utils.formatting import wrap_paragraph
+
+    console = stdout_console()
+    for line in text.splitlines():
+        should_wrap = console.is_terminal and not line.startswith(" ")
+        print(wrap_paragraph(line, console.width) if should_wrap else line)

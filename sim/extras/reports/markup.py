@@ -1,0 +1,81 @@
+"""Convert Markdown and tables to HTML. Text supplied by users is always escaped."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Sequence
+from typing import Any
+
+from markdown_it import MarkdownIt
+from markupsafe import Markup, escape
+
+from sim.common.utils.text_table import TextTable
+
+AnchorLookup = Callable[[str], str | None]
+"""Returns the HTML id of the parameter with a given name, or None if the page does not list it."""
+
+
+def render_markdown_as_html(
+    parts: Iterable[Sequence[str] | TextTable], find_anchor: AnchorLookup, level: int = 3
+) -> Markup:
+    """Render tables and blocks of Markdown lines as HTML.
+
+    Args:
+        parts: The tables and blocks, in order.
+        find_anchor: Links inline code that names a parameter to that parameter's evidence.
+        level: The level of each block's top heading. Lower headings follow without gaps.
+    """
+    parser = MarkdownIt("commonmark", {"html": False}).enable("table")
+    parser.add_render_rule(
+        "code_inline", lambda _, tokens, index, *__: _render_inline_code(tokens[index].content, find_anchor)
+    )
+    parser.add_render_rule("table_open", lambda *_: '<div class="scroll" tabindex="0"><table>')
+    parser.add_render_rule("table_close", lambda *_: "</table></div>")
+
+    rendered = []
+    for part in parts:
+        if isinstance(part, TextTable):
+            rendered.append(render_html_table(part))
+            continue
+        tokens = parser.parse("\n".join(part))
+        headings = [token for token in tokens if token.type in ("heading_open", "heading_close")]
+        tags = sorted({token.tag for token in headings})
+        for token in headings:
+            token.tag = f"h{min(6, level + tags.index(token.tag))}"
+        rendered.append(Markup(parser.renderer.render(tokens, parser.options, {})))
+    return Markup('<div class="prose">{}</div>').format(Markup().join(rendered))
+
+
+def _render_inline_code(text: str, find_anchor: AnchorLookup) -> Markup:
+    """Render inline code, as a link if it names a parameter."""
+    code = Markup("<code>{}</code>").format(text)
+    anchor = find_anchor(text)
+    return code if anchor is None else render_html_link(f"#{anchor}", code)
+
+
+def render_html_link(url: str, text: str) -> Markup:
+    """Render a hyperlink."""
+    return Markup('<a href="{}">{}</a>').format(url, text)
+
+
+def render_html_table(table: TextTable) -> Markup:
+    """Render a table that scrolls sideways if it is too wide. A table without rows renders as nothing."""
+    if not table.rows:
+        return Markup()
+    return Markup('<div class="scroll" tabindex="0">{}</div>').format(Markup(table.to_html()))
+
+
+def render_collapsible_section(summary: str, content: Markup) -> Markup:
+    """Wrap content in a collapsed `<details>` element. Empty content renders as nothing."""
+    if not content:
+        return content
+    return Markup("<details><summary>{}</summary>{}</details>").format(summary, content)
+
+
+def render_code_block(text: str) -> Markup:
+    """Render preformatted text."""
+    return Markup('<pre tabindex="0"><code>{}</code></pre>').format(text)
+
+
+def join_html(parts: Iterable[Any], separator: str = ", ") -> Markup:
+    """Join values into HTML, escaping those that are not `Markup`."""
+    return Markup(separator).join(map(escape, parts))

@@ -1,0 +1,440 @@
+"""The HTML report: one self-contained page with a chapter for each study."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass, replace
+from functools import cached_property
+from itertools import chain
+from pathlib import Path
+
+import yaml
+from markupsafe import Markup
+
+from sim.common.schema.manifest import Manifest
+from sim.common.schema.provenance import format_provenance_with_data_year, format_study_provenance
+from sim.common.schema.registry import all_figure_names, default_figure_names, discover_question_specs, get_figure_spec
+from sim.common.utils.formatting import NEGLIGIBLE_UTILITY, UNEXPLAINED, format_fixed_decimals, join_words
+from sim.common.utils.local_paths import strip_local_paths_from_command
+from sim.common.utils.quoting import format_shell_command
+from sim.common.utils.text_table import TextTable
+from sim.evidence.loader import Evidence
+from sim.extras.reports.brief import ComparisonBrief, build_brief
+from sim.extras.reports.evidence import InputEvidenceRenderer, format_evidence_edition
+from sim.extras.reports.inline_figures import HtmlFigureRenderer
+from sim.extras.reports.markup import (
+    render_code_block,
+    render_collapsible_section,
+    render_html_table,
+    render_markdown_as_html,
+)
+from sim.extras.reports.opening import build_page_css, render_opening
+from sim.extras.reports.proposal import describe_proposal
+from sim.extras.reports.settings import build_scenario_settings_table
+from sim.extras.reports.templating import REPORT_PACKAGE, read_template_asset, render_template
+from sim.output.text.changes import is_before_after
+from sim.output.text.choices import build_choice_explanation, list_explained_choices
+from sim.output.text.country_tables import tabulate_final_country_postures
+from sim.output.text.headlines import build_scenario_summary_sentences
+from sim.output.text.scorecard import ATTRIBUTION
+from sim.output.text.summary import describe_study_design, format_study_heading, iter_summary_sections
+from sim.output.text.sweep_page import render_sweep_summary
+from sim.studies.analysis.results import StudyResults, dataframe_to_dicts
+
+_EXPANDED_SECTIONS = ("Key assumptions", "The war", "What changes", "Results")
+"""Titles of the summary sections that are not collapsed."""
+
+
+@dataclass(frozen=True)
+class ReportChapter:
+    """One study in a report.
+
+    Attributes:
+        folder: The study's folder.
+        results: The study's results.
+        explanation: An explanation of every country's choice in the same scenarios, if there is one.
+        evidence: The evidence that the study used, or None if it is no longer available.
+    """
+
+    folder: Path
+    results: StudyResults
+    explanation: StudyResults | None = None
+    evidence: Evidence | None = None
+
+    @property
+    def countries(self) -> set[str]:
+        """Codes of the simulated countries."""
+        codes = set(self.results.countries)
+        for scenario in self.results.manifest.scenarios.values():
+            codes.update(scenario.get("include", ()))
+        return codes
+
+    @property
+    def has_summary_sections(self) -> bool:
+        """Whether the study is a run, comparison or explanation. Other kinds write their own Markdown pages."""
+        return "levels" in self.results.tables or bool(list_explained_choices(self.results))
+
+    @cached_property
+    def brief(self) -> ComparisonBrief | None:
+        """The study's brief, or None if it is not a comparison."""
+        tables = self.results.tables
+        return build_brief(self.results) if "comparison" in tables and "levels" in tables else None
+
+    @property
+    def title(self) -> str:
+        """The chapter's heading."""
+        manifest = self.results.manifest
+        if title := manifest.options.get("title"):
+            return str(title)
+        if self.brief is not None and is_before_after(self.results):
+            return f"{self.results.scenario_title(self.results.scenarios[0])}, before and after"
+        if self.has_summary_sections:
+            return format_study_heading(self.results)
+        for line in chain.from_iterable(self.read_pages().values()):
+            if line.startswith("# "):
+                return line.removeprefix("# ") or manifest.study
+        return manifest.study
+
+    def render_opening(self) -> Markup:
+        """Render the proposal, the answer and the chart of a run or comparison. Other studies have no opening."""
+        results = self.results
+        if self.brief is not None:
+            return render_opening(results, self.brief.happens, self.brief.answer)
+        if "levels" not in results.tables:
+            return Markup()
+        answer = [line for name in results.scenarios for line in build_scenario_summary_sentences(results, name)]
+        return render_opening(results, describe_proposal(results), answer)
+
+    def read_pages(self) -> dict[str, list[str]]:
+        """Read the lines of each Markdown file in the study's folder, by file name."""
+        return {path.name: path.read_text(encoding="utf-8").split("\n") for path in sorted(self.folder.glob("*.md"))}
+
+
+@dataclass(frozen=True)
+class ReportSection:
+    """A section of the report.
+
+    Attributes:
+        id: Its HTML id.
+        title: Its heading.
+        content: Its HTML.
+        subsections: Sections nested in it, which follow the content.
+        collapsed: Whether the reader has to open it.
+    """
+
+    id: str
+    title: str
+    content: Sequence[Markup] = ()
+    subsections: Sequence[ReportSection] = ()
+    collapsed: bool = False
+
+
+def render_html_report(chapters: Sequence[ReportChapter], *, full: bool = False) -> str:
+    """Render a report as HTML. With `full`, no section is collapsed."""
+    evidence_tables = _build_evidence_renderers(chapters)
+    figures = HtmlFigureRenderer()
+    titles = [chapter.title for chapter in chapters]
+    sections: list[ReportSection] = []
+    opening = Markup()
+    brief = None
+    if len(chapters) == 1:
+        opening = chapters[0].render_opening()
+        brief = chapters[0].brief
+        sections += _ChapterRenderer(chapters[0], evidence_tables[0], figures, id_prefix="").iter_sections()
+    else:
+        for number, (chapter, title, evidence) in enumerate(zip(chapters, titles, evidence_tables, strict=True), 1):
+            renderer = _ChapterRenderer(chapter, evidence, figures, id_prefix=f"s{number}-")
+            subsections = list(renderer.iter_sections())
+            sections.append(ReportSection(f"study-{number}", title, [chapter.render_opening()], subsections))
+
+    # The evidence is rendered after the chapters, because it lists only the sources that they cite.
+    # A network study that reads only the user's own files has no evidence fingerprint.
+    used_evidence = dict.fromkeys(
+        evidence
+        for chapter, evidence in zip(chapters, evidence_tables, strict=True)
+        if chapter.results.manifest.seeds_fingerprint
+    )
+    for evidence in used_evidence:
+        section_id, title, content = evidence.render_section()
+        sections.append(ReportSection(section_id, title, [content], collapsed=True))
+
+    steps = [render_reproduction_steps(chapter.results) for chapter in chapters]
+    sections.append(ReportSection("again", "How to reproduce it", steps, collapsed=True))
+    provenance = dict.fromkeys(format_provenance_with_data_year(chapter.results.manifest) for chapter in chapters)
+    return render_template(
+        REPORT_PACKAGE,
+        "report.html.j2",
+        title=join_words(titles),
+        heading=brief.question if brief else join_words(titles),
+        opening=opening,
+        sections=sections,
+        provenance="; ".join(provenance),
+        attribution=ATTRIBUTION if used_evidence and not brief else "",  # a brief's limitations include it
+        full=full,
+        style=build_page_css("style.css"),
+        script=read_template_asset(REPORT_PACKAGE, "script.js"),
+    )
+
+
+def _build_evidence_renderers(chapters: Sequence[ReportChapter]) -> list[InputEvidenceRenderer]:
+    """Return the evidence tables of each chapter. Chapters that use the same edition share one object."""
+    editions = [format_evidence_edition(chapter.evidence) for chapter in chapters]
+    chapters_by_edition: dict[str, list[ReportChapter]] = {}
+    for edition, chapter in zip(editions, chapters, strict=True):
+        chapters_by_edition.setdefault(edition, []).append(chapter)
+
+    tables = {}
+    for edition, group in chapters_by_edition.items():
+        codes = set().union(*(chapter.countries for chapter in group))
+        tables[edition] = InputEvidenceRenderer(
+            group[0].evidence, sorted(codes), single_year=len(chapters_by_edition) == 1
+        )
+    return [tables[edition] for edition in editions]
+
+
+@dataclass(frozen=True)
+class _ChapterRenderer:
+    """Renders the sections of one chapter.
+
+    Attributes:
+        chapter: The study.
+        evidence: The tables that parameter names link to.
+        figures: Draws the figures of the whole page.
+        id_prefix: Keeps HTML ids unique if the report has several chapters.
+    """
+
+    chapter: ReportChapter
+    evidence: InputEvidenceRenderer
+    figures: HtmlFigureRenderer
+    id_prefix: str
+
+    @property
+    def results(self) -> StudyResults:
+        """The results of the chapter's study."""
+        return self.chapter.results
+
+    def iter_sections(self) -> Iterator[ReportSection]:
+        """Yield all sections of the chapter."""
+        if self.chapter.has_summary_sections:
+            yield from self._iter_summary_sections()
+            yield from self._iter_background_sections()
+        else:
+            yield from self._iter_page_sections()
+
+        names = [
+            name for name in all_figure_names(self.results.manifest.kind, None) if get_figure_spec(name).supplementary
+        ]
+        if supplementary := self.figures.render(self.results, names):
+            yield ReportSection(f"{self.id_prefix}more", "More figures", [supplementary], collapsed=True)
+
+    def _iter_summary_sections(self) -> Iterator[ReportSection]:
+        """Yield the sections of `summary.md`, with their figures."""
+        brief = self.chapter.brief
+        for number, section in enumerate(iter_summary_sections(self.results)):
+            if section.title == "In short":
+                # The answer is already in the opening, so show the rest of the brief instead.
+                for index, (heading, paragraphs) in enumerate(brief.parts.items() if brief else ()):
+                    yield ReportSection(f"{self.id_prefix}part-{index}", heading, [self._render_text([paragraphs])])
+                continue
+            text = self._render_text(section.parts)
+            if section.title == "What changes":
+                text = Markup('<div class="differences">{}</div>').format(text)
+            content = [text, self.figures.render(self.results, section.figures)]
+            collapsed = section.title not in _EXPANDED_SECTIONS and "levels" in self.results.tables
+            yield ReportSection(f"{self.id_prefix}section-{number}", section.title, content, collapsed=collapsed)
+
+    def _iter_background_sections(self) -> Iterator[ReportSection]:
+        """Yield the sections on each country, on the model's residuals and on the scenarios' settings."""
+        results = self.results
+        prefix = self.id_prefix
+        if "levels" in results.tables:
+            codes = sorted(results.countries, key=results.manifest.country)
+            countries = [self._build_country_section(code) for code in codes]
+            yield ReportSection(f"{prefix}countries", "Country by country", subsections=countries, collapsed=True)
+        else:
+            figures = self.figures.render(results, default_figure_names(results.manifest.kind, results.manifest.tables))
+            yield ReportSection(f"{prefix}figures", "Figures", [figures])
+
+        explanation = self.chapter.explanation
+        if explanation is not None and (residuals := render_html_table(_build_residuals_table(explanation))):
+            yield ReportSection(f"{prefix}unexplained", "Baseline residuals", [residuals], collapsed=True)
+
+        blocks: list[Sequence[str] | TextTable] = []
+        for scenario in results.scenarios:
+            description = results.manifest.scenarios[scenario].get("description", "")
+            blocks.append([f"**{results.scenario_title(scenario)}.** {description}", ""])
+        blocks += [build_scenario_settings_table(results, self.evidence), describe_study_design(results)]
+        yield ReportSection(f"{prefix}question", "What was run", [self._render_text(blocks)], collapsed=True)
+
+    def _build_country_section(self, code: str) -> ReportSection:
+        """Build the section on one country: its observed and simulated postures, its reasons and its parameters."""
+        results = self.results
+        section_id = f"{self.id_prefix}country-{code}"
+        content = []
+        evidence = self.evidence.evidence
+        if evidence is not None and code in evidence.countries:
+            posture = evidence.countries[code].posture
+            observed = self.evidence.render_observation(posture, results.posture_label(str(posture.value)))
+            content.append(Markup("<p>Observed posture: {}.</p>").format(observed))
+        if "comparison" in results.tables:
+            content += [
+                render_html_table(tabulate_final_country_postures(results, name, code))
+                for name in results.scenarios[1:]
+            ]
+        content.append(self.figures.render(_filter_results_to_country(results, code), ["postures"]))
+
+        explanation = self.chapter.explanation
+        if explanation is not None:
+            blocks: list[Sequence[str] | TextTable] = []
+            for choice in list_explained_choices(explanation):
+                _, choosing_country, _ = choice
+                if choosing_country == code:
+                    blocks += build_choice_explanation(explanation, choice)
+            content.append(self._render_text(blocks))
+            country_results = _filter_results_to_country(explanation, code)
+            content += [self.figures.render(country_results, [name], f"{name}-{code}-") for name in ("choice", "drift")]
+        content.append(self.evidence.render_country(code, section_id))
+        return ReportSection(section_id, results.manifest.country(code), content, collapsed=True)
+
+    def _iter_page_sections(self) -> Iterator[ReportSection]:
+        """Yield one section for each Markdown page of the study, with the figures that belong to that page."""
+        kind = self.results.manifest.kind
+        pages = self.chapter.read_pages()
+        if kind == "sweep":
+            pages["summary.md"] = render_sweep_summary(self.results).split("\n")
+        declared_titles: dict[str, str] = {}
+        for spec in discover_question_specs().values():
+            declared_titles.update(spec.pages)
+
+        file_names = sorted(pages, key=lambda name: name != "summary.md")
+        for number, file_name in enumerate(file_names):
+            # The first page shows every figure that no later page claims.
+            if number == 0:
+                default_title = "What was found"
+                other_pages = set(file_names[1:])
+            else:
+                default_title = Path(file_name).stem.capitalize()
+                other_pages = {"", *file_names} - {file_name}
+            names = [
+                name
+                for name in default_figure_names(kind, self.results.manifest.tables)
+                if get_figure_spec(name).page not in other_pages
+            ]
+            text = self._render_text([strip_title_and_file_lists(pages[file_name])])
+            title = declared_titles.get(file_name, default_title)
+            yield ReportSection(
+                f"{self.id_prefix}page-{number}", title, [text, self.figures.render(self.results, names)]
+            )
+
+    def _render_text(self, blocks: Iterable[Sequence[str] | TextTable]) -> Markup:
+        """Render Markdown and tables, linking parameter names to the evidence."""
+        return render_markdown_as_html(blocks, self.evidence.find_anchor)
+
+
+def strip_title_and_file_lists(lines: Sequence[str]) -> list[str]:
+    """Remove the title and the sections "Figures" and "Files" from the lines of a Markdown page."""
+    kept = []
+    in_file_list = False
+    for line in lines:
+        if line.startswith("#"):
+            in_file_list = line.lstrip("# ") in ("Figures", "Files")
+        if not in_file_list and not line.startswith("# "):
+            kept.append(line)
+    return kept
+
+
+def _filter_results_to_country(results: StudyResults, code: str) -> StudyResults:
+    """Return a copy of the results whose posture, choice and drift figures show only one country."""
+    tables = dict(results.tables)
+    for name in ("postures", "choice_gaps", "drift_causes"):
+        if name in tables:
+            table = tables[name]
+            tables[name] = table[table["country"] == code]
+    return replace(results, tables=tables)
+
+
+def _build_residuals_table(explanation: StudyResults) -> TextTable:
+    """Tabulate by how much the model prefers each posture to the one observed in the base year."""
+    terms = explanation.frame("choice_terms")
+    terms = terms[(terms["term"] == UNEXPLAINED) & (terms["scenario"] == explanation.scenarios[0])]
+    residuals = {(row["country"], row["posture"]): -float(row["mean"]) for row in dataframe_to_dicts(terms)}
+    listed_postures = {posture for _, posture in residuals}
+    postures = [posture for posture in explanation.postures if posture in listed_postures]
+    rows = []
+    for code in dict.fromkeys(code for code, _ in residuals):
+        cells = [format_fixed_decimals(residuals.get((code, posture), math.nan)) for posture in postures]
+        rows.append((explanation.manifest.country(code), *cells))
+
+    notable = [key for key, residual in residuals.items() if residual >= NEGLIGIBLE_UTILITY]
+    largest = []
+    for code, posture in sorted(notable, key=lambda key: -residuals[key])[:3]:
+        size = format_fixed_decimals(residuals[code, posture])
+        largest.append(f"{explanation.manifest.country(code)}: {explanation.posture_label(posture)} ({size})")
+
+    headers = ("Country", *map(explanation.posture_label, postures))
+    title = "Utility of each posture minus that of the one observed in the base year, in % of GDP a year"
+    return TextTable(headers, rows, title, f"Largest: {join_words(largest)}." if largest else "")
+
+
+# --- Reproducing a study ---
+
+
+def render_reproduction_steps(results: StudyResults) -> Markup:
+    """Render what is needed to repeat a study: commands, versions, checksums and the complete scenarios."""
+    manifest = results.manifest
+    parts = [Markup("<p>{}</p>").format(_describe_version_and_seed(manifest))]
+    if commands := _list_repeat_commands(manifest):
+        parts.append(render_code_block("\n".join(commands)))
+    parts.append(
+        render_collapsible_section(
+            f"What {manifest.study} was made with", render_html_table(_build_versions_table(manifest))
+        )
+    )
+    for name, scenario in manifest.scenarios.items():
+        text = yaml.safe_dump(scenario, sort_keys=False, allow_unicode=True, width=100)
+        parts.append(
+            render_collapsible_section(
+                f"{results.scenario_title(name)} in full, as {name}.yaml", render_code_block(text)
+            )
+        )
+    return Markup().join(parts)
+
+
+def _describe_version_and_seed(manifest: Manifest) -> str:
+    """State a study's version and seed, and whether it was run from Python."""
+    text = (
+        f"{manifest.study}: {format_study_provenance(manifest)}, seed {manifest.seed}. "
+        "The same version, evidence and seed give identical tables."
+    )
+    if manifest.command:
+        return text
+    if rule := manifest.options.get("agent"):
+        return f"{text} It was made from Python, with the custom country class {rule['name']}."
+    return f"{text} It was made from Python."
+
+
+def _list_repeat_commands(manifest: Manifest) -> list[str]:
+    """List alternative commands that each repeat a study."""
+    commands = []
+    if manifest.command:
+        commands.append(format_shell_command(strip_local_paths_from_command(manifest.command)))
+    if manifest.kind in ("run", "compare", "explain") and "agent" not in manifest.options:
+        commands.append(f"pactsim run --from {manifest.study}/manifest.json")
+    return commands
+
+
+def _build_versions_table(manifest: Manifest) -> TextTable:
+    """Tabulate the software versions, fingerprints and checksums of a study."""
+    entries = {
+        "version of pactsim": manifest.version,
+        "commit": manifest.commit or "none",
+        "Python": manifest.python,
+        **{f"package {name}": version for name, version in sorted(manifest.packages.items())},
+        "seed": str(manifest.seed),
+        "worlds": f"{manifest.replicates:,}",
+        "fingerprint of the evidence": manifest.seeds_fingerprint,
+        "fingerprint of all inputs": manifest.inputs_fingerprint,
+        **{f"SHA-256 of {record.file}": record.sha256 for _, record in sorted(manifest.tables.items())},
+    }
+    return TextTable(("Entry", "Value"), list(entries.items()))

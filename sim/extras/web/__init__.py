@@ -1,0 +1,1 @@
+"""The local web server and the JSON endpoint behind the interactive page."""

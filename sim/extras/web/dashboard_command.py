@@ -1,0 +1,139 @@
+"""The `pactsim dashboard` and `pactsim play` commands, which serve the interactive page locally."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from pathlib import Path
+from typing import Annotated
+
+import typer
+
+from sim.cli.terminal import print_warnings
+from sim.errors import EXIT_OK, InputError
+from sim.pipeline.options import LeversOption, ResultsOption, SeedsOption
+
+EXAMPLES = {
+    "dashboard": (
+        "pactsim dashboard",
+        "pactsim dashboard us_retreat --against asian_nato",
+        "pactsim dashboard my_idea.yaml --no-browser --port 8800",
+    ),
+    "play": ("pactsim play", "pactsim play Vietnam", "pactsim play pact_with_korea KOR"),
+}
+_DEFAULT_HOST = "127.0.0.1"
+_DEFAULT_SCENARIO = "asian_nato"
+_DEFAULT_BASELINE = "status_quo"
+
+HostOption = Annotated[str, typer.Option("--host", metavar="ADDRESS", help="Address to listen on.")]
+PortOption = Annotated[
+    int | None,
+    typer.Option("--port", metavar="N", min=1, max=65535, help="Port. [default: 8765 or the next free one]"),
+]
+NoBrowserOption = Annotated[bool, typer.Option("--no-browser", help="Do not open a browser.")]
+
+
+def launch_browser_dashboard(
+    scenario: Annotated[str, typer.Argument(metavar="[SCENARIO]", help="Scenario to show.")] = _DEFAULT_SCENARIO,
+    against: Annotated[
+        str, typer.Option("--against", metavar="SCENARIO", help="Scenario to compare with.")
+    ] = _DEFAULT_BASELINE,
+    host: HostOption = _DEFAULT_HOST,
+    port: PortOption = None,
+    no_browser: NoBrowserOption = False,
+    levers: LeversOption = None,
+    results: ResultsOption = None,
+    seeds: SeedsOption = None,
+) -> int:
+    """Compare two scenarios interactively in the browser.
+
+    Change who is invited to a pact, what Washington and Beijing do, or any country
+    parameter, and see a preview that is refined to at most 1,000 runs. Follow one
+    run through the years, and click a country to see the reasons for its choice.
+    You can save your settings as a scenario file.
+
+    The page is served only to this computer, unless you set --host, and needs no
+    internet access. Press Ctrl-C to stop.
+    """
+    if results is not None:
+        print_warnings(["--results is deprecated and has no effect; your browser decides where files are saved"])
+    return _serve_dashboard_page(scenario, against, host, port, levers, seeds, open_browser=not no_browser)
+
+
+def launch_single_player_game(
+    scenario: Annotated[str, typer.Argument(metavar="[SCENARIO]", help="Scenario to play in.")] = _DEFAULT_SCENARIO,
+    country: Annotated[str, typer.Argument(metavar="[COUNTRY]", help="Country to play.")] = "JPN",
+    host: HostOption = _DEFAULT_HOST,
+    port: PortOption = None,
+    no_browser: NoBrowserOption = False,
+    levers: LeversOption = None,
+    seeds: SeedsOption = None,
+) -> int:
+    """Play as one country and see where your decisions lead.
+
+    Washington offers a pact, Beijing blocks your exports, and America withdraws.
+    You make three decisions, and the model plays all other governments. The pact
+    has the scenario's terms. You see the result of each decision before the next,
+    and at the end what the other choices would have led to.
+    """
+    from sim.common.parsing.country_names import to_country_code
+    from sim.evidence.loader import load_evidence
+
+    # Allow `pactsim play Vietnam`, where the only argument is a country.
+    if to_country_code(scenario) in load_evidence(seeds).countries:
+        country = scenario
+        scenario = _DEFAULT_SCENARIO
+    return _serve_dashboard_page(
+        scenario, _DEFAULT_BASELINE, host, port, levers, seeds, open_browser=not no_browser, player_country=country
+    )
+
+
+def _serve_dashboard_page(
+    scenario_name: str,
+    baseline_name: str,
+    host: str,
+    port: int | None,
+    levers: Sequence[Path] | None,
+    seeds: Path | None,
+    *,
+    open_browser: bool,
+    player_country: str = "",
+) -> int:
+    """Serve the page for two scenarios until Ctrl-C. If `player_country` is given, the page starts in game mode."""
+    from sim.common.parsing.country_names import suggest_country, to_country_code
+    from sim.evidence.loader import load_evidence
+    from sim.extras.web.endpoint import answer_explorer_request
+    from sim.extras.web.server import ANSWER_ROUTE, DashboardServer, bind_server_to_port, serve_dashboard
+    from sim.policy.plugins import load_plugins
+    from sim.scenario.input_warnings import describe_scenario_warnings
+    from sim.scenario.study import load_and_harmonise_scenarios
+    from sim.studies.simulation.request import check_scenarios_comparable
+
+    load_plugins(levers or ())
+    evidence = load_evidence(seeds)
+    baseline, scenario = load_and_harmonise_scenarios([baseline_name, scenario_name], (), evidence, None, None)
+    print_warnings(describe_scenario_warnings((baseline, scenario), evidence))
+    check_scenarios_comparable((baseline, scenario))
+
+    url_fragment = ""
+    if player_country:
+        code = to_country_code(player_country)
+        country_names = {included: scenario.evidence.countries[included].name for included in scenario.include}
+        if code not in country_names:
+            suggestion = suggest_country(player_country, country_names)
+            raise InputError.at("COUNTRY", f"'{player_country}' is not included in {scenario.name}", suggestion)
+        url_fragment = f"#seat={code}"
+
+    def create_server(host: str, port: int) -> DashboardServer:
+        return DashboardServer(host, port, lambda request: answer_explorer_request(request, seeds))
+
+    def render_page() -> str:
+        from sim.extras.web.explorer.page import render_dashboard_page
+
+        initial_request = {"against": baseline.resolved(), "scenario": scenario.resolved()}
+        return render_dashboard_page(initial_request, ANSWER_ROUTE, seeds)
+
+    server = bind_server_to_port(host, port, create_server)
+    server.start_fragment = url_fragment
+    print(f"{server.address}{url_fragment}  (press Ctrl-C to stop)", flush=True)
+    serve_dashboard(server, render_page, browser=open_browser)
+    return EXIT_OK

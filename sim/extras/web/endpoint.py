@@ -1,0 +1,353 @@
+"""Answer one request to the model with JSON data. The explorer page, the local server and `sim.answer` all use this."""
+
+from __future__ import annotations
+
+import json
+import re
+from base64 import b64encode
+from collections.abc import Generator, Iterator, Mapping, Sequence
+from dataclasses import asdict
+from pathlib import Path
+from typing import Any
+
+import numpy as np
+from numpy.typing import NDArray
+
+from sim.common.parsing.yaml_reader import parse_yaml
+from sim.common.schema.manifest import Manifest
+from sim.common.schema.outcomes import ALL
+from sim.common.schema.tables import CONQUERED
+from sim.common.utils.formatting import format_percent
+from sim.common.utils.messages import encode_messages_for_translation, messages_to_plain_text
+from sim.errors import InputError
+from sim.evidence.loader import Evidence, load_evidence
+from sim.evidence.what_if import copy_shared_values_to_countries
+from sim.extras.web.live_runs import simulate_against_baseline
+from sim.extras.web.resumable import ResumableTasks, run_to_completion
+from sim.extras.web.series import SERIES_TABLES, build_yearly_series
+from sim.extras.web.single_pass import ExplainedSimulationResult
+from sim.output.text.headlines import compose_scenario_headlines, find_headline_number_span
+from sim.output.text.pacts import describe_refusal_reason, get_pact_formation_outcome
+from sim.policy.builtin import registry
+from sim.scenario.description import get_or_generate_scenario_texts
+from sim.scenario.files import locate_scenario_file
+from sim.scenario.ineffective import find_ineffective_settings
+from sim.scenario.loader import load_scenario
+from sim.scenario.models import Scenario
+from sim.scenario.study import STUDY_WIDE_SETTINGS, load_and_harmonise_scenarios
+from sim.scenario.table_references import COUNTRIES_FILE
+from sim.scenario.value_warnings import describe_combined_values
+from sim.studies.analysis.in_memory import InMemoryOutcomes
+from sim.studies.analysis.results import StudyResults
+from sim.studies.analysis.wars import ScriptedWarStatistics
+from sim.studies.explanation.utility_breakdown import ChoiceReason, explain_modal_posture
+from sim.studies.simulation.factory import WorldIds
+from sim.studies.simulation.provenance import extract_evidence_for_analysis
+from sim.studies.simulation.request import check_scenarios_comparable
+from sim.version import program_version
+
+DEFAULT_LIVE_WORLDS = 200
+"""Number of worlds that a request simulates by default."""
+
+MAX_LIVE_WORLDS = 1000
+"""Largest number of worlds that a request may ask for."""
+
+MEAN_COLUMNS = ("deterrence", "effort", "trade_loss", "nuclear", "signed")
+"""Columns of the `countries` table whose mean over worlds is returned for each country and year."""
+
+COMPARED_OUTCOMES = ("pact_in_force.ten_years", "pact_in_force.ever", "flashpoint_deterrence.mean")
+"""Outcomes whose level is returned, so that the page can compare one answer with another."""
+
+AnswerRequest = Mapping[str, Any]
+REQUEST_KEYS = ("scenario", "against", "assume", "worlds", "world", "explain")
+
+_PARAMETER_PATH = re.compile(r"(countries|powers|flashpoints|institutions|postures|parameters)(\.\w[\w-]*)+")
+
+_unfinished_answers: ResumableTasks[dict[str, Any]] = ResumableTasks()
+
+_FILE_METADATA_KEYS = ("name", "description", "group", "replicates")
+"""Keys that describe a scenario's file and are not copied into a file derived from it."""
+
+
+def answer(request: AnswerRequest, seeds: Path | None = None) -> dict[str, Any]:
+    """Simulate a scenario and a baseline with the same random draws, and compare them.
+
+    Args:
+        request: A mapping with these optional keys. `scenario`: the name of a bundled scenario, or the content of a
+            scenario file as a mapping or as YAML text. `against`: the baseline, in the same form; by default the status
+            quo. `assume`: parameter values by path, which apply to both scenarios as with `--set`. `worlds`: the number
+            of worlds, or a list of their numbers, starting at 1. `world`: the number of a single world to simulate.
+            `explain`: false to leave out the reasons for postures and the domestic obstacles, which is faster.
+        seeds: Folder of the evidence; by default the bundled one.
+
+    Returns:
+        JSON-compatible data: the answer in sentences, the votes on a pact, and for both scenarios a description,
+        the postures and crises in every world and year, yearly means (`series`), and the reasons for each country's
+        posture. If the request is invalid, the only key is `problems`, with one line per problem.
+
+    Example:
+        >>> import sim
+        >>> sim.answer({"scenario": "asian_nato", "worlds": 100})["say"]["lines"][0]
+    """
+    data: dict[str, Any] = messages_to_plain_text(run_to_completion(_answer_or_list_errors(request, seeds)))
+    return data
+
+
+def answer_explorer_request(request: AnswerRequest, seeds: Path | None = None) -> dict[str, Any]:
+    """Answer a request from the explorer page: like `answer`, but with sentences encoded for translation.
+
+    If the request names a `client`, the work pauses after a moment and the answer is `{"pending": True}`. The client
+    repeats the request to continue, or sends another to abandon it.
+    """
+    question = {key: value for key, value in request.items() if key != "client"}
+    steps = _answer_or_list_errors(question, seeds)
+    if "client" in request:
+        result = _unfinished_answers.advance(str(request["client"]), json.dumps(question), steps)
+    else:
+        result = run_to_completion(steps)
+    data: dict[str, Any] = {"pending": True} if result is None else encode_messages_for_translation(result)
+    return data
+
+
+def _answer_or_list_errors(request: AnswerRequest, seeds: Path | None) -> Generator[None, None, dict[str, Any]]:
+    """Compute the data of an answer in steps, or list the problems of an invalid request."""
+    try:
+        _, data = yield from _iter_request_steps(request, seeds)
+    except InputError as error:
+        return {"problems": [str(problem) for problem in error.problems]}
+    return data
+
+
+def simulate_web_request(request: AnswerRequest, seeds: Path | None = None) -> tuple[StudyResults, dict[str, Any]]:
+    """Simulate a request, and return its results and the data of its answer, in which sentences are messages.
+
+    Raises:
+        InputError: If the request is invalid.
+    """
+    return run_to_completion(_iter_request_steps(request, seeds))
+
+
+def _iter_request_steps(
+    request: AnswerRequest, seeds: Path | None
+) -> Generator[None, None, tuple[StudyResults, dict[str, Any]]]:
+    """Do the work of `simulate_web_request`, yielding wherever it can be paused."""
+    evidence = load_evidence(seeds)
+    baseline, scenario = _load_baseline_and_scenario(request, evidence)
+    ids = _read_world_ids(request)
+    explain = request.get("explain", True)
+    if not isinstance(explain, bool):
+        raise InputError.at("explain", f"must be true or false, not {explain!r}")
+    yield
+
+    baseline_run, scenario_run = yield from simulate_against_baseline(baseline, scenario, ids, explain=explain)
+    yield
+
+    results = _build_comparison_results((baseline, scenario), (baseline_run, scenario_run), len(ids))
+    outcomes = results.source
+    assert isinstance(outcomes, InMemoryOutcomes)
+    lines = compose_scenario_headlines(results, scenario.name)
+    yield
+
+    votes = results.scenario_rows("pact_votes", scenario.name)
+    # The model numbers its postures differently from the page, where "conquered" is a posture too.
+    page_indices = [results.postures.index(name) for name in (*scenario_run.evidence.postures, CONQUERED)]
+    return results, {
+        "worlds": results.world_count,
+        "countries": results.countries,
+        "years": results.years,
+        "say": {"lines": lines, "number": find_headline_number_span(lines[0])},
+        "levels": _format_compared_levels(results, scenario.name),
+        "pact_outcome": list(get_pact_formation_outcome(results, scenario.name)),
+        "votes": [{**vote, "because": describe_refusal_reason(results, vote)} for vote in votes],
+        "scenarios": [
+            _serialize_scenario_results(baseline, baseline_run, page_indices),
+            _serialize_scenario_results(scenario, scenario_run, page_indices),
+        ],
+        "series": build_yearly_series({table: outcomes.panel(table) for table in SERIES_TABLES}),
+        "why": [_explain_final_postures(run, baseline_run, page_indices) for run in (baseline_run, scenario_run)],
+        "notes": [*_describe_unused_settings(request, scenario), *scenario_run.notes],
+        "file": build_scenario_diff_file(scenario.resolved(), load_scenario("status_quo").resolved()),
+    }
+
+
+# --- Reading the request ---------------------------------------------------------------------------------------------
+
+
+def _load_baseline_and_scenario(request: AnswerRequest, evidence: Evidence) -> tuple[Scenario, Scenario]:
+    """Load the baseline and the scenario of a request, and give them different names."""
+    baseline_source = _reject_scenario_file_paths(request.get("against") or "status_quo")
+    scenario_source = _reject_scenario_file_paths(request.get("scenario") or "status_quo")
+    overrides = _format_assumptions_as_overrides(request.get("assume", {}))
+    if request.get("against"):
+        baseline, scenario = load_and_harmonise_scenarios([baseline_source, scenario_source], overrides, evidence)
+    else:
+        # The default baseline follows the scenario's seed and draws.
+        scenario = load_scenario(scenario_source, (), evidence)
+        shared_settings = [f"{name}={getattr(scenario, name)}" for name in STUDY_WIDE_SETTINGS]
+        baseline = load_scenario(baseline_source, shared_settings, evidence).model_copy(update={"overrides": ()})
+        baseline, scenario = load_and_harmonise_scenarios([baseline, scenario], overrides, evidence)
+    check_scenarios_comparable((baseline, scenario.model_copy(update={"name": ""})))
+    if scenario.name == baseline.name:
+        scenario = scenario.model_copy(update={"name": f"{baseline.name}_again"})
+    return baseline, scenario
+
+
+def _reject_scenario_file_paths(source: object) -> str | Mapping[str, Any]:
+    """Check that a scenario refers to others only by name, because a page must not be able to read arbitrary files."""
+    if isinstance(source, str) and "\n" in source:
+        source = parse_yaml(source, "your file").data
+    if isinstance(source, Mapping) and COUNTRIES_FILE in source:
+        raise InputError.at(COUNTRIES_FILE, "a page cannot read files; put the values under `countries`")
+    parents = source.get("extends", "status_quo") if isinstance(source, Mapping) else source
+    paths = []
+    for name in parents if isinstance(parents, list) else [parents]:
+        if not (isinstance(name, str) and re.fullmatch(r"\w+", name)):
+            raise InputError.at("scenario", f"'{name}' is neither a scenario name nor a mapping")
+        paths.append(str(locate_scenario_file(name)))
+    if not isinstance(source, Mapping):
+        return str(source)
+    return {**source, "extends": paths} if "extends" in source else source
+
+
+def _format_assumptions_as_overrides(assumptions: object) -> list[str]:
+    """Convert the value of `assume` to `--set` overrides. Only numeric parameters are allowed, so none names a file."""
+    expected = "must map parameters to numbers, such as {countries.JPN.trust_in_us: 0.2}"
+    if not isinstance(assumptions, Mapping):
+        raise InputError.at("assume", expected)
+    for path, value in assumptions.items():
+        if not _PARAMETER_PATH.fullmatch(str(path)) or isinstance(value, bool) or not isinstance(value, int | float):
+            raise InputError.at("assume", f"{expected}, not {path}: {value!r}")
+    return [f"{path}={value}" for path, value in assumptions.items()]
+
+
+def _read_world_ids(request: AnswerRequest) -> WorldIds:
+    """Return the ids of the worlds that a request asks for, in ascending order."""
+    worlds = [request["world"]] if "world" in request else request.get("worlds", DEFAULT_LIVE_WORLDS)
+    if isinstance(worlds, list) and worlds:
+        return np.array(sorted({_validate_world_count(number) - 1 for number in worlds}), np.int64)
+    return np.arange(_validate_world_count(worlds), dtype=np.int64)
+
+
+def _validate_world_count(value: object) -> int:
+    """Return the value of `worlds` or `world` if it is an integer in the allowed range."""
+    if not isinstance(value, int) or isinstance(value, bool) or not 1 <= value <= MAX_LIVE_WORLDS:
+        raise InputError.at("worlds", f"must be an integer from 1 to {MAX_LIVE_WORLDS}, not {value!r}")
+    return value
+
+
+def _describe_unused_settings(request: AnswerRequest, scenario: Scenario) -> Iterator[str]:
+    """Yield a note for each key of a request, and each setting of its scenario, that has no effect."""
+    for key in request:
+        if key not in REQUEST_KEYS:
+            yield f"'{key}' has no effect: a request takes {', '.join(REQUEST_KEYS)}; put settings in the scenario"
+    yield from map(str, (*scenario.notes, *describe_combined_values(scenario), *find_ineffective_settings(scenario)))
+
+
+# --- Writing the answer ----------------------------------------------------------------------------------------------
+
+
+def _build_comparison_results(
+    scenarios: Sequence[Scenario], runs: Sequence[ExplainedSimulationResult], count: int
+) -> StudyResults:
+    """Combine the runs of the baseline and the scenario into the results of a comparison."""
+    baseline = scenarios[0]
+    evidence = runs[0].evidence
+    names = [scenario.name for scenario in scenarios]
+    manifest = Manifest(
+        study="live",
+        kind="compare",
+        version=program_version(),
+        python="",
+        created="",
+        wall_seconds=0,
+        scenarios={scenario.name: scenario.resolved() for scenario in scenarios},
+        seed=baseline.seed,
+        replicates=count,
+        seeds_fingerprint=evidence.fingerprint,
+        inputs_fingerprint=evidence.fingerprint,
+        facts=extract_evidence_for_analysis(evidence, baseline.include),
+    )
+    postures = [posture.name for posture in manifest.facts.postures]
+    outcomes = InMemoryOutcomes(names, np.arange(count), [run.tables for run in runs], postures)
+
+    tables: dict[str, list[dict[str, Any]]] = {"pact_votes": [], "politics": []}
+    for name, run in zip(names, runs, strict=True):
+        tables["pact_votes"] += [{**row, "scenario": name} for row in run.pact_votes]
+        tables["politics"] += [{**row, "scenario": name} for row in run.politics]
+    tables["wars"] = ScriptedWarStatistics(outcomes.panel("countries"), outcomes.panel("theatre")).build_rows()
+    return StudyResults(manifest, tables, outcomes, np.ones(count, np.bool_), tuple(outcomes.years.tolist()))
+
+
+def _format_compared_levels(results: StudyResults, scenario: str) -> dict[str, str]:
+    """Return the regional level of each of `COMPARED_OUTCOMES` as a percentage."""
+    return {name: format_percent(results.level_rows(scenario, name)[ALL]["mean"]) for name in COMPARED_OUTCOMES}
+
+
+def _serialize_scenario_results(
+    scenario: Scenario, run: ExplainedSimulationResult, page_indices: Sequence[int]
+) -> dict[str, Any]:
+    """Return a scenario's description, its postures and crises in every world, and its yearly means.
+
+    Args:
+        scenario: The scenario that was simulated.
+        run: Its worlds.
+        page_indices: The page's index for each of the model's postures.
+    """
+    countries = run.tables["countries"]
+    postures = countries.get_column("posture").astype(np.int64)
+    return {
+        "name": scenario.name,
+        **asdict(get_or_generate_scenario_texts(scenario.resolved())),
+        "postures": _encode_array_as_base64(np.array(page_indices)[postures]),
+        "crises": _encode_array_as_base64(run.tables["flashpoints"].get_column("severity")),
+        "means": {name: countries.get_column(name).mean(-1).T.round(3).tolist() for name in MEAN_COLUMNS},
+        "ratified": run.ratified.T.round(3).tolist(),
+    }
+
+
+def _encode_array_as_base64(values: NDArray[Any]) -> str:
+    """Encode small integers of shape (years, units, worlds) as base64 bytes in the order (units, worlds, years)."""
+    return b64encode(np.ascontiguousarray(values.transpose(1, 2, 0)).astype(np.uint8).tobytes()).decode()
+
+
+def _explain_final_postures(
+    run: ExplainedSimulationResult, baseline_run: ExplainedSimulationResult, page_indices: Sequence[int]
+) -> list[ChoiceReason | None]:
+    """Return the reason for each country's final posture, ordered by country code."""
+    reasons = []
+    for code in sorted(run.breakdowns):
+        breakdown = run.breakdowns[code]
+        all_worlds = np.ones(len(breakdown.held), np.bool_)
+        reason = explain_modal_posture(breakdown, baseline_run.breakdowns[code], all_worlds)
+        reasons.append(renumber_postures_for_page(reason, page_indices))
+    return reasons
+
+
+def renumber_postures_for_page(reason: ChoiceReason | None, page_indices: Sequence[int]) -> ChoiceReason | None:
+    """Convert the two posture indices of a reason from the model's numbering to the page's."""
+    if reason is None:
+        return None
+    held, next_best, terms, changes = reason
+    return page_indices[held], page_indices[next_best], terms, changes
+
+
+def build_scenario_diff_file(resolved: Mapping[str, Any], base: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the content of a short scenario file that extends `base` and holds only what differs from it."""
+    settings = {**resolved, "countries": copy_shared_values_to_countries(resolved["countries"], resolved["include"])}
+    content = {"extends": base["name"]}
+    content |= {
+        key: value for key, value in settings.items() if key not in _FILE_METADATA_KEYS and value != base.get(key)
+    }
+    if "policies" in content:
+        content["policies"] = [drop_policy_defaults(policy) for policy in content["policies"]]
+    return content
+
+
+def drop_policy_defaults(policy: Mapping[str, Any]) -> dict[str, Any]:
+    """Return a resolved policy without the fields that have their default value."""
+    policy_class = registry().get(policy["type"])
+    fields = policy_class.model_fields if policy_class else {}
+    defaults = {}
+    for name, field in fields.items():
+        defaults[name] = list(field.default) if isinstance(field.default, tuple) else field.default
+    return {name: value for name, value in policy.items() if name not in defaults or value != defaults[name]}

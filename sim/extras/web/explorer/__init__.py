@@ -1,0 +1,1 @@
+"""Build the interactive page as a single HTML file."""

@@ -1,0 +1,270 @@
+"""Pack the model into one archive that the explorer runs in the browser.
+
+The archive holds the modules that `sim.answer` imports, the evidence, the built-in scenarios, PyYAML's reader, and
+a small stand-in for pycountry. `scripts/python-worker.js` unpacks it.
+"""
+
+from __future__ import annotations
+
+import ast
+import gettext
+import io
+import json
+import lzma
+import os
+import pickle
+import subprocess
+import sys
+from collections.abc import Collection, Iterator, Mapping
+from contextlib import suppress
+from copy import copy
+from dataclasses import replace
+from functools import cache
+from itertools import chain
+from pathlib import Path
+from typing import Any
+
+from sim.common.parsing.yaml_reader import read_yaml
+from sim.common.utils.hashing import normalize_newlines
+from sim.errors import InputError
+from sim.evidence.loader import EVIDENCE_PICKLE, Evidence, load_evidence
+from sim.evidence.paths import EDITIONS_FOLDER, find_evidence_folder
+from sim.evidence.records import SourcedParameter
+from sim.scenario.catalogue import list_scenarios
+from sim.scenario.files import find_scenario_files
+from sim.scenario.loader import load_scenario
+from sim.scenario.table_references import COUNTRIES_FILE
+
+ROOT = Path(__file__).resolve().parents[4]
+
+PYCOUNTRY_STUB = '''"""A stand-in for pycountry, with its codes, its English names and a few translations."""
+
+import json
+from pathlib import Path
+from types import SimpleNamespace
+
+LOCALES_DIR = ""
+
+
+class Countries(list):
+    def lookup(self, text):
+        for country in self:
+            if text.strip().lower() in map(str.lower, vars(country).values()):
+                return country
+        raise LookupError(text)
+
+
+records = json.loads(Path(__file__).with_name("names.json").read_text())
+countries = Countries(SimpleNamespace(**record) for record in records)
+'''
+
+PAGE_LOCALES = ("ja", "ko", "zh_CN", "zh_TW")
+"""The locales of pycountry in which the browser knows the names of the countries in the evidence."""
+
+YAML_WRITER_MODULES = ("cyaml", "dumper", "emitter", "serializer")
+"""Modules of PyYAML that are left out, because the browser only reads YAML and has no LibYAML."""
+
+YAML_DUMPER_STUB = """from . import representer  # sim.common.utils.messages registers its class there
+
+
+class Dumper:
+    def __init__(self, *args, **kwargs):
+        raise NotImplementedError("YAML cannot be written in the browser")
+
+
+BaseDumper = SafeDumper = Dumper
+"""
+
+XZ_DICTIONARY_SIZE = 1 << 21
+"""Size in bytes of the compression dictionary. The browser must allocate it, so it is just large enough."""
+
+
+def build_browser_model_archive(seeds: Path | None = None, baseline: Mapping[str, Any] | None = None) -> bytes:
+    """Build the archive: an xz-compressed pickle that maps paths to contents. The result is reproducible.
+
+    Args:
+        seeds: Folder of the evidence. Defaults to the built-in evidence.
+        baseline: The page's resolved baseline scenario. Built-in scenarios that are comparable with it are included,
+            in addition to those that start in the present.
+    """
+    baseline = baseline or {}
+    scenarios = _bundled_scenario_names(baseline)
+    return _build_archive_in_subprocess(find_evidence_folder(seeds).resolve(), baseline.get("edition"), *scenarios)
+
+
+def _bundled_scenario_names(baseline: Mapping[str, Any]) -> list[str]:
+    """Return the names of the present-day scenarios, those comparable with a baseline, and all that they extend."""
+    entries = {entry.name: entry for entry in list_scenarios()}
+    pending = [entry.name for entry in (*list_scenarios({}), *list_scenarios(baseline))]
+    names = set()
+    while pending:
+        name = pending.pop()
+        if name in entries and name not in names:
+            names.add(name)
+            pending += entries[name].extends.split(", ")
+    return sorted(names)
+
+
+@cache
+def _build_archive_in_subprocess(seeds: Path, edition: int | None, *scenarios: str) -> bytes:
+    """Build the archive in a new interpreter, where `sys.modules` holds only what the model imports."""
+    search_path = os.pathsep.join(filter(None, (str(ROOT), os.environ.get("PYTHONPATH"))))
+    environment = {**os.environ, "PYTHONPATH": search_path}
+    # -P keeps files in the working directory from shadowing modules.
+    command = [sys.executable, "-P", "-m", "sim.extras.web.explorer.bundle", str(seeds), str(edition or ""), *scenarios]
+    return subprocess.run(command, env=environment, stdout=subprocess.PIPE, check=True).stdout
+
+
+def _build_archive_in_process(seeds: Path, edition: int | None, scenarios: Collection[str]) -> bytes:
+    """Build the archive in this process, which must not have imported anything else from `sim`."""
+    from sim.extras.web.endpoint import answer
+
+    # The evidence records its file names relative to the working directory.
+    os.chdir(seeds.parent)
+    # Run the model once, so that lazily imported modules are loaded too.
+    answer({"scenario": "asian_nato", "worlds": 2})
+
+    archive = {}
+    for name, content in chain(
+        _iter_model_source_files(), _iter_bundled_library_files(seeds), _iter_bundled_evidence_files(seeds, edition)
+    ):
+        if name.endswith(".py"):
+            archive[name] = _strip_comments_and_docstrings(content)
+        elif name.endswith(EVIDENCE_PICKLE):
+            archive[name] = content
+        else:
+            archive[name] = normalize_newlines(content)
+    for name, path in find_scenario_files().items():
+        if name in scenarios:
+            archive[f"sim/_data/scenarios/{name}.yaml"] = _read_self_contained_scenario(path, seeds)
+
+    # pb=0 suits text, which has no alignment.
+    filters = [{"id": lzma.FILTER_LZMA2, "preset": 9, "pb": 0, "dict_size": XZ_DICTIONARY_SIZE}]
+    return lzma.compress(pickle.dumps(archive, protocol=5), filters=filters)
+
+
+def _read_self_contained_scenario(path: Path, seeds: Path) -> bytes:
+    """Return a scenario file. One that names a country table is resolved, because the browser cannot read tables."""
+    with suppress(InputError):  # the page reports an invalid scenario when it is chosen
+        if read_yaml(path).child(COUNTRIES_FILE) is not None:
+            return json.dumps(load_scenario(path, (), load_evidence(seeds)).resolved()).encode()
+    return normalize_newlines(path.read_bytes())
+
+
+def _strip_paths_from_evidence(evidence: Evidence) -> Evidence:
+    """Return a copy of the evidence without its folder: a pickled `WindowsPath` cannot be loaded in the browser."""
+    portable = copy(evidence)
+    vars(portable)["root"] = None
+    if evidence.before is not None:
+        vars(portable)["before"] = _strip_paths_from_evidence(evidence.before)
+    return portable
+
+
+def _strip_comments_and_docstrings(source: bytes) -> bytes:
+    """Remove comments, docstrings and what only type checkers read from a module, to make the page smaller."""
+    tree = ast.parse(source)
+    for node in ast.walk(tree):
+        if isinstance(node, ast.Module | ast.ClassDef | ast.FunctionDef):
+            node.body = [statement for statement in node.body if not _has_no_effect(statement)] or [ast.Pass()]
+        # Decorators such as pydantic's may read annotations, so decorated functions keep theirs.
+        if isinstance(node, ast.FunctionDef) and not node.decorator_list:
+            node.returns = None
+            for argument in ast.walk(node.args):
+                if isinstance(argument, ast.arg):
+                    argument.annotation = None
+    return ast.unparse(tree).encode()
+
+
+def _has_no_effect(statement: ast.stmt) -> bool:
+    """Return whether a statement is a docstring or an `if TYPE_CHECKING` block."""
+    match statement:
+        case ast.Expr(value=ast.Constant(value=str())) | ast.If(test=ast.Name(id="TYPE_CHECKING"), orelse=[]):
+            return True
+    return False
+
+
+def _iter_model_source_files() -> Iterator[tuple[str, bytes]]:
+    """Yield the archive path and content of each imported module of `sim`, and of the table of country names."""
+    for name, module in sorted(sys.modules.items()):
+        is_model_module = name.partition(".")[0] == "sim" and not name.startswith("sim.extras.web.explorer")
+        if is_model_module and module.__file__:
+            path = Path(module.__file__)
+            yield path.relative_to(ROOT).as_posix(), path.read_bytes()
+    yield "sim/common/parsing/names.yaml", (ROOT / "sim" / "common" / "parsing" / "names.yaml").read_bytes()
+
+
+def _iter_bundled_library_files(seeds: Path) -> Iterator[tuple[str, bytes]]:
+    """Yield the archive path and content of PyYAML's reader and of the stand-in for pycountry."""
+    import yaml
+
+    for path in sorted(Path(yaml.__file__).parent.glob("*.py")):
+        if path.stem not in YAML_WRITER_MODULES:
+            yield f"yaml/{path.name}", path.read_bytes()
+    yield "yaml/dumper.py", YAML_DUMPER_STUB.encode()
+    yield "yaml/LICENSE", (Path(__file__).parent / "data" / "PYYAML.txt").read_bytes()
+
+    evidence = load_evidence(seeds)
+    records = _list_country_records({*evidence.countries, *evidence.powers})
+    yield "pycountry/__init__.py", PYCOUNTRY_STUB.encode()
+    yield "pycountry/names.json", json.dumps(records, ensure_ascii=False).encode()
+
+
+def _list_country_records(translated_codes: Collection[str]) -> list[dict[str, str]]:
+    """Return the codes and English names of all countries. Some also get their names in `PAGE_LOCALES`."""
+    import pycountry
+
+    catalogues = {locale: gettext.translation("iso3166-1", pycountry.LOCALES_DIR, [locale]) for locale in PAGE_LOCALES}
+    records = []
+    for country in pycountry.countries:
+        fields = ("name", "official_name", "common_name")
+        names = {field: getattr(country, field) for field in fields if hasattr(country, field)}
+        record = {"alpha_2": country.alpha_2, "alpha_3": country.alpha_3, **names}
+        if country.alpha_3 in translated_codes:
+            for locale, catalogue in catalogues.items():
+                record |= {f"{field}_{locale}": catalogue.gettext(name) for field, name in names.items()}
+        records.append(record)
+    return records
+
+
+def _iter_bundled_evidence_files(seeds: Path, edition: int | None) -> Iterator[tuple[str, bytes]]:
+    """Yield the archive path and content of the pickled evidence, and of the YAML files that are read at run time."""
+    folder = "sim/_data/seeds"
+    for name in ("units.yaml", "retired.yaml"):
+        yield f"{folder}/{name}", (find_evidence_folder() / name).read_bytes()
+
+    yield f"{folder}/{EVIDENCE_PICKLE}", _pickle_evidence(load_evidence(seeds, None))
+    if edition:
+        yield f"{folder}/{EDITIONS_FOLDER}/{edition}/{EVIDENCE_PICKLE}", _pickle_evidence(load_evidence(seeds, edition))
+
+    # Some scenarios cause these files to be read again.
+    for path in (seeds / "institutions.yaml", seeds / "targets.yaml"):
+        if path.is_file():
+            yield f"{folder}/{path.name}", path.read_bytes()
+
+
+class _EvidencePickler(pickle.Pickler):
+    """Pickles parameters without values from other sources, and without notes except those that cite an article."""
+
+    def reducer_override(self, obj: Any) -> Any:
+        if not isinstance(obj, SourcedParameter):
+            return NotImplemented
+        note = obj.note if obj.note.startswith("Article") else ""
+        return replace(obj, note=note, alternatives=(), choice="").__reduce_ex__(5)
+
+
+def _pickle_evidence(evidence: Evidence) -> bytes:
+    """Pickle the evidence, including its institutions, which are otherwise loaded on first use."""
+    _ = evidence.bodies
+    buffer = io.BytesIO()
+    _EvidencePickler(buffer, protocol=5).dump(_strip_paths_from_evidence(evidence))
+    return buffer.getvalue()
+
+
+def _write_archive_to_stdout() -> None:
+    """Write the archive to standard output, given the arguments that `_build_archive_in_subprocess` passes."""
+    seeds, edition, *scenarios = sys.argv[1:]
+    sys.stdout.buffer.write(_build_archive_in_process(Path(seeds), int(edition) if edition else None, scenarios))
+
+
+if __name__ == "__main__":
+    _write_archive_to_stdout()

@@ -1,0 +1,341 @@
+"""Render the explorer: one HTML file with the results, the map and the script that makes them interactive.
+
+`scripts/types.d.ts` describes the data that this module embeds, and `scripts/data.js` decodes it.
+"""
+
+from __future__ import annotations
+
+import json
+import math
+import zlib
+from base64 import b64decode, b64encode
+from collections.abc import Mapping, Sequence
+from dataclasses import asdict
+from itertools import zip_longest
+from pathlib import Path
+from typing import Any
+
+import numpy as np
+from markupsafe import Markup
+from numpy.typing import NDArray
+
+from sim.common.schema.manifest import MODEL_VERSION
+from sim.common.schema.provenance import format_provenance_with_data_year
+from sim.common.utils.formatting import format_year
+from sim.common.utils.messages import Message, capitalize_first, encode_messages_for_translation
+from sim.evidence.loader import Evidence, load_evidence
+from sim.evidence.provenance import PROVENANCE_LEGEND
+from sim.extras.reports.templating import EXPLORER_PACKAGE, read_template_asset, render_template
+from sim.extras.web.endpoint import MAX_LIVE_WORLDS, AnswerRequest, build_scenario_diff_file, simulate_web_request
+from sim.extras.web.explorer.controls import build_explorer_controls
+from sim.extras.web.explorer.dot_layout import MapLayoutItem, compute_map_layouts
+from sim.extras.web.explorer.reasons import build_posture_reason_phrases
+from sim.extras.web.explorer.theme import build_theme_css, posture_theme_colours
+from sim.extras.web.explorer.translations import load_translations
+from sim.extras.web.javascript import bundle_javascript_file
+from sim.output.plotting.basemap import build_basemap
+from sim.output.text.phrases import (
+    format_country_name,
+    format_posture_as_verb_phrase,
+    format_run_share,
+    get_great_power_names,
+)
+from sim.output.text.scorecard import INTERVALS_NOTE, describe_model_limitations, explain_the_term_run
+from sim.scenario.description import get_or_generate_scenario_texts
+from sim.scenario.loader import load_scenario
+from sim.studies.analysis.results import StudyResults
+
+_SHARE_STEPS = 1000
+"""The page has a phrase for every share of the worlds in steps of 1 / `_SHARE_STEPS`."""
+
+_OLD_BROWSER_NOTE = Message(
+    "This browser is too old for the charts, map and controls; they need Chrome 112, Firefox 114, Safari 16.4 or later."
+)
+
+_STYLE_SHEETS = ("map.css", "style.css", "charts.css")
+
+_BASE85_ALPHABET = np.array([code for code in range(ord("("), ord("~") + 1) if code not in b"<>"], np.uint8)
+
+
+def render_dashboard_page(request: AnswerRequest, engine: str, seeds: Path | None = None) -> str:
+    """Run a request and render the page that `pactsim dashboard` serves for it.
+
+    Args:
+        request: A request as `sim.answer` takes it.
+        engine: URL to which the page posts further requests.
+        seeds: Folder of the evidence. Defaults to the built-in evidence.
+    """
+    results, response = simulate_web_request(request, seeds)
+    scenarios = response["scenarios"]
+
+    # The dashboard has no beliefs. The other arrays move from the JSON into the binary part of the page's data.
+    arrays = [np.empty(0, np.uint8)]
+    for key in ("postures", "crises"):
+        decoded = [np.frombuffer(b64decode(scenario.pop(key)), np.uint8) for scenario in scenarios]
+        arrays.append(np.stack(decoded))
+
+    full_worlds = min(results.manifest.scenarios[results.scenarios[0]]["replicates"], MAX_LIVE_WORLDS)
+    view = {"count": response["worlds"], "say": [None, response["say"]], "cells": [], "why": response["why"]}
+    data = {
+        **build_explorer_and_dashboard_data(results, load_evidence(seeds)),
+        "worlds": response["worlds"],
+        "scenarios": [
+            {**scenario, **build_scenario_display_texts(results, scenario["name"])} for scenario in scenarios
+        ],
+        "series": response["series"],
+        "fullWorlds": full_worlds,
+        "isPreview": response["worlds"] != full_worlds,
+        "beliefs": [],
+        "order": [[], []],
+        "significantBeliefs": [[], []],
+        "titles": ["", ""],
+        "views": {"": view},
+    }
+    return render_explorer_page(results, data, arrays, engine=engine)
+
+
+def render_explorer_page(
+    results: StudyResults,
+    data: Mapping[str, Any],
+    arrays: Sequence[NDArray[np.uint8]],
+    *,
+    engine: str = "",
+    model: str = "",
+    runtime: str = "",
+    link: object = None,
+    rests: str = "",
+    command: str = "",
+) -> str:
+    """Render the explorer as HTML. Pass either `engine` or `model`, so that the page can run the model.
+
+    Args:
+        results: Results of the comparison.
+        data: The page's data; see `PageData` in `scripts/types.d.ts`.
+        arrays: Belief levels, posture indices and crisis severities, as described there.
+        engine: URL of a server that runs the model.
+        model: The model's archive in base 85, to run in the browser.
+        runtime: URL of the folder from which the browser loads Python. Defaults to the publishers' servers.
+        link: For link previews, an object with the URLs `page` and `picture`.
+        rests: Text of the section "Assumptions", which is left out if this is empty.
+        command: The command that reproduces the study.
+    """
+    powers = _build_challenger_map_data(results)
+    # The dashboard's page never leaves this machine, so speed matters more than size.
+    compression_level = 1 if engine else 9
+    script = bundle_javascript_file(EXPLORER_PACKAGE, "main.js")
+    return render_template(
+        EXPLORER_PACKAGE,
+        "page.html.j2",
+        # Content that is readable before the script runs.
+        scenarios=data["scenarios"],
+        summary=data["views"][""]["say"][1],
+        beliefs=data["beliefs"],
+        initial_beliefs=data["order"][1][:2],
+        languages=data["languages"]["names"],
+        old_browser_note=_OLD_BROWSER_NOTE,
+        old_browser_translations=_translate_old_browser_note(data["languages"]),
+        worlds_note=f"{explain_the_term_run(results.world_count)} {INTERVALS_NOTE}",
+        provenance_legend=PROVENANCE_LEGEND,
+        limitations=describe_model_limitations(),
+        assumptions=rests,
+        command=command,
+        provenance=format_provenance_with_data_year(results.manifest),
+        link=link,
+        translatable=_build_translation_attribute,
+        # The map.
+        basemap=build_basemap(results.manifest.facts),
+        country_codes=set(results.countries),
+        power_codes={power["code"] for power in powers},
+        powers=powers,
+        # Styles, data and code.
+        theme=build_theme_css((posture["light"], posture["dark"]) for posture in data["postures"]),
+        style=Markup().join(read_template_asset(EXPLORER_PACKAGE, name) for name in _STYLE_SHEETS),
+        data=_compress_page_data(data, arrays, compression_level),
+        browser_check=read_template_asset(EXPLORER_PACKAGE, "browser-check.js"),
+        script=b64encode(zlib.compress(script.encode(), compression_level)).decode(),
+        unpack_script=read_template_asset(EXPLORER_PACKAGE, "unpack-script.js"),
+        engine=engine,
+        model=model,
+        runtime=runtime,
+    )
+
+
+def _translate_old_browser_note(languages: Mapping[str, Any]) -> str:
+    """Return the note for old browsers by language, as JSON. They cannot decompress the page's other translations."""
+    translations = languages["words"][_OLD_BROWSER_NOTE]
+    return _to_compact_json(dict(zip(languages["names"], translations, strict=True)))
+
+
+def _build_translation_attribute(text: str) -> Markup:
+    """Return the HTML attribute from which the page translates an element's text. Plain strings need none."""
+    if not isinstance(text, Message):
+        return Markup()
+    return Markup(' data-message="{}"').format(_to_compact_json(text))
+
+
+def build_explorer_and_dashboard_data(
+    results: StudyResults, evidence: Evidence, words: Path | None = None
+) -> dict[str, Any]:
+    """Build the part of the page's data that the explorer and the dashboard share.
+
+    Args:
+        results: Results of the comparison.
+        evidence: The present-day evidence.
+        words: A CSV file with additional translations.
+    """
+    flashpoints = results.manifest.facts.flashpoints
+    scenarios = results.manifest.scenarios
+    baseline = scenarios[results.scenarios[0]]
+    return {
+        "countries": _build_country_map_data(results),
+        "powers": get_great_power_names(results),
+        "layouts": _build_map_layout_data(results),
+        "postures": _list_posture_names_and_colours(results),
+        "flashpoints": [flashpoints[key].name for key in sorted(flashpoints)],
+        "years": [format_year(year) for year in results.years],
+        "shares": [format_run_share(step / _SHARE_STEPS) for step in range(_SHARE_STEPS + 1)],
+        "reasons": build_posture_reason_phrases(results),
+        "controls": build_explorer_controls(evidence.for_scenarios(*scenarios.values()), results.countries, baseline),
+        "files": _build_scenario_file_contents(results),
+        "names": results.scenarios,
+        "signs": [
+            {vote["country"]: round(vote["signs"], 3) for vote in results.scenario_rows("pact_votes", name)}
+            for name in results.scenarios
+        ],
+        "languages": load_translations(words),
+        "modelVersions": {"stored": results.manifest.law, "live": MODEL_VERSION},
+    }
+
+
+def build_scenario_display_texts(results: StudyResults, name: str) -> dict[str, Any]:
+    """Return a scenario's question, label, description and events, and the phrase that names it as a baseline."""
+    resolved = results.manifest.scenarios[name]
+    description = get_or_generate_scenario_texts(resolved)
+    as_baseline = "if nothing changes"
+    if resolved.get("policies"):
+        as_baseline = Message("under {scenario}", scenario=description.label)
+    return {"name": name, **asdict(description), "without": as_baseline}
+
+
+def _build_scenario_file_contents(results: StudyResults) -> list[dict[str, Any]]:
+    """Return each scenario as the content of a file that extends the status quo."""
+    status_quo = load_scenario("status_quo").resolved()
+    return [build_scenario_diff_file(results.manifest.scenarios[name], status_quo) for name in results.scenarios]
+
+
+def _build_country_map_data(results: StudyResults) -> list[dict[str, Any]]:
+    """Return the code, names and map position of each country."""
+    metadata = results.manifest.facts
+    basemap = build_basemap(metadata)
+    countries = []
+    for code in results.countries:
+        x, y = basemap.locate_country(code, metadata.countries[code]) if code in metadata.countries else (0.0, 0.0)
+        name = results.manifest.country(code)
+        name_in_sentence = format_country_name(results, code)
+        countries.append({"code": code, "name": name, "in": name_in_sentence, "x": round(x), "y": round(y)})
+    return countries
+
+
+def _build_challenger_map_data(results: StudyResults) -> list[dict[str, Any]]:
+    """Return the code, name and map position of the challenger, or an empty list if it is not on the map."""
+    challenger = results.manifest.facts.challenger
+    basemap = build_basemap(results.manifest.facts)
+    if challenger is None or challenger.code not in basemap.shapes:
+        return []
+    x, y = basemap.locate_country(challenger.code, challenger)
+    return [{"code": challenger.code, "name": challenger.name, "x": round(x), "y": round(y)}]
+
+
+def _build_map_layout_data(results: StudyResults) -> list[dict[str, Any]]:
+    """Return the positions of the clusters and labels for each map width."""
+
+    def to_marker(place: Mapping[str, Any]) -> MapLayoutItem:
+        return MapLayoutItem(place["code"], place["name"], (place["x"], place["y"]))
+
+    countries = [to_marker(country) for country in _build_country_map_data(results)]
+    powers = [to_marker(power) for power in _build_challenger_map_data(results)]
+    layouts = compute_map_layouts(build_basemap(results.manifest.facts), countries, powers)
+    return [layout._asdict() for layout in layouts]
+
+
+def _list_posture_names_and_colours(results: StudyResults) -> list[dict[str, Any]]:
+    """Return the names and colours of the postures, from the challenger's side to the hub's."""
+    postures = []
+    for name, side in results.posture_sides.items():
+        light, dark = posture_theme_colours(name, side)
+        postures.append(
+            {
+                "name": capitalize_first(results.posture_label(name)),
+                "does": format_posture_as_verb_phrase(results, name),
+                "do": format_posture_as_verb_phrase(results, name, several=True),
+                "side": side,
+                "light": light,
+                "dark": dark,
+            }
+        )
+    return postures
+
+
+# --- encoding ---------------------------------------------------------------------------------------------------------
+
+
+def _to_compact_json(value: object) -> str:
+    """Serialise a value as compact JSON, with each message as its template and arguments."""
+    return json.dumps(encode_messages_for_translation(value), ensure_ascii=False, separators=(",", ":"))
+
+
+def _compress_page_data(data: Mapping[str, Any], arrays: Sequence[NDArray[np.uint8]], compression_level: int) -> str:
+    """Compress the length of the JSON, the JSON and the three arrays into one block of base 85."""
+    json_bytes = _to_compact_json({**data, "views": _transpose_views_to_columns(data["views"])}).encode()
+    belief_levels, postures, severities = arrays
+    parts = [
+        len(json_bytes).to_bytes(4, "little"),
+        json_bytes,
+        belief_levels.tobytes(),
+        _xor_with_baseline(postures).tobytes(),
+        _xor_with_baseline(severities).tobytes(),
+    ]
+    return encode_base85(zlib.compress(b"".join(parts), compression_level))
+
+
+def _xor_with_baseline(values: NDArray[np.uint8]) -> NDArray[np.uint8]:
+    """XOR each later scenario (axis 0) with the first. Most values become zero, which compresses well."""
+    encoded = values.copy()
+    encoded[1:] ^= values[:1]
+    return encoded
+
+
+def _transpose_views_to_columns(views: Mapping[str, Mapping[str, Any]]) -> dict[str, Any]:
+    """Transpose the views into columns, so that similar values are adjacent and compress well."""
+    columns: dict[str, Any] = {"keys": list(views), "count": [view["count"] for view in views.values()]}
+    for field in ("say", "cells"):
+        by_view = [view[field] for view in views.values()]
+        columns[field] = list(zip(*by_view, strict=True))
+
+    # Reasons get one row for each country, view and scenario, nested in that order.
+    reason_lists = []
+    for view in views.values():
+        reason_lists += view.get("why", [])
+    if reason_lists:
+        rows: list[list[int]] = []
+        for country_reasons in zip(*reason_lists, strict=True):
+            rows += [_encode_posture_reason(reason) for reason in country_reasons]
+        columns["why"] = list(zip_longest(*rows, fillvalue=0))
+    return columns
+
+
+def _encode_posture_reason(reason: Sequence[Any] | None) -> list[int]:
+    """Flatten a reason into two posture indices and its utility terms in hundredths. None gives an empty row."""
+    if reason is None:
+        return []
+    posture, alternative, advantages, changes = reason
+    return [posture, alternative, *(round(100 * value) for value in (*advantages, *changes))]
+
+
+def encode_base85(content: bytes) -> str:
+    """Encode bytes in base 85, five characters for four bytes, with an alphabet that needs no escaping in HTML."""
+    padding = bytes(-len(content) % 4)
+    words = np.frombuffer(content + padding, ">u4")
+    digits = words[:, None] // 85 ** np.arange(4, -1, -1) % 85
+    length = math.ceil(5 * len(content) / 4)
+    return bytes(_BASE85_ALPHABET[digits])[:length].decode()

@@ -1,0 +1,202 @@
+/** Show the charts over time in `#charts`, with their menus, legend and text alternatives. */
+
+import { ChartCursor } from "./chart-cursor.js";
+import {
+  chartContent,
+  formatChartValue,
+  listAllPanels,
+  listChoices,
+  listPanels,
+  listVisibleCharts,
+  MAX_CHARTS,
+} from "./chart-data.js";
+import { drawChart, drawLine, drawText, estimateTextWidth, LINE_STYLES } from "./chart-drawing.js";
+import { data } from "./data.js";
+import { byId, element, setAttributes, setText, svgElement } from "./dom.js";
+import { joinSentences, message } from "./messages.js";
+import { state } from "./state.js";
+import { translate } from "./translation.js";
+import { scheduleUrlUpdate } from "./url.js";
+import { worlds } from "./worlds.js";
+
+/** @import { ChartLines } from "./types.js" */
+
+/** The light theme's colours and the font, for a chart that leaves the page. */
+const EXPORT_STYLE =
+  "--ink: #16181c; --soft: #565b62; --line: #dedad0; --accent: #b93a0a; font-family: 'Libre Franklin', sans-serif";
+
+/** Sizes of `#charts` in pixels. */
+const MIN_WIDTH_FOR_TWO = 480;
+const MIN_HEIGHT_FOR_TWO_ROWS = 400;
+
+/** @type {ReturnType<typeof createChartFrame>[]} */
+const frames = [];
+
+/**
+ * Create the menu and the plot area of one chart.
+ * @param {number} slot
+ */
+function createChartFrame(slot) {
+  const menu = element("select");
+  menu.addEventListener("change", () => {
+    state.charts[slot] = menu.value;
+    renderCharts();
+    scheduleUrlUpdate();
+  });
+  const plot = element("div", { class: "chart-plot", tabindex: 0, role: "group" });
+  return { figure: element("div", { class: "chart" }, menu, plot), menu, plot, cursor: new ChartCursor(plot) };
+}
+
+/** Create the charts' elements, and draw the charts again whenever their area changes size. */
+function createCharts() {
+  for (let slot = 0; slot < MAX_CHARTS; slot++) frames.push(createChartFrame(slot));
+  const grid = element("div", { class: "chart-grid" }, ...frames.map(({ figure }) => figure));
+  const caption = element("div", { class: "chart-caption" }, element("ul", { id: "chart-legend" }));
+  caption.append(element("p", { id: "chart-runs" }));
+  byId("charts").append(grid, caption);
+  new ResizeObserver(renderCharts).observe(grid);
+  // Printing changes the size without notifying the observer.
+  matchMedia("print").addEventListener("change", renderCharts);
+}
+
+/** Return the number of charts for which there is room: one, a row of two, or two rows. */
+function countCharts() {
+  const { clientWidth, clientHeight } = byId("charts");
+  if (clientWidth < MIN_WIDTH_FOR_TWO) return 1;
+  return clientHeight < MIN_HEIGHT_FOR_TWO_ROWS ? 2 : MAX_CHARTS;
+}
+
+/** Say which runs the charts show. */
+function describeRuns() {
+  const { series, isPreview } = chartContent();
+  const number = series.runs.toLocaleString("en");
+  if (isPreview) return message("Preview: first {number} runs", { number });
+  // Live results hold only the runs that match the reader's beliefs. The page has no room to store each combination.
+  if (data.series === data.storedSeries && worlds.matching.length < data.worlds) {
+    return message("All {number} runs, not filtered by beliefs", { number });
+  }
+  return series.runs === 1 ? "One run" : message("Mean of {number} runs", { number });
+}
+
+/**
+ * Describe where a panel's lines end, for readers who cannot see them.
+ * @param {ChartLines} panel
+ */
+function describePanel(panel) {
+  const { years } = chartContent().series;
+  const last = years.length - 1;
+  const ends = message("{title} in {year}: {scenario} in the scenario and {baseline} in the baseline.", {
+    title: panel.title,
+    year: Math.floor(years[last]),
+    scenario: formatChartValue(panel, panel.scenario[last]),
+    baseline: formatChartValue(panel, panel.baseline[last]),
+  });
+  if (!panel.previous) return ends;
+  const value = formatChartValue(panel, panel.previous[last]);
+  return joinSentences(ends, message("The previous setting gave {value}.", { value }));
+}
+
+/** Return the styles of the lines on display. */
+function listLegendEntries() {
+  return LINE_STYLES.filter(({ key }) => key !== "previous" || chartContent().previous);
+}
+
+/**
+ * Update one chart's menu and accessible names.
+ * @param {{slot: number, choice: string}} chart
+ */
+function renderMenu({ slot, choice }) {
+  const { menu, plot } = frames[slot];
+  // Replacing the options would close the menu while the reader is choosing.
+  const choices = listChoices();
+  if (menu.length !== choices.length) menu.replaceChildren(...choices.map(() => element("option")));
+  for (const [index, option] of [...menu.options].entries()) {
+    option.value = choices[index].choice;
+    if (option.text !== translate(choices[index].title)) setText(option, choices[index].title);
+  }
+  if (menu.value !== choice) menu.value = choice;
+  setAttributes(menu, { "aria-label": message("Outcome in chart {number}", { number: slot + 1 }) });
+  setAttributes(plot, { "aria-label": "Chart over time. Use the arrow keys to read its values." });
+}
+
+/**
+ * Draw one chart.
+ * @param {{slot: number, choice: string}} visibleChart
+ * @param {number} width
+ * @param {number} height
+ */
+function renderPlot({ slot, choice }, width, height) {
+  const { plot, cursor } = frames[slot];
+  const panels = listPanels(choice);
+  const { years } = chartContent().series;
+  const chart = drawChart(panels, years, width, height);
+  setAttributes(chart.svg, { role: "img", "aria-label": joinSentences(...panels.map(describePanel)) });
+  plot.querySelector("svg")?.remove();
+  plot.prepend(chart.svg);
+  cursor.attach(chart, years);
+}
+
+/** Draw the charts for the current results, country, language and size. */
+export function renderCharts() {
+  if (!frames.length) createCharts();
+  byId("charts").classList.toggle("preview", Boolean(chartContent().isPreview));
+  setText(byId("chart-runs"), describeRuns());
+  byId("chart-legend").replaceChildren(
+    ...listLegendEntries().map((style) => {
+      const sample = svgElement("svg", { width: 18, height: 8, "aria-hidden": true }, drawLine(style, "M2,4H16"));
+      return element("li", {}, sample, style.name);
+    }),
+  );
+
+  const charts = listVisibleCharts(countCharts());
+  for (const [index, { figure }] of frames.entries()) figure.hidden = !charts.some(({ slot }) => slot === index);
+  charts.forEach(renderMenu);
+
+  // All plots have the same size. Measuring it once avoids laying out the page for each of them.
+  const { clientWidth, clientHeight } = frames[charts[0].slot].plot;
+  if (!clientWidth) return;
+  for (const chart of charts) renderPlot(chart, clientWidth, clientHeight);
+}
+
+/**
+ * Return the values that the charts show, in the units of `sim/extras/web/series.py`.
+ * @param {boolean} includeHidden Whether to include the outcomes and countries that the reader has not chosen.
+ */
+export function chartData(includeHidden = false) {
+  const { series, isPreview } = chartContent();
+  const visible = listVisibleCharts(countCharts()).flatMap(({ choice }) => listPanels(choice));
+  const charts = includeHidden ? listAllPanels() : visible;
+  return { runs: series.runs, years: series.years, isPreview, charts };
+}
+
+/**
+ * Draw the first two charts, or all four if the height allows, with titles and a legend, as self-contained SVG.
+ * @param {number} width
+ * @param {number} height
+ */
+export function drawChartsForExport(width, height) {
+  const textHeight = 22;
+  const gap = 16;
+  const svg = svgElement("svg", { width, height, viewBox: `0 0 ${width} ${height}`, style: EXPORT_STYLE });
+
+  const charts = listVisibleCharts(height < MIN_HEIGHT_FOR_TWO_ROWS ? 2 : MAX_CHARTS);
+  const columns = Math.min(2, charts.length);
+  const cellWidth = (width + gap) / columns;
+  const cellHeight = (height - textHeight) / (charts.length / columns);
+  for (const [index, { choice, title }] of charts.entries()) {
+    const x = (index % columns) * cellWidth;
+    const y = Math.floor(index / columns) * cellHeight + textHeight;
+    const chart = drawChart(listPanels(choice), data.series.years, cellWidth - gap, cellHeight - textHeight).svg;
+    setAttributes(chart, { x, y, overflow: "visible" });
+    svg.append(drawText(title, x, y - textHeight / 2, "fill: var(--ink); font-size: 14px; font-weight: 600"), chart);
+  }
+
+  const y = height - textHeight / 2;
+  let x = 0;
+  for (const style of listLegendEntries()) {
+    svg.append(drawLine(style, `M${x + 2},${y}h14`), drawText(style.name, x + 22, y));
+    x += 22 + estimateTextWidth(translate(style.name)) + gap;
+  }
+  svg.append(drawText(describeRuns(), width, y, "text-anchor: end"));
+  return svg;
+}

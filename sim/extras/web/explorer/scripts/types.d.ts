@@ -1,0 +1,449 @@
+/** The data that Python sends to the explorer, and the explorer's own state. */
+
+/** A sentence or phrase: a template with `{gaps}`, and their values. See `sim/common/utils/messages.py`. */
+export interface Message {
+  template: string;
+  args?: Record<string, Phrase>;
+  /** Whether the first letter is converted to upper case. */
+  capital?: boolean;
+  /** The part of a headline that is emphasised. */
+  highlight?: Phrase;
+}
+
+/** Any text that is shown to the reader. */
+export type Phrase = string | Message;
+
+// --- results ---------------------------------------------------------------------------------------------------------
+
+export interface Country {
+  code: string;
+  name: string;
+  /** The name within a sentence, such as "the Philippines". */
+  in: string;
+  x: number;
+  y: number;
+}
+
+export interface Posture {
+  name: Phrase;
+  /** The predicate in the singular and the plural, such as "is a US ally" and "are US allies". */
+  does: Phrase;
+  do: Phrase;
+  /** Position between the challenger (negative) and the hub (positive). */
+  side: number;
+}
+
+/** See `ExplorerMapLayout` in `dot_layout.py`. */
+export interface MapLayout {
+  width: number;
+  left: number;
+  span: number;
+  radius: number;
+  letters: number;
+  spots: [number, number][];
+  names: [number, number][];
+}
+
+export interface ScenarioTexts {
+  name: string;
+  question: Phrase;
+  label: Phrase;
+  sentence: Phrase;
+  events: [year: number, text: Phrase][];
+  /** How the scenario is named as a baseline, such as "if nothing changes". */
+  without: Phrase;
+}
+
+/** A disputed parameter. The reader can restrict the worlds to its low, middle or high third. */
+export interface Belief {
+  /** The parameter's name in the evidence, by which links refer to the belief. */
+  name: string;
+  ask: Phrase;
+  steps: Phrase[];
+  means: Phrase[];
+}
+
+/** The index of a belief, and the third (0 to 2) that the reader has chosen. */
+export interface BeliefAnswer {
+  belief: number;
+  level: number;
+}
+
+/** The sentences that answer a scenario's question. The first is the headline. */
+export interface Summary {
+  lines: Phrase[];
+  /** Start and end of the emphasised number in the English headline. */
+  number: [number, number];
+}
+
+/** Why a country prefers its posture to the next best. Values are per utility term, in % of GDP a year. */
+export type Reason = [posture: number, alternative: number, advantages: number[], changesFromBaseline: number[]];
+
+/** An entry of the table of answers by belief. */
+export type TableCell = [text: Phrase, detail: Phrase, strength: number];
+
+/** The results for the worlds that match one combination of beliefs. Arrays are indexed by scenario. */
+export interface BeliefView {
+  say: (Summary | null)[];
+  cells: (TableCell | null)[];
+  /** By scenario and country. */
+  why?: (Reason | null)[][];
+}
+
+/** All views as they are stored in the page. See `_transpose_views_to_columns` in `page.py`. */
+export interface ViewColumns {
+  keys: string[];
+  say: (Summary | null)[][];
+  cells: (TableCell | null)[][];
+  why?: number[][];
+}
+
+/** Yearly means by scenario and by name, such as "trust" or "alignment.JPN". See `sim/extras/web/series.py`. */
+export interface Series {
+  runs: number;
+  years: number[];
+  scenarios: Record<string, number[] | undefined>[];
+}
+
+/** Answers of the live model that all come from the same runs. */
+export interface LiveResults {
+  current: ModelResponse;
+  /** For the setting before the last change, and for the scenario that the reader started from. */
+  previous?: ModelResponse;
+  unchanged?: ModelResponse;
+  /** Indices of the runs. */
+  worlds: number[];
+  /** Whether the reader has changed nothing since. */
+  isUpToDate: () => boolean;
+}
+
+export interface PageData {
+  /** The series on display: the stored ones, or those of the latest response. */
+  series: Series;
+  /** The series that the page opened with. */
+  storedSeries: Series;
+  /** The views that the page opened with. */
+  storedViews: PageData["views"];
+  /** The baseline and the scenario before the reader's last change, for the same runs as `series`. */
+  previousSeries?: Series;
+  isPreview?: boolean;
+  powers: { hub: string; challenger: string };
+  /** The length of the arrays' axis of worlds. */
+  worlds: number;
+  /** The number of runs that a preview is refined to. */
+  fullWorlds: number;
+  live?: LiveResults;
+  /** The names of the stored scenarios. */
+  names: string[];
+  /** By scenario and invited country: the share of runs in which it is willing to sign the pact at first. */
+  signs: Record<string, number>[];
+  years: string[];
+  countries: Country[];
+  flashpoints: string[];
+  postures: Posture[];
+  layouts: MapLayout[];
+  scenarios: ScenarioTexts[];
+  /** Each scenario as its YAML file would define it. */
+  files: Scenario[];
+  beliefs: Belief[];
+  /** By scenario: indices of the beliefs, those with a significant trend first. */
+  order: number[][];
+  /** By stored scenario: the beliefs with a significant trend in the table of answers, strongest first. */
+  significantBeliefs: number[][];
+  /** By scenario: the title of the table of answers. */
+  titles: Phrase[];
+  /** By the key that `beliefKey` returns. */
+  views: Record<string, BeliefView>;
+  /** The phrase for each share of worlds, in thousandths. */
+  shares: Phrase[];
+  /** Phrases for each utility term. */
+  reasons: { terms: Phrase[][]; changed: Phrase[][]; names: Phrase[]; pactPosture: number };
+  controls: Controls;
+  /** The version of the model that gave the stored results, and of the one that the page runs. */
+  modelVersions: { stored: number; live: number };
+  languages: {
+    /** By language code. */
+    names: Record<string, [name: string, translator: string]>;
+    /** By English text, in the order of `names`. */
+    words: Record<string, string[]>;
+  };
+  /** Which third (0 to 2) each world is in, with shape (beliefs, worlds). */
+  beliefLevels: Uint8Array;
+  /** Shape (scenarios, countries, worlds, years). */
+  postureIndices: Uint8Array;
+  /** Shape (scenarios, flashpoints, worlds, years). */
+  severities: Uint8Array;
+}
+
+// --- scenarios and their controls (see controls.py) -------------------------------------------------------------------
+
+export interface Policy {
+  type: string;
+  [field: string]: any;
+}
+
+/** The content of a scenario file. */
+export interface Scenario {
+  policies?: Policy[];
+  [key: string]: any;
+}
+
+/** A copy of a scenario that may be modified. */
+export interface ScenarioDraft extends Scenario {
+  policies: Policy[];
+}
+
+/** A scenario, the name of a built-in one, or the text of a YAML file. */
+export type ScenarioSource = Scenario | string;
+
+export interface SliderSpec {
+  title: Phrase;
+  low: number;
+  high: number;
+  step: number;
+  unit: string;
+  /** The value that means no change. */
+  rest?: number;
+  about?: Phrase;
+  /** The default, its range in the evidence, and whether it is published, derived or estimated. */
+  evidence?: { value: number; low: number; high: number; provenance: string };
+}
+
+/** A slider for one field of one type of policy. */
+export interface PolicySliderSpec extends SliderSpec {
+  type: string;
+  field: string;
+  rest: number;
+}
+
+export interface FieldSpec {
+  name: string;
+  title: Phrase;
+  about: Phrase;
+  unit: string;
+  kind: "array" | "boolean" | "choice" | "integer" | "number" | "string";
+  options?: string[];
+  /** The value that applies if the field is left out, if there is a fixed one. */
+  default?: unknown;
+  low?: number;
+  high?: number;
+}
+
+export interface PolicySpec {
+  title: Phrase;
+  about: Phrase;
+  group: Phrase;
+  example: object;
+  fields: FieldSpec[];
+}
+
+export type ParameterSpec = [
+  title: Phrase,
+  value: number,
+  low: number,
+  high: number,
+  step: number,
+  unit: string,
+  about: Phrase,
+  evidenceLow: number,
+  evidenceHigh: number,
+  provenance: string,
+];
+
+export interface Controls {
+  /** The main sliders of the hub and of the challenger. */
+  telling: [power: Phrase, sliders: PolicySliderSpec[]][];
+  policies: Record<string, PolicySpec>;
+  /** By path, such as `countries.JPN.hub_trust`. */
+  numbers: Record<string, ParameterSpec>;
+  /** The paths of the coefficients that are the same in every run, whatever their range. */
+  held: string[];
+  /** The country parameters whose sliders are always in view, and those in the tab "A country". */
+  mainParameters: string[];
+  argued: string[];
+  /** Everyday words that find a parameter, by its name. */
+  searchWords: Record<string, string[]>;
+  /** The policy that the pact switch adds to a scenario that never had a pact. */
+  defaultPact: Policy;
+  scenarios: [group: Phrase, scenarios: [name: string, title: Phrase][]][];
+  /** By policy field: the label of each value. */
+  options: Record<string, Record<string, Phrase>>;
+}
+
+// --- the live model (see sim/extras/web/endpoint.py) -------------------------------------------------------------------------
+
+/** The part of the state that an edit of the scenario changes. */
+export type Edits = Pick<State, "customScenario" | "scenarioOnlyPaths">;
+
+export interface ModelRequest {
+  scenario: ScenarioSource;
+  against?: ScenarioSource;
+  /** Parameter values by path, which apply to both scenarios. */
+  assume?: Record<string, number>;
+  /** A number of worlds, or their one-based numbers. */
+  worlds?: number | number[];
+  explain?: boolean;
+  /** If given, a later request makes the response `pending`. Repeating the request continues the work. */
+  client?: string;
+  /** One-based number of a single world to run. */
+  world?: number;
+}
+
+export interface ScenarioResults extends ScenarioTexts {
+  /** Base64, with shape (countries, worlds, years). */
+  postures: string;
+  /** Base64, with shape (flashpoints, worlds, years). */
+  crises: string;
+  /** Means over the worlds, by variable, country and year. */
+  means: Record<string, number[][]>;
+  /** Share of the worlds in which a country has ratified the pact, by country and year. */
+  ratified: number[][];
+}
+
+/** A country's vote on a pact: the share of worlds in which it is willing, and the gain in each utility term. */
+export type Vote = { country: string; because: Phrase } & Record<
+  "signs" | "security" | "yielding" | "trade" | "market" | "demands" | "home",
+  number
+>;
+
+export interface ModelResponse {
+  /** Validation errors. If present, no other field is. */
+  problems?: string[];
+  /** The work is unfinished. If present, no other field is. */
+  pending?: boolean;
+  /** Percentages by outcome. */
+  levels: Record<string, string>;
+  /** The outcome that measures whether the pact forms, and the last year that it counts. */
+  pact_outcome: [outcome: string, year: string];
+  worlds: number;
+  say: Summary;
+  /** The baseline, then the scenario. */
+  scenarios: ScenarioResults[];
+  why: (Reason | null)[][];
+  votes: Vote[];
+  series: Series;
+  notes: Phrase[];
+  file: Scenario;
+}
+
+export type RunModel = (request: ModelRequest) => Promise<ModelResponse>;
+
+/** The downloaded and verified files of the Python runtime, by file name. */
+export type RuntimeFiles = Record<string, { url: string; sha256: string; content: ArrayBuffer }>;
+
+export type WorkerEvent =
+  | { type: "ready" }
+  | { type: "response"; json: string }
+  | { type: "requestFailed"; text: Phrase }
+  | { type: "startFailed"; text: Phrase };
+
+// --- charts ----------------------------------------------------------------------------------------------------------
+
+/** The results that the charts show. Each series holds the baseline and one scenario. */
+export interface ChartContent {
+  series: Series;
+  previous?: Series;
+  isPreview: boolean;
+}
+
+export interface OutcomeSpec {
+  title: Phrase;
+  /** The unit of a value after it has been multiplied by `scale`. */
+  unit: Phrase;
+  scale: number;
+  decimals: number;
+  suffix: string;
+  /** The vertical axis ends on multiples of this value, and covers the values in `includes`. */
+  step: number;
+  includes?: number[];
+  country?: Country;
+}
+
+/** One outcome's values by year. */
+export interface ChartLines extends OutcomeSpec {
+  /** The name of the series. */
+  outcome: string;
+  baseline: number[];
+  scenario: number[];
+  previous?: number[];
+}
+
+export interface LineStyle {
+  key: "scenario" | "baseline" | "previous";
+  name: string;
+  colour: string;
+  /** Further CSS declarations. */
+  stroke: string;
+}
+
+/** The parts of D3's linear scale that the charts use. */
+export interface LinearScale {
+  (value: number): number;
+  domain(): number[];
+  ticks(count: number): number[];
+}
+
+/** An outcome's lines, with their place in pixels and their scales. */
+export interface DrawnPanel {
+  lines: ChartLines;
+  box: { left: number; top: number; right: number; bottom: number };
+  x: LinearScale;
+  y: LinearScale;
+}
+
+// --- what the reader has chosen ---------------------------------------------------------------------------------------
+
+export interface Seat {
+  /** Country code. */
+  country: string;
+  /** One letter for each decision taken so far. */
+  choices: string;
+  /** Whether the result of the last choice is shown, instead of the next decision. Links do not record this. */
+  showsResult?: boolean;
+}
+
+/** One difference between what the reader sees and what the page opened with. */
+export interface Change {
+  id: string;
+  /** An assumption applies to both scenarios, and a policy to the one that is compared with the baseline. */
+  kind: "assumption" | "policy" | "baseline";
+  /** Whether the new value is the same in every run, although the old one was drawn from a range. */
+  replacesRange?: boolean;
+  /** One whole sentence with the old and the new value. */
+  message: Message;
+  undo: () => void;
+}
+
+export interface State {
+  /** Index of the scenario that is compared with the baseline, which has index 0. */
+  scenario: number;
+  /** Index in `PageData.files` of the scenario that the reader started from, while live results are shown. */
+  startingScenario?: number;
+  /** Whether the map shows the baseline instead of the scenario. */
+  showBaseline: boolean;
+  /** Indices of the beliefs that the form asks about. */
+  beliefs: number[];
+  /** The reader's answer to each of them: 0 to 2, or null for "Not sure". */
+  levels: (number | null)[];
+  /** Index into `PageData.years`. */
+  year: number;
+  /** Index of the selected country, or -1. */
+  country: number;
+  /** Index of the world that is followed, or -1. */
+  world: number;
+  /** Reasons by country in a single world, once the model has computed them. */
+  worldReasons?: { world: number; reasons: (Reason | null)[] };
+  /** The outcome that the reader has chosen for each chart. An empty or missing entry means the default. */
+  charts: string[];
+  /** Language code, or empty to follow the browser. */
+  language: string;
+  /** The reader's scenario. Undefined while the page shows its stored results. */
+  customScenario?: ScenarioSource;
+  /** The baseline that the reader has chosen instead of the page's own. */
+  customBaseline?: ScenarioSource;
+  /** Parameters that came with a loaded scenario, and so do not apply to the baseline. */
+  scenarioOnlyPaths?: string[];
+  /** A world to follow once the preview, which lacks it, has been refined. */
+  awaitedWorld?: number;
+  seat?: Seat;
+}

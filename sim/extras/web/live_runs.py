@@ -1,0 +1,81 @@
+"""Simulate the two scenarios of a request. A page compares many scenarios with one baseline, so baselines are kept."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Generator
+
+from sim.extras.web.single_pass import ExplainedSimulationResult, iter_paired_simulation_steps, iter_simulation_steps
+from sim.scenario.models import DESCRIPTIVE_KEYS, Scenario
+from sim.studies.simulation.factory import ModelFactory, WorldIds
+from sim.studies.simulation.model_cache import ModelCache
+
+MAX_SMALL_BATCH_WORLDS = 200
+"""Requests up to this size share their draws and calibration. Those of larger ones take much memory."""
+
+MAX_CACHED_WORLDS = 1600
+"""Total size of the cached baselines: one of full size and some previews. 100 worlds take about 5 MB."""
+
+_cached_baselines: dict[str, tuple[int, ExplainedSimulationResult]] = {}
+"""The number of worlds and the result of recent baselines, least recently used first."""
+
+_small_batches = ModelCache()
+
+
+def simulate_against_baseline(
+    baseline: Scenario, scenario: Scenario, ids: WorldIds, *, explain: bool
+) -> Generator[None, None, tuple[ExplainedSimulationResult, ExplainedSimulationResult]]:
+    """Simulate some worlds of a baseline and of a scenario, yielding wherever the work can be paused.
+
+    Args:
+        baseline: The baseline.
+        scenario: The scenario, with the same seed.
+        ids: Ids of the worlds.
+        explain: Whether to break down the countries' utilities.
+
+    Returns:
+        The results of the baseline and of the scenario.
+    """
+    is_small = len(ids) <= MAX_SMALL_BATCH_WORLDS
+    cache = _small_batches if is_small else None
+    baseline_factory = ModelFactory(baseline.evidence, (baseline,), cache=cache)
+    factory = ModelFactory(scenario.evidence, (scenario,), cache=cache)
+    baseline_key = _build_cache_key(baseline, ids, explain=explain)
+    baseline_run = _find_cached_baseline(baseline_key)
+
+    if baseline_run is None and is_small and not explain:
+        paired_runs = yield from iter_paired_simulation_steps(factory, baseline_factory, ids)
+        if paired_runs is not None:
+            scenario_run, baseline_run = paired_runs
+            _cache_baseline(baseline_key, len(ids), baseline_run)
+            return baseline_run, scenario_run
+
+    if baseline_run is None:
+        baseline_run = yield from iter_simulation_steps(baseline_factory, ids, explain=explain)
+        _cache_baseline(baseline_key, len(ids), baseline_run)
+
+    # The scenario may be this baseline, or an earlier one.
+    cached_run = _find_cached_baseline(_build_cache_key(scenario, ids, explain=explain))
+    scenario_run = cached_run or (yield from iter_simulation_steps(factory, ids, explain=explain))
+    return baseline_run, scenario_run
+
+
+def _build_cache_key(scenario: Scenario, ids: WorldIds, *, explain: bool) -> str:
+    """Return a text that is equal for simulations with the same result."""
+    settings = {key: value for key, value in scenario.resolved().items() if key not in DESCRIPTIVE_KEYS}
+    return json.dumps([settings, scenario.evidence.fingerprint, ids.tolist(), explain], sort_keys=True)
+
+
+def _find_cached_baseline(key: str) -> ExplainedSimulationResult | None:
+    """Return a baseline's result if it is cached, and mark it as the most recently used."""
+    if key not in _cached_baselines:
+        return None
+    _cached_baselines[key] = _cached_baselines.pop(key)
+    return _cached_baselines[key][1]
+
+
+def _cache_baseline(key: str, world_count: int, run: ExplainedSimulationResult) -> None:
+    """Keep a baseline's result, and drop the least recently used ones beyond `MAX_CACHED_WORLDS`."""
+    _cached_baselines[key] = (world_count, run)
+    while sum(count for count, _ in _cached_baselines.values()) > MAX_CACHED_WORLDS:
+        del _cached_baselines[next(iter(_cached_baselines))]

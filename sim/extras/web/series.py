@@ -1,0 +1,81 @@
+"""Compute the yearly means that the explorer's charts show, from a stored study or from runs in memory.
+
+This module is part of the browser bundle, so it must not import pandas.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any
+
+import numpy as np
+
+from sim.common.schema.builtin_outcomes import BUILTIN_OUTCOMES
+from sim.common.schema.outcomes import Array, Outcome
+from sim.common.schema.table_arrays import YearlyTableArrays
+from sim.studies.analysis.panel import YearlyStudyTableArrays
+
+SERIES_TABLES = ("theatre", "flashpoints", "countries")
+"""Yearly tables from which the series are computed."""
+
+REGIONAL_SERIES = {
+    "pact_in_force": "pact_in_force.end",
+    "crises": "crises.sum",
+    "defenders_prevail": "flashpoint_deterrence.end",
+    "trade_loss": "trade_loss.mean",
+    "defence_spending": "effort.end",
+    "trust": "trust.end",
+}
+"""For each regional series, the outcome that defines its column and how countries or flashpoints are combined."""
+
+_DECIMALS = 4
+_OUTCOMES = {outcome.name: outcome for outcome in BUILTIN_OUTCOMES}
+
+
+def build_yearly_series(
+    panels: Mapping[str, YearlyStudyTableArrays], *, include_alignment: bool = True
+) -> dict[str, Any]:
+    """Return each scenario's yearly means over the runs that finished in every scenario.
+
+    Args:
+        panels: The tables of `SERIES_TABLES`, by name. Only `countries` is required.
+        include_alignment: False if the column `alignment` holds a user's variable instead of the model's index.
+
+    Returns:
+        `runs`, the number of runs; `years`; and `scenarios`, which holds for each scenario a list of yearly values by
+        series name. The names are those of `REGIONAL_SERIES`, and `alignment.JPN` and so on for the countries. Crises
+        are cumulative. A series is left out if the study lacks its table or column.
+    """
+    countries = panels["countries"]
+    runs = np.flatnonzero(countries.present.all(axis=0))
+
+    # Each array has shape (years, scenarios, runs).
+    series: dict[str, Array] = {}
+    for name, outcome_name in REGIONAL_SERIES.items():
+        outcome = _OUTCOMES[outcome_name]
+        if outcome.table in panels and panels[outcome.table].has_values(outcome.column):
+            series[name] = _combine_units(outcome, panels[outcome.table].arrays)
+    if include_alignment and countries.has_values("alignment"):
+        alignment = countries.arrays.get_column("alignment")
+        for index, code in enumerate(countries.units):
+            series[f"alignment.{code}"] = alignment[:, index]
+
+    scenarios: list[dict[str, list[float]]] = [{} for _ in countries.scenarios]
+    for name, values in series.items():
+        means = values[..., runs].mean(axis=-1).round(_DECIMALS)
+        # JSON has no NaN, which a weight column without values would produce.
+        if np.isfinite(means).all():
+            for scenario, yearly_means in zip(scenarios, means.T.tolist(), strict=True):
+                scenario[name] = yearly_means
+    return {"runs": len(runs), "years": countries.years.tolist(), "scenarios": scenarios}
+
+
+def _combine_units(outcome: Outcome, table: YearlyTableArrays) -> Array:
+    """Return an outcome's regional value in each year. An outcome that is a sum over years gives a running total."""
+    values = table.get_column(outcome.column)
+    if outcome.sign is not None:
+        values = (np.sign(values) == outcome.sign).astype(np.float64)
+    if outcome.across == "gdp":
+        values = values * table.unit_weights("gdp")
+    regional: Array = values.mean(axis=1) if outcome.across == "mean" else values.sum(axis=1)
+    return regional.cumsum(axis=0) if outcome.when == "sum" else regional

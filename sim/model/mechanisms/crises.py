@@ -1,0 +1,64 @@
+"""The outbreak of crises at the flashpoints, and the alarm that they cause."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+import numpy as np
+
+from sim.model.equations import alarm_after_shock
+from sim.model.mechanisms.deterrence import compute_crisis_rates
+from sim.model.mechanisms.reliability import learn_from_serious_crises
+from sim.model.mechanisms.war import compute_war_risks, find_attacked_countries, resolve_wars
+from sim.model.numerics import Floats, is_zero, positive_part, rate_to_probability, weighted_sum
+
+if TYPE_CHECKING:
+    from sim.model.batch import WorldBatch
+
+NO_CRISIS, MINOR_CRISIS, SERIOUS_CRISIS, WAR = range(4)
+"""The severities of a crisis, as stored in `State.severity`."""
+
+
+def draw_crises(batch: WorldBatch) -> None:
+    """Draw crises at the flashpoints, alarm the countries exposed, resolve wars and learn from the hub's conduct."""
+    t = batch.t
+    state = batch.state
+    params = batch.parameters.flashpoints
+    state.rate = compute_crisis_rates(batch, batch.flashpoint_deterrence, batch.provocation, batch.is_member)
+    state.pact_age = (state.pact_age + batch.dt) * state.pact
+    state.attack_risk, state.conquest_risk = compute_war_risks(batch)
+    if t == 0:
+        return
+
+    forced_war = batch.levers.war[t]
+    breaks_out = (batch.draws.crisis[t] < rate_to_probability(state.rate, batch.dt)) | forced_war
+    is_war = (batch.draws.severity[t] < params["war_share"]) | forced_war
+    is_serious = batch.draws.severity[t] < params["war_share"] + params["serious_share"]
+    severity = np.where(is_serious, SERIOUS_CRISIS, MINOR_CRISIS)
+    state.severity = np.where(breaks_out, np.where(is_war, WAR, severity), NO_CRISIS)
+
+    _update_alarm(batch)
+    attacked = find_attacked_countries(batch, state.severity == WAR)
+    resolve_wars(batch, attacked)
+    learn_from_serious_crises(batch, state.severity >= SERIOUS_CRISIS, attacked)
+
+
+def compute_relative_crisis_sizes(batch: WorldBatch) -> Floats:
+    """Return the size of this year's crisis at each flashpoint, relative to a war; shape (flashpoints, worlds)."""
+    coef = batch.coefficients
+    sizes = np.array([np.zeros(batch.worlds), coef.alarm_minor, coef.alarm_serious, np.ones(batch.worlds)])
+    return np.asarray(sizes[batch.state.severity, np.arange(batch.worlds)])
+
+
+def _update_alarm(batch: WorldBatch) -> None:
+    """Let alarm fade, and raise it after crises and new embargoes."""
+    state = batch.state
+    coef = batch.coefficients
+    shock = weighted_sum(batch.inputs.evidence.exposure.T, compute_relative_crisis_sizes(batch))
+
+    # An embargo costs every year, but causes alarm only when it begins or widens.
+    if not is_zero(batch.levers.embargo[batch.t]) or state.cut.any():
+        embargo = batch.levers.embargo[batch.t] * batch.with_hub
+        shock = shock + coef.alarm_serious * positive_part(embargo - state.cut)
+        state.cut = embargo
+    state.alarm = alarm_after_shock(state.alarm, shock, coef.recovery, batch.dt)

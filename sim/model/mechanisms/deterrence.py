@@ -1,0 +1,126 @@
+"""How safe countries are and how often crises occur, given their postures.
+
+Countries choose on their own trust and assume the usual cooperation. The challenger instead sees the hub's reputation
+and the actual cooperation, so deterrence is computed separately from the utilities.
+"""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, NamedTuple
+
+import numpy as np
+
+from sim.model.conditions import compute_regional_pressure
+from sim.model.equations import (
+    Conditions,
+    PostureEffects,
+    crisis_rate,
+    distance_decay,
+    pact_probing_factor,
+    posture_provocation,
+    undefended_coercion_loss,
+)
+from sim.model.mechanisms.cooperation import Cooperation, help_success_with_cooperation
+from sim.model.mechanisms.reliability import compute_noise_free_hub_reliability, get_reputation
+from sim.model.mechanisms.war import find_existential_disputes, survival_probability
+from sim.model.numerics import Flags, Floats, Ints, expit, is_zero, weighted_sum
+from sim.model.parameter_cache import cache_until_parameters_change
+
+if TYPE_CHECKING:
+    from sim.model.batch import WorldBatch
+
+
+class SecurityUnderPostures(NamedTuple):
+    """The security that some postures provide. `WorldBatch` describes the fields."""
+
+    intervention: Floats
+    deterrence: Floats
+    survival: Floats
+    flashpoint_deterrence: Floats
+    provocation: Floats
+
+
+def assess_security(batch: WorldBatch, conditions: Conditions, posture: Ints) -> SecurityUnderPostures:
+    """Assess the security of countries in the given postures, of shape (..., countries, worlds)."""
+    coef = batch.coefficients
+    postures = batch.posture_table.select(posture)
+    cooperation = Cooperation(postures.side, batch.state.drift)
+
+    help_success = help_success_with_cooperation(conditions.help_success, cooperation, coef.presence_floor)
+    observed = conditions.replace(help_success=help_success, credibility=batch.public_credibility)
+    effects = PostureEffects(coef, observed, postures)
+    deterrence = 1 - effects.vulnerability
+    safety, survival = _assess_survival(batch, posture, cooperation, effects, deterrence)
+
+    # A flashpoint is deterred by the safety of its claimants, and provoked by the countries exposed to it.
+    provocation = posture_provocation(coef, cooperation.alignment, effects.pact_share)
+    return SecurityUnderPostures(
+        intervention=effects.intervention,
+        deterrence=deterrence,
+        survival=survival,
+        flashpoint_deterrence=weighted_sum(batch.claim_weights, safety),
+        provocation=weighted_sum(batch.exposure_weights, provocation),
+    )
+
+
+def _assess_survival(
+    batch: WorldBatch, posture: Ints, cooperation: Cooperation, effects: PostureEffects, deterrence: Floats
+) -> tuple[Floats, Floats]:
+    """Return each country's safety as the challenger expects it, and its actual safety.
+
+    Safety is the probability of surviving a war if the country's existence is disputed, and `deterrence` otherwise.
+    """
+    disputes = find_existential_disputes(batch)
+    if is_zero(disputes.is_at_stake | disputes.was_at_stake):
+        return deterrence, deterrence
+    disputed = disputes.subset
+
+    # The challenger judges a war by the hub's reputation, but the hub's actual reliability decides it.
+    reliability = expit(compute_noise_free_hub_reliability(batch, disputed))
+    reputation = expit(get_reputation(batch, disputed))
+    intervention = disputed.take(effects.intervention)
+    interventions = np.array([intervention, intervention * (reliability / np.maximum(reputation, 1e-300))])
+    expected, actual = survival_probability(batch, disputed, posture, cooperation, interventions, effects.duty)
+
+    # Crises respond to the change in safety since the base year, so the expectation keeps the measure it had then.
+    otherwise = disputed.take(deterrence)
+    expected = np.where(disputes.was_at_stake, expected, otherwise)
+    actual = np.where(disputes.is_at_stake, actual, otherwise)
+    return disputed.put(deterrence, expected), disputed.put(deterrence, actual)
+
+
+def compute_crisis_rates(batch: WorldBatch, deterrence: Floats, provocation: Floats, members: Flags) -> Floats:
+    """Return crises per year at each flashpoint, given the deterrence and provocation there and the pact's members."""
+    coef = batch.coefficients
+    levers = batch.levers
+
+    pressure = compute_regional_pressure(batch) * _compute_dispute_factor(batch)
+    if not is_zero(members):
+        members_claims = weighted_sum(batch.claim_weights, members.astype(float))
+        pressure = pressure * pact_probing_factor(coef, members_claims, batch.state.pact_age)
+    rate = crisis_rate(
+        coef,
+        base_rate=_compute_base_crisis_rates(batch),
+        pressure=np.where(batch.inputs.evidence.by_challenger, pressure, 1),
+        added_provocation=provocation * (1 - levers.reassurance[batch.t]) - batch.base_provocation,
+        added_deterrence=deterrence - batch.base_flashpoint_deterrence,
+    )
+    return np.asarray(rate * (1 - levers.dialogue[batch.t]))
+
+
+@cache_until_parameters_change
+def _compute_base_crisis_rates(batch: WorldBatch) -> Floats:
+    """Return each flashpoint's `hazard`, adjusted for any change in its distance from the adversary."""
+    params = batch.parameters.flashpoints
+    added_distance = params["distance_adversary"] - batch.base_parameters.flashpoints["distance_adversary"]
+    return params["hazard"] * distance_decay(added_distance, batch.coefficients.distance_scale)
+
+
+@cache_until_parameters_change
+def _compute_dispute_factor(batch: WorldBatch) -> Floats:
+    """Return the factor by which changes in the claimants' disputes multiply the crises at each flashpoint."""
+    coef = batch.coefficients
+    stake = undefended_coercion_loss(coef, batch.parameters.countries["dispute"])
+    base_stake = undefended_coercion_loss(coef, batch.base_parameters.countries["dispute"])
+    relative_stake = 1 + weighted_sum(batch.claim_weights, stake / base_stake - 1)
+    return np.asarray(relative_stake**coef.dispute_escalation)

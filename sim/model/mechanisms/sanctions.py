@@ -1,0 +1,102 @@
+"""The challenger's trade sanctions: few in number, and aimed at the countries that are most likely to waver."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+import numpy as np
+
+from sim.model.equations import Coefficients
+from sim.model.mechanisms.cooperation import Cooperation
+from sim.model.numerics import Flags, Floats, Ints, is_zero, positive_part, rate_to_probability
+from sim.model.parameter_cache import cache_until_parameters_change
+from sim.model.subset import Subset
+
+if TYPE_CHECKING:
+    from sim.model.batch import WorldBatch
+
+RECENT_SANCTION_SHARE = 0.25
+"""A country is not targeted again until its sanction has fallen to this share of the initial size."""
+
+
+# --- Equations ----------------------------------------------------------------------------------------------------
+def initial_sanction_size(coef: Coefficients, dt: float) -> Floats:
+    """Return the share of exports that a new sanction blocks, such that its total net loss is `sanction_size`."""
+    return coef.sanction_size / coef.lost_exports * rate_to_probability(1 / coef.sanction_duration, dt) / dt
+
+
+def sanction_priority(forces: Floats, exports_challenger: Floats, side: Floats, cooperation: Floats) -> Floats:
+    """Return the forces that a sanction would draw away from the hub, up to a constant factor.
+
+    Cooperation responds most where it is furthest from both of its limits.
+    """
+    return forces * exports_challenger * positive_part(side) * cooperation * (1 - cooperation)
+
+
+# --- Phase --------------------------------------------------------------------------------------------------------
+def impose_sanctions(batch: WorldBatch) -> None:
+    """Let earlier sanctions and their backlash fade, and start at most one new sanction."""
+    if not batch.inputs.evidence.has_sanctions:
+        return
+    state = batch.state
+    coef = batch.coefficients
+
+    remaining, remaining_backlash, size = _compute_sanction_constants(batch)
+    sanction = state.sanction * remaining
+    backlash = state.backlash * remaining_backlash
+
+    targets, candidates = _find_possible_targets(batch, is_eligible=sanction <= RECENT_SANCTION_SHARE * size)
+    has_target = targets.any(0)
+    probability = np.minimum(coef.sanction_rate * batch.dt, 1) * (batch.year >= coef.sanctions_since)
+    (worlds,) = np.nonzero(has_target & (batch.draws.sanction[batch.t] < probability))
+    if len(worlds):
+        hit = _choose_sanction_target(batch, Subset(worlds=worlds), targets), worlds
+        sanction[hit] += size[worlds]
+        backlash[hit] += (1 - backlash[hit]) * coef.sanction_backlash[worlds]
+    state.sanction = sanction
+    state.backlash = backlash
+
+    # `goodwill` and `pact_price` already include the average sanction, which `trade_term` therefore deducts.
+    share = has_target / np.maximum(candidates.sum(0), 1)
+    state.expected_sanction = state.expected_sanction * remaining + size * probability * share * candidates
+
+
+@cache_until_parameters_change
+def _compute_sanction_constants(batch: WorldBatch) -> tuple[Floats, Floats, Floats]:
+    """Return the shares of a sanction and of its backlash that outlast a step, and the size of a new sanction."""
+    coef = batch.coefficients
+    remaining = 1 - rate_to_probability(1 / coef.sanction_duration, batch.dt)
+    remaining_backlash = 1 - rate_to_probability(coef.recovery, batch.dt)
+    return remaining, remaining_backlash, initial_sanction_size(coef, batch.dt)
+
+
+def _find_possible_targets(batch: WorldBatch, is_eligible: Flags) -> tuple[Flags, Flags]:
+    """Return the countries that can be sanctioned now, and the group that they belong to: partners or invitees."""
+    state = batch.state
+    is_exposed = (batch.conditions.exports_challenger > 0) & ~state.fallen
+    partners = is_exposed & (batch.side_of(state.posture) > 0) & (batch.conditions.own_forces > 0)
+    invitees = is_exposed & np.isfinite(state.signing_gain) & ~state.pact
+    if is_zero(invitees):
+        return partners & is_eligible, partners
+
+    # While a pact is pending, its least willing invitee comes first.
+    index = np.arange(len(invitees))[:, None]
+    least_willing = (index == _find_highest_scoring_country(-state.signing_gain, invitees)) & invitees & is_eligible
+    targets_invitee = least_willing.any(0)
+    targets = np.where(targets_invitee, least_willing, partners & is_eligible)
+    return targets, np.where(targets_invitee, invitees, partners)
+
+
+def _choose_sanction_target(batch: WorldBatch, subset: Subset, targets: Flags) -> Ints:
+    """Return the index of the target with the highest priority in each world of a subset."""
+    state = subset.view(batch.state)
+    conditions = subset.view(batch.conditions)
+    side = batch.side_of(state.posture)
+    cooperation = Cooperation(side, state.drift).level
+    priority = sanction_priority(conditions.own_forces, conditions.exports_challenger, side, cooperation)
+    return _find_highest_scoring_country(priority, subset.take(targets))
+
+
+def _find_highest_scoring_country(scores: Floats, among: Flags) -> Ints:
+    """Return the index of the country with the highest score in each world, among those given; the first in a tie."""
+    return np.asarray(np.where(among, scores, -np.inf).argmax(0))

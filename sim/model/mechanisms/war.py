@@ -1,0 +1,303 @@
+"""Wars for a state's existence: who intervenes, whether the state survives, and what the war costs."""
+
+from __future__ import annotations
+
+from functools import partial
+from typing import TYPE_CHECKING, NamedTuple
+
+import numpy as np
+
+from sim.model.equations import (
+    available_hub_force_share,
+    conquest_probability,
+    probability_of_fighting_beside_hub,
+    war_economic_loss,
+)
+from sim.model.mechanisms.cooperation import Cooperation
+from sim.model.mechanisms.reliability import (
+    compute_hub_support_probability,
+    compute_noise_free_hub_reliability,
+    learn_from_hub_conduct,
+)
+from sim.model.numerics import (
+    Flags,
+    Floats,
+    Ints,
+    expit,
+    is_zero,
+    logit,
+    positive_part,
+    rate_to_probability,
+    replace_where,
+    select_by_posture,
+    weighted_sum,
+)
+from sim.model.parameter_cache import cache_until_parameters_change
+from sim.model.subset import EVERYTHING, Subset
+
+if TYPE_CHECKING:
+    from sim.model.batch import WorldBatch
+    from sim.model.parameters import ParameterValues
+
+NO_PART, LENDS_BASES, FIGHTS, ATTACKED = range(4)
+"""The roles that a country can have in a war, as stored in `State.war`."""
+
+
+def has_existential_dispute(parameters: ParameterValues) -> Flags:
+    """Return the countries whose existence the challenger disputes; shape (countries, worlds)."""
+    return np.asarray(parameters.countries["dispute"] >= parameters.coefficients.conquest)
+
+
+class ExistentialDisputes(NamedTuple):
+    """The countries whose existence the challenger disputes in some world, now or in the base year.
+
+    Attributes:
+        subset: these countries. The other fields hold only them.
+        is_at_stake: whether their existence is disputed now; shape (countries, worlds).
+        was_at_stake: whether it was disputed in the base year.
+        is_conquerable: whether a war at each flashpoint could conquer them; shape (flashpoints, countries, worlds).
+    """
+
+    subset: Subset
+    is_at_stake: Flags
+    was_at_stake: Flags
+    is_conquerable: Flags
+
+
+@cache_until_parameters_change
+def find_existential_disputes(batch: WorldBatch) -> ExistentialDisputes:
+    """Return the countries whose existence is at stake."""
+    evidence = batch.inputs.evidence
+    now = has_existential_dispute(batch.parameters)
+    in_base_year = has_existential_dispute(batch.base_parameters)
+    subset = Subset.of_countries(now | in_base_year)
+    is_claimed = subset.take(evidence.claims[..., None]) >= batch.coefficients.conquest
+    is_conquerable = is_claimed & evidence.by_challenger[..., None] & subset.take(now)
+    return ExistentialDisputes(subset, subset.take(now), subset.take(in_base_year), is_conquerable)
+
+
+def find_attacked_countries(batch: WorldBatch, is_war: Flags) -> Flags:
+    """Return the countries whose existence is attacked, given the wars; `is_war` has shape (flashpoints, worlds)."""
+    fallen = batch.state.fallen
+    disputes = find_existential_disputes(batch)
+    is_target = np.asarray((disputes.is_conquerable & is_war[:, None]).any(0))
+    return disputes.subset.put(np.zeros(fallen.shape, np.bool_), is_target) & ~fallen
+
+
+def is_defended_by_pact(batch: WorldBatch, posture: Ints) -> Flags:
+    """Return the countries that the pact defends: its members, and any outsiders that it names."""
+    members: Flags = posture == batch.inputs.evidence.member
+    if batch.pact is None:
+        return members
+    has_members = members.any(-2, keepdims=True)
+    return np.asarray(members | (has_members & batch.pact.defends))
+
+
+def hub_fighting_probability(batch: WorldBatch, subset: Subset, intervention: Floats) -> Floats:
+    """Return the probability that the hub fights for each country of a subset.
+
+    It is the coefficient `resolve`, shifted in log odds by the change in the probability of `intervention` since the
+    base year.
+    """
+    base_intervention = intervention if batch.base_intervention is None else subset.take(batch.base_intervention)
+    return expit(logit(subset.take(batch.coefficients.resolve)) + logit(intervention) - logit(base_intervention))
+
+
+def war_support_probabilities(
+    batch: WorldBatch,
+    posture: Ints,
+    cooperation: Cooperation,
+    duty: Floats,
+    *,
+    covered: bool,
+    subset: Subset = EVERYTHING,
+) -> tuple[Floats, Floats]:
+    """Return the probabilities that each country lends its bases to the hub, and that it fights, in another's war.
+
+    Args:
+        batch: the worlds.
+        posture: index of each country's posture.
+        cooperation: each country's cooperation with the hub in that posture.
+        duty: each country's obligation to fight for others.
+        covered: whether the pact defends the attacked state. If not, members do no more than allies.
+        subset: the countries and worlds that the other arguments hold.
+    """
+    table = batch.posture_table
+    if covered:
+        duty_ceiling = subset.take(batch.parameters.countries["duty_ceiling"])
+        fights = probability_of_fighting_beside_hub(duty, duty_ceiling, table.ally_duty)
+    else:
+        cooperation = cooperation.limit_side(table.ally_side)
+        fights = duty.clip(-np.inf, table.ally_duty)
+    return positive_part(cooperation.alignment) * batch.needs_signature[posture], fights
+
+
+def war_survival_probability(
+    batch: WorldBatch, targets: Subset, posture: Ints, hub_fights: Floats, lends_bases: Floats, fights: Floats
+) -> Floats:
+    """Return the probability that each of the `targets` would survive a war for its existence.
+
+    `hub_fights`, `lends_bases` and `fights` are probabilities before a war, and 0 or 1 once it has begun. `hub_fights`
+    holds the targets only. `posture`, `lends_bases` and `fights` hold all countries in the worlds of the targets.
+    """
+    everyone = targets.with_all_countries()
+    select_targets = targets.with_all_worlds().take
+    coef = everyone.view(batch.coefficients)
+    members = posture == batch.inputs.evidence.member
+    proximity = targets.take_pairs(batch.proximity)
+
+    def sum_bases_in_reach(bases: Floats) -> Floats:
+        return select_targets(bases) + weighted_sum(proximity, bases)
+
+    # The hub's bases count by their size in the base year and by their proximity to the attacked country.
+    base_troops = everyone.take(batch.base_parameters.countries["hub_troops"])
+    lent_bases = everyone.take(_compute_base_sizes(batch, batch.levers.troops[batch.t])) * lends_bases
+    usable_bases = sum_bases_in_reach(lent_bases)
+    base_access = usable_bases / np.maximum(sum_bases_in_reach(base_troops), 1e-9)
+
+    # An outsider benefits from the pact's joint planning as far as the bases in use belong to members.
+    is_member = select_targets(members)
+    joint_planning: Floats = np.zeros(1)
+    if not is_zero(members):
+        members_share = sum_bases_in_reach(lent_bases * members) / np.maximum(usable_bases, 1e-9)
+        joint_planning = targets.take(batch.preparedness) * np.where(is_member, 1.0, members_share)
+
+    fighting_forces = everyone.take(batch.conditions.own_forces) * fights
+    allied_forces = weighted_sum(targets.take_pairs(batch.get_support_weights()), fighting_forces)
+    hubless_pact = is_member * float(batch.has_hubless_pact)
+    return 1 - conquest_probability(
+        coef, targets.view(batch.conditions), hub_fights, base_access, allied_forces, joint_planning, hubless_pact
+    )
+
+
+@cache_until_parameters_change
+def _compute_base_sizes(batch: WorldBatch, troops_lever: Floats) -> Floats:
+    """Return the hub's troops of the base year in each country, scaled by the change in the forces available there."""
+    coef = batch.coefficients
+    troops = batch.parameters.countries["hub_troops"] * troops_lever
+    base_troops = batch.base_parameters.countries["hub_troops"]
+    presence = available_hub_force_share(troops, coef.presence_floor, coef.presence_half)
+    base_presence = available_hub_force_share(base_troops, coef.presence_floor, coef.presence_half)
+    return base_troops * (presence / base_presence)
+
+
+def survival_probability(
+    batch: WorldBatch, targets: Subset, posture: Ints, cooperation: Cooperation, intervention: Floats, duty: Floats
+) -> Floats:
+    """Return the probability, before a war, that each of the `targets` would survive a war for its existence.
+
+    Args:
+        batch: the worlds.
+        targets: some countries in all worlds.
+        posture: index of every country's posture; shape (..., countries, worlds).
+        cooperation: every country's cooperation with the hub in that posture.
+        intervention: probability that the hub intervenes for each target. An added first axis evaluates several
+            values at once.
+        duty: every country's obligation to fight for others.
+    """
+    hub_fights = hub_fighting_probability(batch, targets, intervention)
+
+    def compute_survival(*, covered: bool) -> Floats:
+        lends_bases, fights = war_support_probabilities(batch, posture, cooperation, duty, covered=covered)
+        return war_survival_probability(batch, targets, posture, hub_fights, lends_bases, fights)
+
+    survival = compute_survival(covered=False)
+    defended = targets.take(is_defended_by_pact(batch, posture))
+    if is_zero(defended):
+        return survival
+    return np.where(defended, compute_survival(covered=True), survival)
+
+
+def compute_war_risks(batch: WorldBatch) -> tuple[Floats, Floats]:
+    """Return the yearly probabilities that each country is attacked, and that it is conquered.
+
+    A conquered country keeps its last values, so that a conquest does not look like a gain in safety.
+    """
+    state = batch.state
+    disputes = find_existential_disputes(batch)
+    war_probability = rate_to_probability(state.rate, 1.0) * batch.parameters.flashpoints["war_share"]
+    attack_risk = 1 - (1 - war_probability[:, None] * disputes.is_conquerable).prod(0)
+    conquest_risk = attack_risk * (1 - disputes.subset.take(batch.survival))
+
+    no_risk = np.zeros(state.fallen.shape)
+    return (
+        replace_where(state.fallen, state.attack_risk, disputes.subset.put(no_risk, attack_risk)),
+        replace_where(state.fallen, state.conquest_risk, disputes.subset.put(no_risk, conquest_risk)),
+    )
+
+
+def resolve_wars(batch: WorldBatch, attacked: Flags) -> None:
+    """Draw who helps the attacked countries and whether they survive, and compute every country's loss."""
+    state = batch.state
+    state.war = state.war_loss = np.zeros(attacked.shape)
+    state.hub_fights = np.zeros(batch.worlds)
+    if is_zero(attacked):
+        return
+    targets = Subset.covering(attacked)
+    at_war = targets.with_all_countries()
+    is_attacked = at_war.take(attacked)
+
+    # The hub decides first.
+    hub_defends = _draw_hub_defence(batch, targets, targets.take(attacked))
+    hub_fights = np.asarray(hub_defends.any(0))
+    state.hub_fights = at_war.put(state.hub_fights, hub_fights.astype(float))
+
+    # A country's draw decides whether it helps or, if it is attacked, whether it falls.
+    draw = batch.draws.by_country["fall"][batch.t]
+    lends_bases, fights = _draw_war_supporters(batch, at_war, attacked, hub_fights, draw)
+    role = np.where(fights, FIGHTS, np.where(lends_bases, LENDS_BASES, NO_PART))
+    role = np.where(is_attacked, ATTACKED, role)
+    state.war = at_war.put(state.war, role.astype(float))
+
+    loss = war_economic_loss(
+        at_war.view(batch.coefficients),
+        total_exports=at_war.take(batch.parameters.countries["exports_gdp"]),
+        exports_challenger=at_war.take(batch.conditions.exports_challenger),
+        hub_fights=hub_fights,
+        takes_part=role > NO_PART,
+        fights=role >= FIGHTS,
+    )
+    state.war_loss = at_war.put(state.war_loss, np.where(is_attacked.any(0) & ~at_war.take(state.fallen), loss, 0))
+
+    posture = at_war.take(state.posture)
+    survival = war_survival_probability(
+        batch, targets, posture, hub_defends.astype(float), lends_bases.astype(float), fights.astype(float)
+    )
+    falls = targets.take(attacked) & (targets.take(draw) < 1 - survival)
+    state.fallen = targets.put(state.fallen, targets.take(state.fallen) | falls)
+
+
+def _draw_hub_defence(batch: WorldBatch, targets: Subset, attacked: Flags) -> Flags:
+    """Return the attacked `targets` that the hub fights for, and let observers learn from its conduct."""
+    # The range of `resolve` takes the place of the random part of the hub's reliability.
+    intervention = compute_hub_support_probability(batch, targets, compute_noise_free_hub_reliability(batch, targets))
+    interventions = np.array([intervention, targets.take(batch.intervention)])
+    actual, expected = hub_fighting_probability(batch, targets, interventions)
+    hub_defends: Flags = attacked & (targets.take(batch.draws.intervention[batch.t]) < actual)
+    learn_from_hub_conduct(batch, targets, attacked, hub_defends, expected)
+    return hub_defends
+
+
+def _draw_war_supporters(
+    batch: WorldBatch, at_war: Subset, attacked: Flags, hub_fights: Flags, draw: Floats
+) -> tuple[Flags, Flags]:
+    """Return the countries that lend their bases, and those that fight, in the worlds that are `at_war`.
+
+    `attacked` and `draw` hold all worlds, and `hub_fights` only those at war.
+    """
+    state = batch.state
+    pact_applies = np.asarray(at_war.take(attacked & is_defended_by_pact(batch, state.posture)).any(0))
+
+    # Countries are called on if the hub fights, or if they belong to a pact that acts without the hub.
+    in_hubless_pact = at_war.take(batch.is_member) & batch.has_hubless_pact
+    called = (hub_fights | (in_hubless_pact & pact_applies)) & ~at_war.take(attacked | state.fallen)
+
+    posture = at_war.take(state.posture)
+    cooperation = Cooperation(batch.side_of(posture), at_war.take(state.drift))
+    duty = select_by_posture(at_war.take(batch.effects.duty), posture)
+    compute_support = partial(war_support_probabilities, batch, posture, cooperation, duty, subset=at_war)
+    lends_bases, fights = compute_support(covered=False)
+    if not is_zero(pact_applies):
+        lends_bases, fights = np.where(pact_applies, compute_support(covered=True), (lends_bases, fights))
+    draw = at_war.take(draw)
+    return called & (draw < lends_bases), called & (draw < fights)

@@ -1,0 +1,52 @@
+"""Colours of postures, for figures and web pages. This module does not import Matplotlib."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from itertools import pairwise
+
+from sim.common.schema.tables import CONQUERED
+
+POSTURE_COLOURS: Mapping[str, str] = {
+    CONQUERED: "#8f1f33",
+    "accommodate": "#ffca3c",
+    "hedge": "#b0a9a0",
+    "network": "#4a96d1",
+    "ally": "#1c6fb0",
+    "pact": "#0b2a5e",
+}
+"""The built-in postures run from amber to navy. In greyscale, each is darker than the one before."""
+
+_SIDE_COLOUR_STOPS = (
+    (-1.0, POSTURE_COLOURS["accommodate"]),
+    (0.0, POSTURE_COLOURS["hedge"]),
+    (0.45, POSTURE_COLOURS["network"]),
+    (0.8, POSTURE_COLOURS["ally"]),
+    (1.0, POSTURE_COLOURS["pact"]),
+)
+
+
+def posture_colour(posture: str, side: float) -> str:
+    """Return the colour of a built-in posture, or derive one from `side` for a custom posture."""
+    return POSTURE_COLOURS.get(posture) or alignment_colour(side)
+
+
+def alignment_colour(side: float) -> str:
+    """Return the colour of a side from -1 (challenger) to +1 (hub), interpolated between the posture colours."""
+    side = min(1.0, max(-1.0, side))
+    for (low, low_colour), (high, high_colour) in pairwise(_SIDE_COLOUR_STOPS):
+        if side <= high:
+            return blend_colours(low_colour, high_colour, (side - low) / (high - low))
+    return POSTURE_COLOURS["pact"]
+
+
+def blend_colours(start: str, end: str, fraction: float) -> str:
+    """Interpolate linearly between two hex colours."""
+    channel_pairs = zip(parse_hex_colour(start), parse_hex_colour(end), strict=True)
+    channels = [round(a + fraction * (b - a)) for a, b in channel_pairs]
+    return f"#{bytes(channels).hex()}"
+
+
+def parse_hex_colour(colour: str) -> tuple[int, ...]:
+    """Convert `#rrggbb` to red, green and blue values from 0 to 255."""
+    return tuple(bytes.fromhex(colour[1:7]))

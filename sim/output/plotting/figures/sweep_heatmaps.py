@@ -1,0 +1,261 @@
+"""Heat maps of a sweep over a grid of two dimensions."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Sequence
+from dataclasses import dataclass
+
+import numpy as np
+from matplotlib import colormaps
+from matplotlib.axes import Axes
+from matplotlib.cm import ScalarMappable
+from matplotlib.colors import Normalize, to_hex
+from matplotlib.figure import Figure
+from numpy.typing import NDArray
+
+from sim.common.utils.formatting import format_count, format_outcome_value, format_outcome_value_pair
+from sim.output.plotting.charts import FigureLayout, set_subplot_title
+from sim.output.plotting.figures.panels import format_sweep_title, get_axis_multiplier_and_unit, select_axis_ticks
+from sim.output.plotting.style import (
+    FIXED_COLOUR_ID,
+    TEXT_COLOUR,
+    format_tick,
+    pick_contrasting_text_colour,
+    wrap_label,
+)
+from sim.output.plotting.tooltips import add_area_tooltip
+from sim.studies.analysis.results import StudyResults
+from sim.studies.sweeps.grid import SweepGridAxis, read_sweep_grid
+from sim.studies.sweeps.outcomes import SweptOutcome, select_outcomes_to_draw, select_shown_outcomes
+
+MAX_EXTRA_HEATMAPS = 3
+
+HEATMAP_COLOURS = colormaps["cividis"]  # perceptually uniform, and readable with any form of colour blindness
+
+# Lengths in inches.
+_PANEL_HEIGHT = 3.4
+_PANEL_TITLE_HEIGHT = 0.32
+_PANEL_GAP = 0.2
+_X_AXIS_HEIGHT = 0.62
+_COLOUR_BAR_WIDTH = 0.16
+_COLOUR_BAR_SPACE = 1.15
+
+# Sizes of the values in the cells, in points.
+_MIN_FONT_SIZE = 6.0
+_MAX_FONT_SIZE = 11.0
+
+_MAX_TOOLTIP_CELLS = 400
+
+
+@dataclass(frozen=True)
+class _HeatmapPanel:
+    """The means of one outcome in one scenario, shape (levels of y, levels of x). Failed points are NaN."""
+
+    outcome: SweptOutcome
+    scenario: str
+    means: NDArray[np.float64]
+
+
+def plot_main_sweep_heatmap(
+    results: StudyResults, *, outcome: str | None = None, countries: Sequence[str] = ()
+) -> dict[str, Figure]:
+    """Draw the main outcome, or the one given, with a panel for each scenario and country."""
+    if not has_heatmap(results):
+        return {}
+    return _draw_sheets(results, select_outcomes_to_draw(results, outcome, countries), "heatmap")
+
+
+def plot_extra_sweep_heatmaps(results: StudyResults) -> dict[str, Figure]:
+    """Draw heat maps of the outcomes that follow the main one."""
+    if not has_heatmap(results):
+        return {}
+    outcomes, _ = select_shown_outcomes(results)
+    figures: dict[str, Figure] = {}
+    for outcome in outcomes[1 : 1 + MAX_EXTRA_HEATMAPS]:
+        stem = outcome.key.partition(".")[0]
+        if f"heatmaps-{stem}" in figures or outcome.key != outcome.outcome.name:
+            stem = outcome.key.replace(".", "_")
+        figures |= _draw_sheets(results, [outcome], "heatmaps", f"-{stem}")
+    return figures
+
+
+def has_heatmap(results: StudyResults) -> bool:
+    """Return whether a sweep is a grid of two dimensions, each with several values."""
+    grid = read_sweep_grid(results) if "summary" in results.tables else None
+    return grid is not None and len(grid.axes) == 2 and all(len(axis) > 1 for axis in grid.axes)
+
+
+def _draw_sheets(
+    results: StudyResults, outcomes: Sequence[SweptOutcome], prefix: str, suffix: str = ""
+) -> dict[str, Figure]:
+    """Draw all scenarios in one figure and, if there are several, each in its own. All have one colour scale."""
+    grid = read_sweep_grid(results)
+    assert grid is not None
+    y_axis, x_axis = grid.axes
+    panels = [panel for outcome in outcomes for panel in _read_panels(results, outcome, x_axis, y_axis)]
+    limits = _find_range(panels)
+
+    figures = {f"{prefix}{suffix}": _draw_heatmaps(results, panels, x_axis, y_axis, limits)}
+    if len(results.scenarios) > 1:
+        # The first scenario comes last, so that the sheet number of every other scenario is its index.
+        for scenario in (*results.scenarios[1:], results.scenarios[0]):
+            own_panels = [panel for panel in panels if panel.scenario == scenario]
+            figures[f"{prefix}-{scenario}{suffix}"] = _draw_heatmaps(results, own_panels, x_axis, y_axis, limits)
+    return figures
+
+
+def _read_panels(
+    results: StudyResults, outcome: SweptOutcome, x_axis: SweepGridAxis, y_axis: SweepGridAxis
+) -> list[_HeatmapPanel]:
+    """Read the means of an outcome over the grid, for each scenario."""
+    means = {scenario: np.full((len(y_axis), len(x_axis)), np.nan) for scenario in results.scenarios}
+    for row in outcome.select_rows(results, "summary"):
+        point = row["point"]
+        means[row["scenario"]][y_axis.level_indices[point], x_axis.level_indices[point]] = row["mean"]
+    return [_HeatmapPanel(outcome, scenario, values) for scenario, values in means.items()]
+
+
+def _find_range(panels: Sequence[_HeatmapPanel]) -> tuple[float, float]:
+    """Return the smallest and the largest mean in some panels; NaN if all their points failed."""
+    means = [value for panel in panels for value in panel.means.ravel().tolist() if not math.isnan(value)]
+    return min(means, default=math.nan), max(means, default=math.nan)
+
+
+def _draw_heatmaps(
+    results: StudyResults,
+    panels: Sequence[_HeatmapPanel],
+    x_axis: SweepGridAxis,
+    y_axis: SweepGridAxis,
+    limits: tuple[float, float],
+) -> Figure:
+    """Draw one figure: up to two panels in a row, and a colour bar for the values from `limits[0]` to `limits[1]`."""
+    n_columns = min(2, len(panels))
+    n_rows = math.ceil(len(panels) / n_columns)
+    height = _PANEL_HEIGHT if n_rows == 1 else 0.7 * _PANEL_HEIGHT
+    row_height = _PANEL_TITLE_HEIGHT + height + _X_AXIS_HEIGHT
+    runs = format_count(results.manifest.replicates, "run")
+    layout = FigureLayout(
+        title=_format_title(results, panels, (y_axis, x_axis)),
+        subtitle=f"{format_sweep_title(results, None)} Each cell is the mean of {runs}.",
+        source=results.format_source_note(),
+        height=n_rows * row_height,
+    )
+    y_label = wrap_label(y_axis.title, int(13 * height))
+    left = 0.35 + 0.17 * y_label.count("\n") + 0.08 * max(map(len, y_axis.labels))
+    width = (layout.inner_width - left - _COLOUR_BAR_SPACE - (n_columns - 1) * _PANEL_GAP) / n_columns
+
+    # The colours are scaled in the unit that is shown, which is per cent for a share.
+    outcome = panels[0].outcome
+    factor, _ = get_axis_multiplier_and_unit(outcome.outcome)
+    low, high = limits
+    colours = ScalarMappable(
+        Normalize(factor * low, factor * high if high > low else factor * low + 1), HEATMAP_COLOURS
+    )
+    finer = outcome.choose_extra_decimals(limits)
+
+    for index, panel in enumerate(panels):
+        row, column = divmod(index, n_columns)
+        top = row * row_height + _PANEL_TITLE_HEIGHT
+        axes = layout.add_axes(top, height, left + column * (width + _PANEL_GAP), width)
+        set_subplot_title(axes, _name_panel(results, panel), 0)
+        image = axes.imshow(factor * panel.means, HEATMAP_COLOURS, origin="lower", aspect="auto")
+        image.set_norm(colours.norm)
+        image.set_gid(f"{FIXED_COLOUR_ID}-{index}")
+        _write_cell_values(axes, panel, colours, finer, (width, height))
+        _add_cell_tooltips(axes, panel, x_axis, y_axis)
+
+        axes.set_xticks(*select_axis_ticks(x_axis, width))
+        axes.set_xlabel(wrap_label(x_axis.title, int(13 * width)), labelpad=4, size=10, color=TEXT_COLOUR)
+        axes.set_yticks([])
+        if column == 0:
+            axes.set_yticks(*select_axis_ticks(y_axis))
+            axes.set_ylabel(y_label, labelpad=4, size=10, color=TEXT_COLOUR)
+
+    bar_left = layout.inner_width - _COLOUR_BAR_SPACE + _PANEL_GAP
+    bar_axes = layout.add_axes(_PANEL_TITLE_HEIGHT, height, bar_left, _COLOUR_BAR_WIDTH)
+    bar = layout.figure.colorbar(colours, cax=bar_axes)
+    bar_axes.yaxis.set_major_formatter(format_tick)
+    label = SweptOutcome(outcome.outcome).label_with_unit
+    bar.set_label(wrap_label(label, int(14 * height)), size=9.5, color=TEXT_COLOUR, labelpad=6)
+    bar_axes.spines[:].set_visible(False)
+    return layout.figure
+
+
+def _name_panel(results: StudyResults, panel: _HeatmapPanel) -> str:
+    """Name a panel by its country, if it shows one, and by its scenario, if the sweep has several."""
+    if len(results.scenarios) == 1:
+        return panel.outcome.country
+    title = results.scenario_title(panel.scenario)
+    if panel.scenario not in panel.outcome.list_scenarios(results):
+        title += " (no pact)"
+    return f"{panel.outcome.country}: {title}" if panel.outcome.country else title
+
+
+def _write_cell_values(
+    axes: Axes, panel: _HeatmapPanel, colours: ScalarMappable, finer: int, size: tuple[float, float]
+) -> None:
+    """Write the value in each cell of a panel of `size` inches. If the cells are too small, in regular intervals."""
+    outcome = panel.outcome
+    factor, _ = get_axis_multiplier_and_unit(outcome.outcome)
+    texts = {cell: outcome.format_number(float(value), finer) for cell, value in np.ndenumerate(panel.means)}
+
+    # A digit is about 0.64 times as wide as the font size, and a value may fill 85% of its cell.
+    n_y, n_x = panel.means.shape
+    size_for_width = 72 * 0.85 * size[0] / n_x / (0.64 * max(map(len, texts.values())))
+    size_for_height = 72 * 0.7 * size[1] / n_y
+    font_size = max(_MIN_FONT_SIZE, min(_MAX_FONT_SIZE, size_for_width, size_for_height))
+    x_stride = math.ceil(font_size / size_for_width)
+    y_stride = math.ceil(font_size / size_for_height)
+
+    for y in range(y_stride // 2, n_y - y_stride // 2, y_stride):
+        for x in range(x_stride // 2, n_x - x_stride // 2, x_stride):
+            value = float(panel.means[y, x])
+            if math.isnan(value):
+                continue
+            background = to_hex(tuple(colours.to_rgba(np.array([factor * value]))[0]))
+            axes.text(
+                x,
+                y,
+                texts[y, x],
+                ha="center",
+                va="center_baseline",
+                size=font_size,
+                color=pick_contrasting_text_colour(background),
+                gid=f"{axes.images[0].get_gid()}-{y}-{x}",
+            )
+
+
+def _add_cell_tooltips(axes: Axes, panel: _HeatmapPanel, x_axis: SweepGridAxis, y_axis: SweepGridAxis) -> None:
+    """Give each cell a tooltip with its point and its value, unless there are very many."""
+    if panel.means.size > _MAX_TOOLTIP_CELLS:
+        return
+    for (y, x), value in np.ndenumerate(panel.means):
+        if not math.isnan(value):
+            point = f"{x_axis.title} {x_axis.labels[x]}, {y_axis.title} {y_axis.labels[y]}"
+            tooltip = f"{panel.outcome.label} at {point}: {format_outcome_value(panel.outcome.outcome, float(value))}"
+            add_area_tooltip(axes, (x - 0.5, x + 0.5), (y - 0.5, y + 0.5), tooltip)
+
+
+def _format_title(results: StudyResults, panels: Sequence[_HeatmapPanel], axes: Sequence[SweepGridAxis]) -> str:
+    """State the range of the values that are drawn, and the direction of the largest significant effect on them."""
+    outcome = panels[0].outcome
+    is_single_outcome = all(panel.outcome == outcome for panel in panels)
+    label = outcome.label if is_single_outcome else outcome.outcome.label
+    low, high = format_outcome_value_pair(outcome.outcome, *_find_range(panels))
+    if low == high:
+        return f"{label} is {low} at every point"
+    title = f"{label} ranges from {low} to {high}"
+
+    scenarios = [panel.scenario for panel in panels]
+    effects = [effect for effect in outcome.rank_effects(results) if effect.row["scenario"] in scenarios]
+    significant = [effect.row for effect in effects if effect.is_significant]
+    if not significant or not is_single_outcome:
+        return title
+    strongest = max(significant, key=lambda row: abs(row["difference"]))
+    axis = axes[strongest["number"] - 1]
+    qualifier = f" under {results.scenario_title(strongest['scenario'])}" if len(panels) > 1 else ""
+    if not axis.values:
+        return f"{title}, depending most on {axis.subject}{qualifier}"
+    direction = "rises" if strongest["difference"] > 0 else "falls"
+    return f"{title}; on average it {direction}{qualifier} as {axis.span}"

@@ -1,0 +1,350 @@
+"""The figures of a sweep: bars of effects and response curves."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping, Sequence
+from typing import NamedTuple
+
+import numpy as np
+import pandas as pd
+from matplotlib.artist import Artist
+from matplotlib.axes import Axes
+from matplotlib.figure import Figure
+from matplotlib.patches import Patch
+from matplotlib.ticker import MaxNLocator
+
+from sim.common.schema.outcomes import Outcome
+from sim.common.utils.formatting import (
+    format_axis_value,
+    format_interval,
+    format_outcome_difference,
+    format_outcome_value,
+    format_outcome_value_pair,
+)
+from sim.common.utils.messages import capitalize_first
+from sim.output.plotting.charts import (
+    create_subplot_grid,
+    draw_horizontal_bar,
+    draw_line_with_interval,
+    format_value_axis,
+    make_scenario_legend_line,
+)
+from sim.output.plotting.figures.panels import (
+    BAR_LABEL_WIDTH,
+    MAX_BARS,
+    SweepDimensionLabels,
+    create_outcome_subplots,
+    describe_largest_significant_effect,
+    format_sweep_title,
+    get_axis_multiplier_and_unit,
+    select_sweep_outcomes_to_plot,
+    select_top_outcome_labels,
+    style_horizontal_bar_axes,
+)
+from sim.output.plotting.figures.sweep_heatmaps import has_heatmap
+from sim.output.plotting.style import (
+    TEXT_COLOUR,
+    ScenarioStyle,
+    count_wrapped_text_lines,
+    scenario_style,
+    wrap_label,
+)
+from sim.scenario.description import label_parameter_in_sentence, label_parameter_with_unit
+from sim.studies.analysis.results import Row, StudyResults, dataframe_to_dicts
+from sim.studies.sweeps.grid import read_sweep_grid
+from sim.studies.sweeps.outcomes import SweptOutcome, select_outcomes_to_draw, select_shown_outcomes
+
+MAX_CURVES = 6
+
+
+# --- Bars of effects ---
+
+
+def plot_largest_sweep_effects(results: StudyResults) -> dict[str, Figure]:
+    """Draw the largest significant effects on each outcome, for sweeps with at least three dimensions."""
+    if "effects" not in results.tables or len(results.frame("dimensions")) < 3:
+        return {}
+    rows_by_outcome, omitted_note = select_sweep_outcomes_to_plot(results, results.scenarios)
+    if not rows_by_outcome:
+        return {}
+    effects = {name: _select_largest_effects(rows) for name, rows in rows_by_outcome.items()}
+    names = SweepDimensionLabels(results)
+    row_height = names.bar_height(0.22 * (1 + 0.6 * (len(results.scenarios) - 1)))
+    subtitle = (
+        "Difference in each outcome between the high and the low end of each parameter with a statistically "
+        f"significant effect, and its 90% confidence interval.{omitted_note}"
+    )
+    figure, panels = create_outcome_subplots(
+        results,
+        scenario=None,
+        title=describe_largest_significant_effect(results, list(effects), results.scenarios),
+        subtitle=subtitle,
+        panel_titles=select_top_outcome_labels(results, effects),
+        left=BAR_LABEL_WIDTH,
+        height=max(map(len, effects.values())) * row_height,
+        legend=_build_bar_legend(results),
+    )
+    for name, axes in panels.items():
+        _draw_effect_bars(axes, results, results.outcomes[name], effects[name], names)
+    return {"effects": figure}
+
+
+def _select_largest_effects(rows: Sequence[Row]) -> dict[int, list[Row]]:
+    """Group one outcome's effects by dimension number, and keep the largest dimensions that are significant."""
+    by_dimension: dict[int, list[Row]] = {}
+    for row in rows:
+        by_dimension.setdefault(row["number"], []).append(row)
+    sizes = {}
+    for number, dimension_rows in by_dimension.items():
+        if any(row["clear"] for row in dimension_rows):
+            sizes[number] = max(abs(row["difference"]) for row in dimension_rows)
+    largest = sorted(sizes, key=lambda number: -sizes[number])[:MAX_BARS]
+    return {number: by_dimension[number] for number in largest}
+
+
+def _draw_effect_bars(
+    axes: Axes,
+    results: StudyResults,
+    outcome: Outcome,
+    effects: Mapping[int, Sequence[Row]],
+    names: SweepDimensionLabels,
+) -> None:
+    """Draw one row per dimension, with one bar and its interval per scenario."""
+    factor, unit = get_axis_multiplier_and_unit(outcome)
+    slot_height = 0.72 / len(results.scenarios)
+    for position, (number, rows) in enumerate(effects.items()):
+        for row in rows:
+            scenario = row["scenario"]
+            style = _get_series_style(results, scenario)
+            quantity = outcome.label
+            if len(results.scenarios) > 1:
+                quantity += f", {results.scenario_title(scenario)}"
+            change = format_outcome_difference(outcome, row["difference"])
+            interval = format_interval(outcome, row["ci_low"], row["ci_high"])
+            cause = f"{names.single_line(number)} from {row['from']} to {row['to']}"
+            draw_horizontal_bar(
+                axes,
+                y=position + 0.5 + _get_scenario_dodge_offset(results, scenario) * slot_height,
+                start=0,
+                size=factor * row["difference"],
+                colour=style.colour,
+                hatch=style.hatch,
+                tooltip=f"{quantity}, {cause}: {change} ({interval})",
+                height=0.86 * slot_height,
+                interval=(factor * row["ci_low"], factor * row["ci_high"]),
+            )
+    style_horizontal_bar_axes(axes, [names.wrapped[number] for number in effects], f"difference, {unit}")
+
+
+# --- Response curves ---
+
+
+class _SweepResponseCurve(NamedTuple):
+    """An outcome as a function of one dimension, which is identified by its number."""
+
+    outcome: SweptOutcome
+    dimension: int
+
+
+def plot_main_response_curves(
+    results: StudyResults, *, outcome: str | None = None, countries: Sequence[str] = ()
+) -> dict[str, Figure]:
+    """Draw the main outcome, or the one given, against the one or two dimensions that affect it most."""
+    if not _has_response_curves(results):
+        return {}
+    outcomes = select_outcomes_to_draw(results, outcome, countries)
+    responses = [response for shown in outcomes for response in _select_main_responses(results, shown)]
+    return {"response": _draw_response_panels(results, responses)} if responses else {}
+
+
+def plot_extra_response_curves(results: StudyResults) -> dict[str, Figure]:
+    """Draw the largest of the significant responses that `plot_main_response_curves` does not show."""
+    if not _has_response_curves(results):
+        return {}
+    outcomes, _ = select_shown_outcomes(results)
+    sizes: dict[_SweepResponseCurve, float] = {}
+    for outcome in outcomes:
+        for effect in outcome.rank_effects(results):
+            if effect.is_significant:
+                sizes.setdefault(_SweepResponseCurve(outcome, effect.row["number"]), effect.size)
+    main = _select_main_responses(results, outcomes[0])
+    others = sorted((response for response in sizes if response not in main), key=lambda response: -sizes[response])
+    return {"responses": _draw_response_panels(results, others[:MAX_CURVES])} if others else {}
+
+
+def _has_response_curves(results: StudyResults) -> bool:
+    return "responses" in results.tables and "effects" in results.tables and not has_heatmap(results)
+
+
+def _select_main_responses(results: StudyResults, outcome: SweptOutcome) -> list[_SweepResponseCurve]:
+    """Return the two largest significant responses of an outcome, or the largest if none is significant."""
+    effects = outcome.rank_effects(results)
+    selected = [effect for effect in effects if effect.is_significant] or effects[:1]
+    numbers = list(dict.fromkeys(effect.row["number"] for effect in selected))
+    return [_SweepResponseCurve(outcome, number) for number in numbers[:2]]
+
+
+def _read_response_rows(results: StudyResults, response: _SweepResponseCurve) -> pd.DataFrame:
+    """Return the rows of the `responses` table for a curve. A grid of one dimension has a row for every point."""
+    rows = [row for row in response.outcome.select_rows(results, "responses") if row["number"] == response.dimension]
+    points = response.outcome.select_rows(results, "summary")
+    grid = read_sweep_grid(results)
+    if grid is not None and len(grid.axes) == 1 and grid.axes[0].values and points and "ci_low" in points[0]:
+        (axis,) = grid.axes  # the `responses` table puts many values into bins
+        levels = [axis.level_indices[row["point"]] for row in points]
+        rows = [
+            {**row, "level": level + 1, "value": "", "middle": axis.values[level]}
+            for row, level in zip(points, levels, strict=True)
+        ]
+    scenarios = response.outcome.list_scenarios(results)
+    return pd.DataFrame([row for row in rows if row["scenario"] in scenarios])
+
+
+def _draw_response_panels(results: StudyResults, responses: Sequence[_SweepResponseCurve]) -> Figure:
+    """Draw one panel per response. Panels of the same outcome share their y range."""
+    curves = {response: _read_response_rows(results, response) for response in responses}
+    dimensions = {row["number"]: row for row in results.rows("dimensions")}
+    max_label_length = 40 if len(responses) > 1 else 90
+    x_labels = []
+    for response in responses:
+        name = label_parameter_with_unit(results.manifest, dimensions[response.dimension])
+        x_labels.append(wrap_label(capitalize_first(name), max_label_length))
+    height = 1.9 if len(responses) > 2 else 2.8
+    y_labels = [wrap_label(response.outcome.label_with_unit, int(15 * height)) for response in responses]
+
+    first = responses[0]
+    averaged = "runs" if len(dimensions) == 1 else "runs and over the other parameters"
+    if results.manifest.options["design"]["type"] == "one_at_a_time":
+        averaged = "runs, with the other parameters at their central values"
+    drawn_scenarios = {scenario for rows in curves.values() for scenario in rows["scenario"]}
+    figure, panels = create_subplot_grid(
+        title=_format_response_title(results, first, dimensions[first.dimension], curves[first]),
+        subtitle=f"{format_sweep_title(results, None)} Mean over {averaged}, and its 90% confidence interval.",
+        source=results.format_source_note(),
+        names=[""] * len(responses),
+        height=height,
+        left=0.55 + 0.145 * max(map(count_wrapped_text_lines, y_labels)),
+        below=0.45 + 0.145 * max(map(count_wrapped_text_lines, x_labels)),
+        legend=_build_line_legend(results, drawn_scenarios),
+    )
+    for axes, response, x_label, y_label in zip(panels, responses, x_labels, y_labels, strict=True):
+        outcome = response.outcome.outcome
+        rows = curves[response]
+        categories = list(rows[rows["value"] != ""].sort_values("level")["value"].drop_duplicates())
+        for scenario in response.outcome.list_scenarios(results):
+            _draw_response_curve(axes, results, outcome, scenario, rows, categorical=bool(categories))
+        same_outcome = [curves[other] for other in responses if other.outcome.outcome == outcome]
+        _format_response_y_axis(axes, outcome, y_label, pd.concat(same_outcome))
+        _format_response_x_axis(axes, x_label, categories, rows["middle"])
+    return figure
+
+
+def _draw_response_curve(
+    axes: Axes, results: StudyResults, outcome: Outcome, scenario: str, rows: pd.DataFrame, *, categorical: bool
+) -> None:
+    """Draw one scenario's response: a line with a band, or dots with error bars if the dimension is categorical."""
+    rows = rows[rows["scenario"] == scenario].sort_values("level")
+    tooltips = []
+    for row in dataframe_to_dicts(rows):
+        setting = row["value"] or format_axis_value(float(row["middle"]))
+        interval = f"{format_outcome_value(outcome, row['ci_low'])} to {format_outcome_value(outcome, row['ci_high'])}"
+        value = f"{format_outcome_value(outcome, row['mean'])} ({interval})"
+        tooltips.append(f"{outcome.label}, {results.scenario_title(scenario)}, at {setting}: {value}")
+
+    factor, _ = get_axis_multiplier_and_unit(outcome)
+    mean = factor * rows["mean"]
+    interval_ends = (factor * rows["ci_low"], factor * rows["ci_high"])
+    style = _get_series_style(results, scenario)
+    if categorical:
+        x = rows["level"] - 1 + min(0.12, 0.8 / len(results.scenarios)) * _get_scenario_dodge_offset(results, scenario)
+        axes.vlines(x, *interval_ends, color=style.colour, linewidth=1.2)
+        draw_line_with_interval(axes, x, mean, style.colour, tooltips, linewidth=0, marker=style.marker, markersize=4)
+    else:
+        line = {"linewidth": 1.6, "linestyle": style.linestyle, "marker": style.marker, "markersize": 2.5}
+        n_bands = len(results.scenarios)
+        draw_line_with_interval(axes, rows["middle"], mean, style.colour, tooltips, interval_ends, n_bands, **line)
+
+
+def _format_response_y_axis(axes: Axes, outcome: Outcome, label: str, rows: pd.DataFrame) -> None:
+    """Fit the y axis to the intervals in `rows` and to zero if that is near, within the outcome's upper bound."""
+    values = rows[["mean", "ci_low", "ci_high"]].to_numpy(dtype=np.float64)
+    bottom = float(np.nanmin(values))
+    top = float(np.nanmax(values))
+    if 0 < bottom < top / 2:
+        bottom = 0.0
+    padding = 0.03 * ((top - bottom) or 1.0)
+    factor, _ = get_axis_multiplier_and_unit(outcome)
+    axes.set_ylim(factor * (bottom - padding), factor * min(top + 2 * padding, outcome.bounds[1] + padding))
+    format_value_axis(axes, ticks=6)
+    axes.set_ylabel(label, labelpad=4, color=TEXT_COLOUR, size=8.5)
+
+
+def _format_response_x_axis(axes: Axes, label: str, categories: Sequence[str], values: pd.Series[float]) -> None:
+    """Label the x axis with the dimension's categories, or with numbers if it has none."""
+    if categories:
+        axes.set_xticks(range(len(categories)), [wrap_label(category, 12) for category in categories])
+        axes.set_xlim(-0.5, len(categories) - 0.5)
+    else:
+        format_value_axis(axes, "x", 7, grid=False)
+        if (values % 1 == 0).all():
+            axes.xaxis.set_major_locator(MaxNLocator(6, integer=True, steps=[1, 2, 5, 10]))
+    axes.tick_params(labelsize=8)
+    axes.set_xlabel(label, labelpad=3, color=TEXT_COLOUR, size=8.5)
+
+
+def _format_response_title(
+    results: StudyResults, response: _SweepResponseCurve, dimension: Row, rows: pd.DataFrame
+) -> str:
+    """State the range of a response, under the scenario in which that range is widest."""
+    means_by_scenario: dict[str, list[float]] = {}
+    for row in dataframe_to_dicts(rows.dropna(subset="mean").sort_values("level")):
+        means_by_scenario.setdefault(row["scenario"], []).append(row["mean"])
+    scenario, means = max(means_by_scenario.items(), key=lambda item: max(item[1]) - min(item[1]))
+    is_falling = means[0] > means[-1]
+    extremes = sorted((min(means), max(means)), reverse=is_falling)
+    start, end = format_outcome_value_pair(response.outcome.outcome, extremes[0], extremes[1])
+
+    qualifier = f" under {results.scenario_title(scenario)}" if len(results.scenarios) > 1 else ""
+    subject = f"{response.outcome.label}{qualifier}"
+    name = label_parameter_in_sentence(results.manifest, dimension)
+    if start == end:
+        return f"{subject}: {start} at every value of {name}"
+    effects = [effect.row for effect in response.outcome.rank_effects(results) if effect.row["scenario"] == scenario]
+    if not any(row["clear"] for row in effects if row["number"] == response.dimension):
+        return f"{subject}: from {start} to {end}, with no significant trend in {name}"
+    is_strongest_of_several = len(effects) > 1 and effects[0]["number"] == response.dimension
+    return f"{subject}: from {start} to {end}, depending{' most' if is_strongest_of_several else ''} on {name}"
+
+
+# --- Scenarios as series ---
+
+
+def _build_bar_legend(results: StudyResults) -> list[Artist]:
+    """Return a legend of the scenarios' bars, or no entries if the sweep has only one scenario."""
+    handles: list[Artist] = []
+    for scenario in results.scenarios:
+        style = _get_series_style(results, scenario)
+        label = results.scenario_title(scenario)
+        handles.append(Patch(facecolor=style.colour, edgecolor="white", linewidth=0, hatch=style.hatch, label=label))
+    return handles if len(handles) > 1 else []
+
+
+def _build_line_legend(results: StudyResults, drawn: Collection[str]) -> list[Artist]:
+    """Return a legend of the lines that are drawn, or no entries if the sweep has only one scenario."""
+    if len(results.scenarios) == 1:
+        return []
+    styles = {scenario: _get_series_style(results, scenario) for scenario in results.scenarios if scenario in drawn}
+    return [
+        make_scenario_legend_line(results.scenario_title(scenario), style, marker=style.marker, markersize=5)
+        for scenario, style in styles.items()
+    ]
+
+
+def _get_series_style(results: StudyResults, scenario: str) -> ScenarioStyle:
+    """Return a scenario's style. A single scenario is blue instead of the baseline's grey."""
+    return scenario_style(results.scenarios.index(scenario) if len(results.scenarios) > 1 else 1)
+
+
+def _get_scenario_dodge_offset(results: StudyResults, scenario: str) -> float:
+    """Return a scenario's offset, in steps from the centre, so that marks at the same position do not overlap."""
+    return results.scenarios.index(scenario) - (len(results.scenarios) - 1) / 2

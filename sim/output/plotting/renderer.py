@@ -1,0 +1,165 @@
+"""Draw and save the figures of a study, optionally in several processes.
+
+Matplotlib is slow to import, so this module loads it only when a figure is drawn.
+"""
+
+from __future__ import annotations
+
+import atexit
+import gc
+import logging
+import os
+from collections.abc import Callable, Sequence
+from contextlib import suppress
+from dataclasses import replace
+from pathlib import Path
+from pkgutil import resolve_name
+from shutil import rmtree
+from typing import TYPE_CHECKING, Self
+
+from sim.common.schema.registry import get_figure_spec
+from sim.common.utils.filenames import make_safe_file_names
+from sim.common.utils.parallel import can_start_processes, start_process_pool
+from sim.output.plotting.options import DEFAULT_OPTIONS, FigureOptions
+
+if TYPE_CHECKING:
+    from concurrent.futures import Future, ProcessPoolExecutor
+    from multiprocessing.process import BaseProcess
+
+    from sim.output.plotting.captioned_figure import CaptionedFigure
+    from sim.studies.analysis.results import StudyResults
+
+RenderProgress = Callable[[str, int, int], None]
+"""Called with a description of the current figure, the number of figures done and the total."""
+
+
+def draw_figure_by_name(
+    name: str, results: StudyResults, options: FigureOptions = DEFAULT_OPTIONS
+) -> dict[str, CaptionedFigure]:
+    """Draw a registered figure. Returns zero or more Matplotlib figures, by file stem."""
+    spec = get_figure_spec(name)
+    figures = _load_draw_function(name)(results, **options.get_drawing_arguments(spec))
+    if not options.headline:
+        for figure in figures.values():
+            figure.remove_headline()
+    return {options.extend_file_stem(stem, spec): figure for stem, figure in figures.items()}
+
+
+def _load_draw_function(name: str) -> Callable[..., dict[str, CaptionedFigure]]:
+    """Import the function that draws a registered figure."""
+    function: Callable[..., dict[str, CaptionedFigure]] = resolve_name(get_figure_spec(name).function)
+    return function
+
+
+def render_figure_to_folder(
+    folder: Path, name: str, results: StudyResults, options: FigureOptions = DEFAULT_OPTIONS
+) -> list[Path]:
+    """Draw a registered figure, save it in each format, and return the paths of the files."""
+    from sim.output.plotting.files import save_study_figure
+    from sim.output.plotting.style import use_figure_style
+
+    paths = []
+    with use_figure_style():
+        figures = draw_figure_by_name(name, results, options)
+        file_stems = make_safe_file_names(figures)
+        for stem, figure in figures.items():
+            paths += save_study_figure(figure, folder, file_stems[stem], results.manifest, options)
+    return paths
+
+
+class ParallelFigureRenderer:
+    """Renders a study's figures in the current process and in worker processes.
+
+    The workers start when the renderer is created. Create it before the simulation, so that they have imported
+    Matplotlib by the time there are results, then call `start` and `finish`. The files are identical whichever process
+    draws them.
+
+    Attributes:
+        names: Names of the figures to draw.
+        stopped: Whether `stop` was called.
+    """
+
+    def __init__(self, names: Sequence[str], workers: int | None = None) -> None:
+        """Start the worker processes. `workers` includes the current process.
+
+        By default there are no others, because starting one takes about as long as drawing all figures of a study.
+        """
+        self.names = tuple(names)
+        self.stopped = False
+        self._jobs: dict[str, Future[list[Path]]] = {}
+        self._pool: ProcessPoolExecutor | None = None
+        self._workers: set[BaseProcess] = set()
+
+        n_processes = min(workers or 1, len(self.names))
+        if n_processes > 1 and can_start_processes():
+            from multiprocessing import active_children
+
+            other_children = set(active_children())
+            self._pool = start_process_pool(n_processes - 1, _initialize_worker, self.names)
+            self._workers = set(active_children()) - other_children
+
+    def __enter__(self) -> Self:
+        return self
+
+    def __exit__(self, exc_type: type[BaseException] | None, *exc_info: object) -> None:
+        if self._pool is None:
+            return
+        if exc_type is not None:
+            # Report the error without waiting for figures in progress.
+            for worker in self._workers:
+                worker.kill()
+        self._pool.shutdown(wait=True, cancel_futures=True)
+
+    def start(self, results: StudyResults, folder: Path, options: FigureOptions = DEFAULT_OPTIONS) -> None:
+        """Submit all figures to the workers and return immediately."""
+        from concurrent.futures.process import BrokenProcessPool
+
+        self._results = results
+        self._folder = folder
+        self._options = options
+        self._jobs = {}
+        if self.names:
+            folder.mkdir(parents=True, exist_ok=True)
+        if self._pool is not None:
+            uncached = replace(results)  # a copy without cached properties is faster to pickle
+            with suppress(BrokenProcessPool):  # `finish` draws whatever was not submitted
+                for name in self.names:
+                    self._jobs[name] = self._pool.submit(render_figure_to_folder, folder, name, uncached, options)
+
+    def finish(self, progress: RenderProgress | None = None) -> list[Path]:
+        """Draw the figures that no worker has started, wait for the rest, and return the paths of all files."""
+        return [path for paths in self.finish_by_figure(progress).values() for path in paths]
+
+    def finish_by_figure(self, progress: RenderProgress | None = None) -> dict[str, list[Path]]:
+        """Finish like `finish`, and return the paths by figure name. A figure that does not apply has none."""
+        from concurrent.futures.process import BrokenProcessPool
+
+        paths: dict[str, list[Path]] = {}
+        # The workers take figures from the front of the list, so this process takes them from the back.
+        for n_done, name in enumerate(reversed(self.names)):
+            if progress is not None:
+                progress(f"figure {name}", n_done, len(self.names))
+            job = self._jobs.get(name)
+            with suppress(BrokenProcessPool):  # a worker was killed, so draw its figure here
+                if job is not None and not job.cancel():
+                    paths[name] = job.result()
+            if name not in paths:
+                paths[name] = render_figure_to_folder(self._folder, name, self._results, self._options)
+        return {name: paths[name] for name in self.names}
+
+    def stop(self) -> None:
+        """Kill the workers and delete the figure folder, which may contain incomplete files."""
+        self.stopped = True
+        for worker in self._workers:
+            worker.kill()
+            worker.join()
+        rmtree(self._folder, ignore_errors=True)
+
+
+def _initialize_worker(names: Sequence[str]) -> None:
+    """Configure a new worker process and import the modules of the figures."""
+    logging.getLogger("matplotlib").setLevel(logging.ERROR)
+    gc.set_threshold(100_000, 20, 20)  # figures allocate many objects but leave little garbage
+    atexit.register(os._exit, 0)  # skip interpreter clean-up, which takes as long as drawing a figure
+    for name in names:
+        _load_draw_function(name)

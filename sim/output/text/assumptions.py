@@ -1,0 +1,279 @@
+"""Describe the `assumptions` table: the sampled parameters on which a scenario's headline result depends most."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+
+from sim.common.schema.labels import replace_roles_with_power_names
+from sim.common.schema.outcomes import ALL
+from sim.common.utils.formatting import (
+    COEFFICIENT_LABELS,
+    attach_unit,
+    format_count,
+    format_number,
+    format_outcome_difference,
+    format_percent,
+    format_signed,
+    format_unit,
+    humanize_setting_path,
+    humanize_unit,
+    join_words,
+)
+from sim.common.utils.messages import capitalize_first
+from sim.common.utils.text_table import TextTable
+from sim.output.text.headlines import find_leading_effect
+from sim.output.text.pacts import get_pact_formation_outcome
+from sim.output.text.pages import list_scenarios_needing_own_answer
+from sim.output.text.phrases import format_country_name, format_posture_as_verb_phrase
+from sim.policy.base import path_to_parameter_name
+from sim.studies.analysis.assumptions import MAX_ASSUMPTIONS, ScenarioHeadlineQuantity
+from sim.studies.analysis.results import Row, StudyResults
+from sim.studies.analysis.trends import FALSE_DISCOVERY_RATE
+
+ENDS = ("low", "high")
+
+MAX_LABEL_LENGTH = 66
+
+ENDS_NOTE = "Low and high are the fifth of runs with the lowest and the highest values; all other assumptions vary."
+
+_COUNTRY_PARAMETER_LABELS = {
+    "challenger_unfavourable": "public dislike of {challenger}",
+    "defence_effort": "defence spending",
+    "dispute": "dispute with {challenger}",
+    "distance_challenger": "distance from {challenger}",
+    "duty_ceiling": "legal limit on defending others",
+    "export_share_challenger": "share of exports to {challenger}",
+    "export_share_hub": "share of exports to {hub}",
+    "exports_gdp": "exports",
+    "gdp": "GDP",
+    "gdp_ppp": "GDP at purchasing power parity",
+    "guarantee": "informal guarantee from {hub}",
+    "hub_troops": "number of {hubs} troops",
+    "hub_trust": "trust in {hub}",
+    "nonalignment": "tradition of non-alignment",
+    "nuclear_latency": "ability to build nuclear weapons",
+    "nuclear_support": "public support for nuclear weapons",
+    "other_threat": "threat from other powers",
+    "regime": "level of democracy",
+}
+"""Short labels of the country parameters whose names do not explain themselves."""
+
+_COUNTRY_EVENTS = {"conquered.end": "is conquered", "nuclear.end": "has nuclear weapons"}
+
+
+def choose_headline_results(results: StudyResults) -> dict[str, ScenarioHeadlineQuantity]:
+    """Return the result that each scenario's headline leads with. A run has one only if it offers a pact."""
+    chosen = {name: _choose_headline_result(results, name) for name in list_scenarios_needing_own_answer(results)}
+    return {name: headline for name, headline in chosen.items() if headline is not None}
+
+
+def _choose_headline_result(results: StudyResults, scenario: str) -> ScenarioHeadlineQuantity | None:
+    """Choose the outcome of a war, the formation of a pact that is in doubt, or else the leading effect."""
+    wars = results.scenario_rows("wars", scenario)
+    if wars and results.is_comparison:
+        return ScenarioHeadlineQuantity("conquered.end", wars[0]["attacked"], "difference")
+    if results.scenario_rows("pact_votes", scenario):
+        outcome, _ = get_pact_formation_outcome(results, scenario)
+        if 0 < results.level_rows(scenario, outcome)[ALL]["mean"] < 1:
+            return ScenarioHeadlineQuantity(outcome, ALL, "level")
+    if not results.is_comparison:
+        return None
+    effect = find_leading_effect(results, scenario)
+    if effect is None:
+        return ScenarioHeadlineQuantity("crises.sum", ALL, "difference")
+    return ScenarioHeadlineQuantity(effect.outcome, effect.scope, "difference")
+
+
+@dataclass(frozen=True)
+class KeyAssumptions:
+    """A scenario's rows of the `assumptions` table, with their formatting.
+
+    Attributes:
+        results: The study.
+        rows: The rows in order of rank, including those that are not significant. Never empty.
+    """
+
+    results: StudyResults
+    rows: Sequence[Row]
+
+    @property
+    def significant(self) -> list[Row]:
+        """The rows whose effect is statistically significant."""
+        return [row for row in self.rows if row["significant"]]
+
+    @property
+    def is_level(self) -> bool:
+        """Whether the result is the share of runs with a pact, rather than a difference from the baseline."""
+        return bool(self.rows[0]["measure"] == "level")
+
+    @property
+    def is_percentage(self) -> bool:
+        """Whether the result is a share that is shown in per cent, or its difference in percentage points."""
+        row = self.rows[0]
+        is_country_event = row["outcome"] in _COUNTRY_EVENTS or row["outcome"].startswith("posture.")
+        return is_country_event or self.results.outcomes[row["outcome"]].display == "percent"
+
+    @property
+    def subject(self) -> str:
+        """The result as a noun phrase, such as "the chance of a pact by 2035"."""
+        results = self.results
+        row = self.rows[0]
+        name = row["outcome"]
+        if self.is_level:
+            _, deadline = get_pact_formation_outcome(results, row["scenario"])
+            return f"the chance of a pact by {deadline}"
+        if row["scope"] == ALL:
+            if name == "flashpoint_deterrence.mean":
+                return "the effect on the chance that defenders prevail"
+            label = results.outcomes[name].label
+            return f"the effect on {label[:1].lower()}{label[1:]}"
+        country = format_country_name(results, row["scope"])
+        if name == "alignment.end":
+            return f"the effect on the alignment of {country} in {results.last_year}"
+        predicate = _COUNTRY_EVENTS.get(name) or format_posture_as_verb_phrase(results, name.split(".")[1])
+        return f"the effect on the chance that {country} {predicate}"
+
+    @property
+    def result_unit(self) -> str:
+        """The unit of the result, for an axis or a table note."""
+        if self.is_percentage:
+            return "% of runs" if self.is_level else "percentage points"
+        return self.results.outcomes[self.rows[0]["outcome"]].unit
+
+    @property
+    def overall(self) -> str:
+        """The subject and its value over all runs, such as "The chance of a pact by 2035 (28%)"."""
+        return f"{capitalize_first(self.subject)} ({self.format_result(self.rows[0]['result'])})"
+
+    @property
+    def finding(self) -> str:
+        """A sentence that says how many assumptions the result can be shown to depend on."""
+        first = self.rows[0]
+        count = len(self.significant)
+        sampled = format_count(first["candidates"], "sampled assumption")
+        runs = format_count(first["worlds"], "run")
+        if count == MAX_ASSUMPTIONS:
+            return f"{self.overall} depends most on these {count} of {sampled}."
+        if count:
+            return f"{self.overall} depends on {count} of {sampled}; no other is significant in {runs}."
+        sentence = f"{self.overall}: none of {sampled} has a significant effect in {runs}."
+        return f"{sentence} More runs may reveal one." if any(row["correlation"] for row in self.rows) else sentence
+
+    def format_result(self, value: float, *, with_unit: bool = True) -> str:
+        """Format a value of the result: a level in per cent, or a signed difference."""
+        if self.is_level:
+            return format_percent(value)
+        if self.is_percentage:
+            return format_signed(100 * value, 0) + (" points" if with_unit else "")
+        return format_outcome_difference(self.results.outcomes[self.rows[0]["outcome"]], value, self._extra_decimals)
+
+    @property
+    def _extra_decimals(self) -> int:
+        """1 if the ends of a significant assumption are too close for the outcome's usual decimals, and 0 otherwise."""
+        resolution = 10.0 ** -self.results.outcomes[self.rows[0]["outcome"]].decimals
+        return int(any(abs(row["high_result"] - row["low_result"]) < 3 * resolution for row in self.significant))
+
+    def format_interval(self, row: Row, end: str) -> str:
+        """Format the 90% interval of the result at the `low` or `high` end of an assumption."""
+        low, high = (self.format_result(row[f"{end}_ci_{bound}"], with_unit=False) for bound in ENDS)
+        return f"{low} to {high}"
+
+    def label(self, row: Row) -> str:
+        """Return a short description of an assumption, such as "Japan's trust in the US"."""
+        section, *keys = row["parameter"].split(".")
+        if section == "countries" and len(keys) == 2:
+            code, name = keys
+            country = capitalize_first(format_country_name(self.results, code))
+            owner = f"{country}'" if country.endswith("s") else f"{country}'s"
+            label = _COUNTRY_PARAMETER_LABELS.get(name, name.replace("_", " "))
+            return f"{owner} {self.results.insert_power_names(label)}"
+        name = path_to_parameter_name(row["parameter"])
+        has_short_meaning = section == "parameters" and 0 < len(row["meaning"]) <= MAX_LABEL_LENGTH
+        fallback = row["meaning"] if has_short_meaning else humanize_setting_path(row["parameter"])
+        label = COEFFICIENT_LABELS.get(name) or capitalize_first(fallback)
+        return replace_roles_with_power_names(label, self.results.manifest.facts)
+
+
+def find_key_assumptions(results: StudyResults, scenario: str) -> KeyAssumptions | None:
+    """Return a scenario's key assumptions, or None if the study has none for it."""
+    rows = sorted(results.scenario_rows("assumptions", scenario), key=lambda row: int(row["rank"]))
+    return KeyAssumptions(results, rows) if rows else None
+
+
+def format_assumption_values(row: Row, end: str, *, with_unit: bool = True) -> str:
+    """Format the values of an assumption at its `low` or `high` end, on the scale that `--set` takes."""
+    digits = 2
+    while digits < 6 and format_number(row[f"{end}_from"], digits) == format_number(row[f"{end}_to"], digits):
+        digits += 1
+    first = format_number(row[f"{end}_from"], digits)
+    last = format_number(row[f"{end}_to"], digits)
+    separator = " to " if row[f"{end}_from"] < 0 else "\N{EN DASH}"
+    unit = format_unit(row["unit"]) if with_unit else ""
+    return attach_unit(f"{first}{separator}{last}", unit)
+
+
+def describe_key_assumptions(results: StudyResults, scenario: str) -> list[str]:
+    """Describe a scenario's key assumptions for the terminal and the brief: the finding, then a sentence on each."""
+    assumptions = find_key_assumptions(results, scenario)
+    if assumptions is None:
+        return []
+    if not assumptions.significant:
+        return [assumptions.finding]
+    sentences = [f"{assumptions.finding} In the lowest and highest fifth of runs by each:"]
+    for row in assumptions.significant:
+        ends = [
+            f"{assumptions.format_result(row[f'{end}_result'])} at {format_assumption_values(row, end)}" for end in ENDS
+        ]
+        sentences.append(f"{assumptions.label(row)} ({row['parameter']}): {', '.join(ends)}.")
+    return sentences
+
+
+def condense_key_assumptions(results: StudyResults, scenario: str) -> list[str]:
+    """Describe a scenario's most important assumption and name the others, for a brief that is short of room."""
+    assumptions = find_key_assumptions(results, scenario)
+    if assumptions is None:
+        return []
+    if not assumptions.significant:
+        return [assumptions.finding]
+    first, *others = assumptions.significant
+    low, high = (
+        f"{assumptions.format_result(first[f'{end}_result'])} at {format_assumption_values(first, end)}" for end in ENDS
+    )
+    text = (
+        f"{capitalize_first(assumptions.subject)} depends most on “{assumptions.label(first)}” "
+        f"({first['parameter']}): it is {low} and {high}."
+    )
+    if others:
+        text += f" It also depends on {join_words([row['parameter'] for row in others])}."
+    return [text]
+
+
+def tabulate_key_assumptions(results: StudyResults, scenario: str) -> list[Sequence[str] | TextTable]:
+    """Return the finding on a scenario's key assumptions and their table, for the summary and the report."""
+    assumptions = find_key_assumptions(results, scenario)
+    if assumptions is None:
+        return []
+    rows = []
+    for row in assumptions.significant:
+        meaning = replace_roles_with_power_names(row["meaning"], results.manifest.facts)
+        cells = [assumptions.label(row), row["parameter"], f"{meaning} ({humanize_unit(row['unit'])})"]
+        for end in ENDS:
+            result = assumptions.format_result(row[f"{end}_result"])
+            cells += [
+                format_assumption_values(row, end),
+                f"{result} ({assumptions.format_interval(row, end)})",
+            ]
+        rows.append(cells)
+
+    headers = ("Assumption", "Name for --set", "Meaning (unit)", "Low", "Result if low", "High", "Result if high")
+    note = (
+        f"Results are in {assumptions.result_unit}, with 90% intervals. {ENDS_NOTE} Fixing a value with --set is a "
+        "different experiment and may give a different result. Every sampled assumption was tested for a rising or "
+        f"falling trend, at a false discovery rate of {format_percent(FALSE_DISCOVERY_RATE)}. Assumptions that are "
+        "not sampled, and the structure of the model, are not covered."
+    )
+    finding = assumptions.finding
+    if len(results.scenarios) > 2:
+        finding = f"**{results.scenario_title(scenario)}.** {finding}"
+    return [[finding, ""], TextTable(headers, rows, "", note)]

@@ -1,0 +1,218 @@
+"""Answer a comparison on the subsets of worlds that match a reader's beliefs about disputed parameters."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from itertools import combinations, product
+from typing import Any
+
+import numpy as np
+from numpy.typing import NDArray
+
+from sim.common.schema.outcomes import ALL, Outcome
+from sim.common.utils.formatting import format_fixed_decimals, format_outcome_value, format_percent
+from sim.common.utils.messages import Message, join_commas, translatable
+from sim.common.utils.statistics import wilson_interval
+from sim.output.text.beliefs import BELIEF_STEPS, DisputedParameterDraws, scenario_involves_pact
+from sim.output.text.effects import ScenarioEffect, list_effects_except_imposed_events
+from sim.output.text.phrases import (
+    format_country_name,
+    format_first_decade_end,
+    format_posture_as_verb_phrase,
+    format_share_interval,
+    get_great_power_names,
+    is_significant_row,
+)
+from sim.studies.analysis.results import Row, StudyResults
+from sim.studies.analysis.stored_worlds import StoredWorldTrajectories, open_outcome_source
+from sim.studies.analysis.trends import rank_trends, read_disputed_draws
+from sim.studies.analysis.wars import ScriptedWarStatistics
+
+MIN_VIEW_WORLDS = 10
+"""Smallest number of worlds for which an answer is given."""
+
+_PACT_OUTCOME = "pact_in_force.ten_years"
+
+_DARKEST_EFFECT = 0.3
+"""Effect size, as a share of runs or a relative change in crises, at which a table cell is darkest."""
+
+Flags = NDArray[np.bool_]
+
+
+@dataclass(frozen=True)
+class WorldsMatchingBeliefs:
+    """The worlds that match a combination of beliefs.
+
+    Attributes:
+        steps: Pairs of a belief's index and its tercile (0, 1 or 2). Empty for the view of all worlds.
+        chosen: Mask of the matching worlds; shape (worlds,).
+    """
+
+    steps: tuple[tuple[int, int], ...]
+    chosen: Flags
+
+    @property
+    def key(self) -> str:
+        """The view's key in the page's data, for example `0:2,3:1`."""
+        return ",".join(f"{index}:{step}" for index, step in self.steps)
+
+
+def list_world_subsets_by_belief(beliefs: Sequence[DisputedParameterDraws], worlds: int) -> list[WorldsMatchingBeliefs]:
+    """List the view of all worlds, then the views of one and of two beliefs that have enough worlds."""
+    views = [WorldsMatchingBeliefs((), np.ones(worlds, np.bool_))]
+    for count in (1, 2):
+        for indices in combinations(range(len(beliefs)), count):
+            for terciles in product(range(BELIEF_STEPS), repeat=count):
+                steps = tuple(zip(indices, terciles, strict=True))
+                mask = np.logical_and.reduce([beliefs[index].tercile == step for index, step in steps])
+                if mask.sum() >= MIN_VIEW_WORLDS:
+                    views.append(WorldsMatchingBeliefs(steps, mask))
+    return views
+
+
+class WorldSubsetAnalyser:
+    """Recomputes the results of a stored comparison for any subset of its worlds.
+
+    Attributes:
+        results: The results on all worlds.
+        replicates: Numbers of the worlds; shape (worlds,).
+    """
+
+    def __init__(self, results: StudyResults, worlds: StoredWorldTrajectories) -> None:
+        """Load the outcomes of each world, and find the worlds that finished in every scenario."""
+        source = open_outcome_source(worlds)
+        self.results = results
+        self.replicates = source.replicates.astype(np.int64)
+        (final_sides,) = source.read(["side.end"])
+        finished = np.asarray(~np.isnan(final_sides.total).any(axis=0))
+        self._in_memory = StudyResults(results.manifest, {}, source, finished, results.years)
+        self._source = source
+        self._finished = finished
+        self._draws = read_disputed_draws(worlds, self.replicates)
+        self._wars = ScriptedWarStatistics(worlds.panel("countries"), worlds.panel("theatre"))
+
+    def select_worlds(self, mask: Flags, tables: Mapping[str, Sequence[Row]]) -> StudyResults:
+        """Return the results on the worlds in `mask`, with additional `tables` that were computed for them."""
+        wars = self._wars.build_rows(self.replicates[mask])
+        return self._in_memory.select_worlds(mask, wars=wars, politics=self.results.rows("politics"), **tables)
+
+    def rank_belief_trends(self, scenario: str, measure: BeliefTableMeasure) -> list[dict[str, Any]]:
+        """Test the disputed parameters for a trend in the level that a scenario's table of answers shows."""
+        (measured,) = self._source.read([measure.outcome])
+        by_scenario = measured.total
+        if measure.scope != ALL:
+            by_scenario = measured.by_unit[:, self._source.units("countries").index(measure.scope)]
+        values = by_scenario[self.results.scenarios.index(scenario)]
+        return rank_trends(np.where(self._finished, values, np.nan), self._draws)
+
+
+# --- The table of answers by belief ----------------------------------------------------------------------------------
+
+
+@dataclass(frozen=True)
+class BeliefTableMeasure:
+    """The quantity that the table of answers shows for a scenario.
+
+    Attributes:
+        outcome: Name of the outcome.
+        scope: Country code, or `all` for the region.
+        title: Heading of the table.
+    """
+
+    outcome: str
+    scope: str
+    title: str
+
+
+@dataclass(frozen=True)
+class BeliefTableCell:
+    """A cell of the table of answers.
+
+    Attributes:
+        text: The level of the outcome in the scenario.
+        beside: Its interval, its baseline level, or a note that the difference is not significant.
+        size: Strength of the cell's shading, from 0 to 1.
+    """
+
+    text: str
+    beside: str
+    size: float
+
+
+_COUNTRY_TITLES = translatable(
+    {
+        "conquered.end": "How often {country} is conquered by {year}",
+        "nuclear.end": "How often {country} has nuclear weapons in {year}",
+        "posture.accommodate.end": "How often {country} accommodates {challenger} in {year}",
+        "posture.hedge.end": "How often {country} hedges in {year}",
+        "posture.network.end": "How often {country} is {a_hubs} partner in {year}",
+        "posture.ally.end": "How often {country} is {a_hubs} ally in {year}",
+        "posture.pact.end": "How often {country} is a pact member in {year}",
+    }
+)
+
+
+def choose_belief_table_outcome(results: StudyResults, scenario: str) -> BeliefTableMeasure:
+    """Choose what the table of answers shows: conquest, pact formation, crises or else the largest effect."""
+    if wars := results.scenario_rows("wars", scenario):
+        attacked = str(wars[0]["attacked"])
+        return BeliefTableMeasure("conquered.end", attacked, _build_country_title(results, "conquered.end", attacked))
+    if scenario_involves_pact(results, scenario):
+        title = Message("How often a pact is in force by {year}", year=format_first_decade_end(results))
+        return BeliefTableMeasure(_PACT_OUTCOME, ALL, title)
+    effects = list_effects_except_imposed_events(results, scenario)
+    if not effects or any(effect.outcome == "crises.sum" for effect in effects):
+        return BeliefTableMeasure("crises.sum", ALL, Message("Crises by {year}", year=results.last_year))
+    largest = effects[0]
+    return BeliefTableMeasure(largest.outcome, largest.scope, _build_effect_title(results, largest))
+
+
+def _build_effect_title(results: StudyResults, effect: ScenarioEffect) -> str:
+    """Return the heading of a table that shows an effect's outcome."""
+    if effect.scope != ALL:
+        return _build_country_title(results, effect.outcome, effect.scope)
+    outcome = results.outcomes[effect.outcome]
+    return join_commas([outcome.label, outcome.unit])
+
+
+def _build_country_title(results: StudyResults, outcome: str, code: str) -> str:
+    """Return the heading of a table that shows an outcome of one country."""
+    country = format_country_name(results, code)
+    if outcome in _COUNTRY_TITLES:
+        return Message(
+            _COUNTRY_TITLES[outcome], country=country, year=results.last_year, **get_great_power_names(results)
+        )
+    _, posture, _ = outcome.split(".")
+    predicate = format_posture_as_verb_phrase(results, posture)
+    return Message(
+        "How often {country} {predicate} in {year}", country=country, predicate=predicate, year=results.last_year
+    )
+
+
+def build_belief_table_cell(results: StudyResults, scenario: str, measure: BeliefTableMeasure) -> BeliefTableCell:
+    """Build one cell of the table of answers from the results on a subset of worlds."""
+    kind = ALL if measure.scope == ALL else "country"
+    row = results.comparison_rows(measure.outcome, scenario, kind)[measure.scope]
+    outcome = results.outcomes[measure.outcome]
+    after = _format_table_cell_value(outcome, measure, float(row["level_b"]))
+    before = _format_table_cell_value(outcome, measure, float(row["level_a"]))
+
+    if measure.outcome == _PACT_OUTCOME:
+        low, high = wilson_interval(np.array(row["level_b"] * results.world_count), results.world_count)
+        interval = format_share_interval(float(low), float(high))
+        return BeliefTableCell(after, interval, min(1.0, row["level_b"] / _DARKEST_EFFECT))
+    if not is_significant_row(row):
+        return BeliefTableCell(after, Message("no difference" if after == before else "not significant"), 0.0)
+    scale = max(row["level_a"], row["level_b"]) if outcome.name == "crises.sum" else 1.0
+    size = min(1.0, abs(row["difference"]) / scale / _DARKEST_EFFECT)
+    return BeliefTableCell(after, Message("instead of {before}", before=before), size)
+
+
+def _format_table_cell_value(outcome: Outcome, measure: BeliefTableMeasure, value: float) -> str:
+    """Format a level for a table cell: shares in per cent, and crises with one decimal."""
+    if measure.scope != ALL:
+        return format_percent(value)
+    if outcome.name == "crises.sum":
+        return format_fixed_decimals(value, 1)
+    return format_outcome_value(outcome, value)

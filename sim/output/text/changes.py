@@ -1,0 +1,247 @@
+"""Describe the overrides of a study, with their old and new values."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from functools import partial
+from typing import Any
+
+from sim.common.schema.manifest import Manifest, ManifestOverrideEntry, OverrideEffect
+from sim.common.schema.override_groups import (
+    find_common_operation,
+    format_operation,
+    group_overrides_by_parameter,
+    list_overrides_not_in,
+    list_variant_overrides,
+)
+from sim.common.schema.override_notes import append_remarks, format_span, format_tariff_change, remark_on_effects
+from sim.common.schema.parameter_names import to_display_path
+from sim.common.utils.formatting import attach_unit, format_unit, join_words, truncate_text
+from sim.common.utils.messages import capitalize_first
+from sim.evidence.loader import load_evidence
+from sim.evidence.records import ALL_COUNTRIES
+from sim.policy.base import find_policy_index
+from sim.scenario.country_table.columns import label_parameter_unit
+from sim.scenario.effective import is_range_entry
+from sim.studies.analysis.results import StudyResults
+from sim.studies.simulation.parameter_table import get_parameter_unit_and_meaning
+
+_MAX_VALUE_LENGTH = 60
+_MAX_TITLE_LENGTH = 24
+_UNLISTED_PATHS = ("horizon.end",)
+"""Overrides that the heading of a study shows anyway."""
+
+
+_TWO_DECIMAL_UNITS = ("share", "signed_share", "probability")
+
+
+def is_before_after(results: StudyResults) -> bool:
+    """Return whether a study compares one scenario with itself after some overrides."""
+    if len(results.scenarios) != 2:
+        return False
+    before, after = results.scenarios
+    overrides = results.manifest.overrides
+    return bool(list_variant_overrides(before, overrides.get(before, ()), after, overrides.get(after, ())))
+
+
+def list_own_overrides(manifest: Manifest, scenario: str) -> list[ManifestOverrideEntry]:
+    """Return the overrides of a scenario that the baseline does not have."""
+    return list_overrides_not_in(manifest.overrides.get(scenario, ()), manifest.overrides.get(manifest.names[0], ()))
+
+
+def describe_changes(results: StudyResults, *, with_ranges: bool = True) -> list[str]:
+    """Return a line for each overridden value as it was simulated, such as `Japan trust_in_us: 0.48 -> 0.30`.
+
+    A parameter that changes in many countries gets one line. A line names its scenarios unless it applies to all of
+    them, or to the second of a before-and-after comparison.
+
+    Args:
+        results: The study.
+        with_ranges: Whether to say what has become of the range that runs draw a parameter from.
+    """
+    manifest = results.manifest
+    scenarios_by_line: dict[str, list[str]] = {}
+    paths_by_line: dict[str, str] = {}
+    for scenario, overrides in manifest.overrides.items():
+        listed = [override for override in overrides if override.path not in _UNLISTED_PATHS]
+        for group in group_overrides_by_parameter(listed):
+            line = _describe_group(manifest, scenario, group, with_ranges=with_ranges)
+            if scenario not in scenarios_by_line.setdefault(line, []):
+                scenarios_by_line[line].append(scenario)
+            paths_by_line[line] = group[0].path
+
+    before_after = is_before_after(results)
+    lines = []
+    for line, scenarios in scenarios_by_line.items():
+        if before_after:
+            lines.append(line if scenarios == [results.scenarios[1]] else f"{line} ({_name_columns(scenarios)})")
+        elif len(scenarios) == len(results.scenarios):
+            lines.append(line)
+        else:
+            titles = [results.scenario_title(name, _MAX_TITLE_LENGTH) for name in scenarios]
+            is_only_line = list(paths_by_line.values()).count(paths_by_line[line]) == 1
+            lines.append(f"{line} ({'only in' if is_only_line else 'in'} {join_words(titles)})")
+    return lines
+
+
+def _name_columns(scenarios: Sequence[str]) -> str:
+    return "before and after" if len(scenarios) > 1 else "before only"
+
+
+def _describe_group(
+    manifest: Manifest, scenario: str, group: Sequence[ManifestOverrideEntry], *, with_ranges: bool
+) -> str:
+    """Describe one override, or the overrides of one parameter in many countries."""
+    resolved = manifest.scenarios.get(scenario, {})
+    first = group[0]
+    unit = _find_unit(first.path, resolved)
+    if first.effect and first.path.startswith("policies."):
+        text = _describe_tariff(manifest, resolved, first.path, first.effect)
+    elif first.effect and first.path.startswith(f"countries.{ALL_COUNTRIES}."):
+        text = _describe_shared_value(manifest, resolved, first, unit)
+    elif len(group) == 1:
+        text = f"{_name_setting(manifest, first.path, resolved)}: {_describe_values(first, unit)}"
+    else:
+        text = _describe_many_countries(manifest, resolved, group, unit)
+
+    effects = [override.effect for override in group if override.effect]
+    if with_ranges and not is_range_entry(first.after):
+        return append_remarks(text, remark_on_effects(effects, partial(_format_value, unit=unit)))
+    return append_remarks(text, list(dict.fromkeys(remark for effect in effects for remark in effect.remarks)))
+
+
+def _describe_many_countries(
+    manifest: Manifest, resolved: Mapping[str, Any], group: Sequence[ManifestOverrideEntry], unit: str
+) -> str:
+    countries = _name_countries(manifest, resolved, [override.path.split(".")[1] for override in group])
+    subject = f"{capitalize_first(countries)} {to_display_path(group[0].path).split('.')[2]}"
+    operator, operand = find_common_operation(group) or ("=", 0.0)
+    if operator != "=":
+        subject += f" {format_operation(operator, operand)}"
+    return f"{subject}: {_format_span(group, 'before', unit)} -> {_attach(_format_span(group, 'after', unit), unit)}"
+
+
+def _describe_shared_value(
+    manifest: Manifest, resolved: Mapping[str, Any], override: ManifestOverrideEntry, unit: str
+) -> str:
+    """Describe a value for all countries, naming those that do not take it."""
+    assert override.effect is not None
+    codes = [code for code in resolved["include"] if code not in override.effect.left_out]
+    countries = capitalize_first(_name_countries(manifest, resolved, codes))
+    old_values = [change.before[1] for change in override.effect.values.values()]
+    before = format_span(old_values, partial(_format_value, unit=unit)) if old_values else "each country's own"
+    after = _format_value(override.after, unit)
+    return f"{countries} {to_display_path(override.path).split('.')[2]}: {before} -> {_attach(after, unit)}"
+
+
+def _describe_tariff(manifest: Manifest, resolved: Mapping[str, Any], path: str, effect: OverrideEffect) -> str:
+    """State who pays an overridden tariff, when, and the old and the new rate."""
+    tariff = _find_policy(path.split(".")[1], resolved)
+    period = f"from {tariff['start']}" + (f" to {tariff['end']}" if "end" in tariff else "")
+    if not effect.values:
+        return f"Tariff {period}: no simulated country pays it"
+    payers = _name_countries(manifest, resolved, list(effect.values))
+    return f"Tariff on {payers} {period}: {format_tariff_change(effect)}"
+
+
+def _name_countries(manifest: Manifest, resolved: Mapping[str, Any], codes: Sequence[str]) -> str:
+    """Name some of a scenario's countries, or the others if those are fewer."""
+    others = [code for code in resolved.get("include", ()) if code not in codes]
+    if not codes:
+        return "no country"
+    if len(others) + len(codes) != len(resolved.get("include", ())) or len(codes) <= max(len(others), 1):
+        return join_words([manifest.country(code) for code in codes])
+    exceptions = f" except {join_words([manifest.country(code) for code in others])}" if others else ""
+    return f"all countries{exceptions}"
+
+
+def _describe_values(override: ManifestOverrideEntry, unit: str) -> str:
+    after = _format_value(override.after, unit)
+    if isinstance(override.after, int | float):
+        after = _attach(after, unit)
+    if override.before is not None:
+        # The remark on the effect says what has become of the old range.
+        old_value = override.before["value"] if override.effect and is_range_entry(override.before) else override.before
+        before = _format_value(old_value, unit)
+        is_percent = _display_unit(unit).startswith("%") and isinstance(old_value, int | float)
+        return f"{before}{'%' if is_percent else ''} -> {after}"
+    if override.path.startswith(f"countries.{ALL_COUNTRIES}."):
+        return f"each country's own -> {after}"
+    return f"set to {after}"
+
+
+def _name_setting(manifest: Manifest, path: str, resolved: Mapping[str, Any]) -> str:
+    """Name a setting as users write it, with the full name of its country: `South Korea trade_dependence`."""
+    facts = manifest.facts
+    names = {code: place.name for code, place in (*facts.countries.items(), *facts.flashpoints.items())}
+    names |= {power.code: power.name for power in (facts.hub, facts.challenger) if power}
+    section, *keys = to_display_path(path).split(".")
+    if not keys or section == "horizon":
+        return path
+    if section == "policies":
+        return _name_policy_field(keys[0], " ".join(keys[1:]), resolved, names)
+    if section in ("countries", "powers", "flashpoints"):
+        return " ".join("All countries" if key == ALL_COUNTRIES else names.get(key, key) for key in keys)
+    return " ".join(keys)
+
+
+def _name_policy_field(name: str, field: str, resolved: Mapping[str, Any], names: Mapping[str, str]) -> str:
+    """Name a field after its policy. The level of a tariff is named by the countries that pay it and its start."""
+    tariff = _find_policy(name, resolved)
+    if tariff.get("type") != "tariff" or field not in ("rate", "change"):
+        return f"{name} {field}".rstrip()
+    countries = join_words([names.get(code, code) for code in tariff.get("countries") or ()]) or "all countries"
+    return f"{'Tariff' if field == 'rate' else 'Added tariff'} on {countries} from {tariff['start']}"
+
+
+def _find_policy(name: str, resolved: Mapping[str, Any]) -> Mapping[str, Any]:
+    """Return the entry of the policy with an id, index or type, or an empty mapping."""
+    policies: Sequence[Mapping[str, Any]] = resolved.get("policies") or ()
+    index = find_policy_index(name, [entry.get("id") for entry in policies], [entry["type"] for entry in policies])
+    return {} if index is None else policies[index]
+
+
+def _find_unit(path: str, resolved: Mapping[str, Any]) -> str:
+    evidence = load_evidence()
+    unit, _ = get_parameter_unit_and_meaning(path, evidence, [resolved])
+    name = path.rpartition(".")[2]
+    is_country_parameter = path.startswith(("countries.", "powers.")) and name in evidence.definitions
+    if not is_country_parameter:
+        return unit
+    unit = evidence.definitions[name].unit
+    return unit if unit in _TWO_DECIMAL_UNITS else label_parameter_unit(name, evidence)
+
+
+def _display_unit(unit: str) -> str:
+    return "" if unit in (*_TWO_DECIMAL_UNITS, "year") else format_unit(unit)
+
+
+def _attach(number: str, unit: str) -> str:
+    return attach_unit(number, _display_unit(unit))
+
+
+def _format_span(group: Sequence[ManifestOverrideEntry], side: str, unit: str) -> str:
+    """Format the lowest and the highest of the old or the new values, as in `0.23 to 0.73`."""
+    values = [getattr(override, side) for override in group]
+    values = [value.get("value") if isinstance(value, Mapping) else value for value in values]
+    if not all(isinstance(value, int | float) for value in values):
+        return truncate_text("/".join(dict.fromkeys(_format_value(value, unit) for value in values)), _MAX_TITLE_LENGTH)
+    return format_span(values, partial(_format_value, unit=unit))
+
+
+def _format_value(value: Any, unit: str = "") -> str:
+    """Format a value as it is written in a scenario, shortened if it is long."""
+    if value is None or isinstance(value, bool):
+        return {None: "none", True: "true", False: "false"}[value]
+    if isinstance(value, int | float):
+        has_two_decimals = unit in _TWO_DECIMAL_UNITS and round(value, 2) == round(value, 9)
+        return f"{value:.2f}" if has_two_decimals else f"{value:.6g}"
+    if is_range_entry(value):
+        low, centre, high = (_format_value(value[key], unit) for key in ("low", "value", "high"))
+        return f"{_attach(centre, unit)} ({low} to {high})"
+    if isinstance(value, Mapping):
+        text = ", ".join(f"{key}: {_format_value(item)}" for key, item in value.items())
+        return f"{{{truncate_text(text, _MAX_VALUE_LENGTH)}}}"
+    if isinstance(value, list | tuple):
+        return f"[{truncate_text(', '.join(map(_format_value, value)), _MAX_VALUE_LENGTH)}]"
+    return truncate_text(str(value), _MAX_VALUE_LENGTH)

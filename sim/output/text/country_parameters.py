@@ -1,0 +1,292 @@
+"""Format the countries' parameters for `pactsim countries`, in lines of at most 80 columns."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from textwrap import wrap
+from typing import Any
+
+from sim.common.schema.labels import fill_power_name_placeholders, label_posture
+from sim.common.schema.manifest import OverrideEffect
+from sim.common.schema.override_notes import append_remarks, remark_on_effects
+from sim.common.schema.parameter_names import to_display_parameter_name
+from sim.evidence.loader import Evidence
+from sim.evidence.provenance import ESTIMATED
+from sim.evidence.records import TREATY_STATES
+from sim.output.text.compact_layout import keep_together, wrap_lines
+from sim.policy.builtin import Tariff
+from sim.scenario.country_table.columns import (
+    KEY_PARAMETERS,
+    STATUS_COLUMNS,
+    describe_parameter,
+    label_parameter_unit,
+    list_editable_parameters,
+)
+from sim.scenario.country_table.values import CHANGED, CountryValue, collect_evidence_values, collect_scenario_values
+from sim.scenario.description import build_great_power_metadata
+from sim.scenario.effective import EffectiveValues
+from sim.scenario.files import find_scenario_files
+from sim.scenario.models import Scenario
+from sim.scenario.short_paths import TARIFF
+from sim.scenario.tariffs import EffectiveTariffs
+
+_LINE_WIDTH = 80
+_MARKS = {ESTIMATED: "*", CHANGED: "!"}
+_ESTIMATE_NOTE = "model-labelled estimate, not reviewed by a subject expert"
+_TARIFF = "hub_tariff"
+_KEY_HEADERS = {
+    "hub_trust": ("Trust", "in {hub}", "0-1"),
+    "export_share_challenger": ("Exports", "to {challenger}", "%"),
+    "export_share_hub": ("Exports", "to {hub}", "%"),
+    "working_age_change": ("Workers", "change", "%"),
+    "median_age": ("Median", "age", "years"),
+    "defence_effort": ("Defence", "spending", "% GDP"),
+    _TARIFF: ("{hub}", "tariff", "%"),
+}
+"""The three header lines of each column of numbers in the overview."""
+
+
+def format_country_overview(scenario: Scenario) -> list[str]:
+    """Format a scenario's countries by their key parameters, with a legend and hints."""
+    evidence = scenario.evidence
+    powers = build_great_power_metadata(evidence)
+    headers = [
+        [fill_power_name_placeholders(line, powers).replace("the ", "") for line in _KEY_HEADERS[name]]
+        for name in (*KEY_PARAMETERS, _TARIFF)
+    ]
+    # The space after a header stands above the marks.
+    rows = [
+        [*labels, *(f"{line} " for line in lines)]
+        for labels, *lines in zip((("", ""), ("", ""), ("Country", "Posture")), *headers, strict=True)
+    ]
+    for code in scenario.include:
+        values = collect_scenario_values(scenario, code)
+        posture, _ = EffectiveValues(scenario).find_status(code)
+        mark = _MARKS[CHANGED] if posture != evidence.countries[code].posture.value else ""
+        cells = [_format_key_value(name, values[name]) for name in KEY_PARAMETERS]
+        cells.append(_format_key_value(_TARIFF, _get_base_year_tariff(evidence, code)))
+        rows.append([evidence.countries[code].name, label_posture(posture, powers) + mark, *cells])
+
+    numeric_columns = range(2, 2 + len(headers))
+    table = _align_columns(rows, numeric_columns)
+    if max(map(len, table)) > _LINE_WIDTH:
+        for row, code in zip(rows[-len(scenario.include) :], scenario.include, strict=True):
+            row[0] = code
+            row[1] = row[1].replace(fill_power_name_placeholders(" {challenger}", powers), "")
+        table = _align_columns(rows, numeric_columns)
+
+    lines = [f"{scenario.title}: {len(scenario.include)} countries in {scenario.start}", "", *table]
+    lines += ["", f"* A {_ESTIMATE_NOTE}, as are the", "  postures. Other values are published or derived."]
+    if any(_MARKS[CHANGED] in cell for row in rows for cell in row[1:]):
+        lines.append("! Changed by the scenario, --countries or --set.")
+    if others := [code for code in evidence.countries if code not in scenario.include]:
+        lines += wrap(f"Not in this scenario: {', '.join(others)} (--set add+={others[0]}).", _LINE_WIDTH)
+    lines += format_tariff_changes(scenario, scenario.include)
+    lines += ["", "The columns, by the names that --set and --vary take:"]
+    lines += _format_definitions(_list_meanings(KEY_PARAMETERS, evidence) | _describe_tariff(scenario), indent="  ")
+
+    example = "JPN" if "JPN" in scenario.include else scenario.include[0]
+    return [
+        *lines,
+        "",
+        f"Tweak: pactsim compare {_choose_example_scenario(scenario)} --set {example}.trust_in_us=0.3",
+        "Edit:  pactsim countries -o mine.csv      (or .xlsx; then --countries mine.csv)",
+        f"More:  pactsim countries {example}              pactsim countries --all",
+    ]
+
+
+def _get_base_year_tariff(evidence: Evidence, code: str) -> CountryValue:
+    """Return the tariff that a country pays in the base year. Runs use its central value."""
+    return collect_evidence_values(evidence.countries[code])[_TARIFF]._replace(bounds=None)
+
+
+def _describe_tariff(scenario: Scenario) -> dict[str, str]:
+    powers = build_great_power_metadata(scenario.evidence)
+    meaning = fill_power_name_placeholders("average rate that {hub} levies in the base year", powers)
+    return {TARIFF: f"{meaning} [%]"}
+
+
+def format_tariff_changes(scenario: Scenario, codes: Collection[str]) -> list[str]:
+    """Format the base-year and the new rate of some countries, for each year in which a tariff takes full effect."""
+    policies = [policy for policy in scenario.policies if isinstance(policy, Tariff)]
+    if not policies:
+        return []
+    tariffs = EffectiveTariffs(scenario)
+    codes_by_step: dict[int, set[str]] = {}
+    for policy in policies:
+        codes_by_step.setdefault(tariffs.find_first_step(policy), set()).update(policy.select_countries(codes))
+
+    hub = fill_power_name_placeholders("{hub}", build_great_power_metadata(scenario.evidence)).removeprefix("the ")
+    lines = []
+    for step, concerned in sorted(codes_by_step.items()):
+        changes = [
+            f"{scenario.evidence.countries[code].name} {duty:.4g}% -> {tariffs.get_rate(code, step):.4g}%"
+            for code, duty in zip(tariffs.grid.countries, tariffs.grid.duties, strict=True)
+            if code in concerned
+        ]
+        if changes:
+            text = f"{hub} tariffs in {int(tariffs.grid.starts[step])}: {', '.join(map(keep_together, changes))}"
+            lines += wrap_lines(text, indent=2)
+    return lines
+
+
+def _format_key_value(name: str, value: CountryValue) -> str:
+    decimals = 2 if name == "hub_trust" else 1
+    return f"{value.value:.{decimals}f}{_MARKS.get(value.provenance, ' ')}"
+
+
+def format_country_details(scenario: Scenario, codes: Sequence[str], *, with_meanings: bool = False) -> list[str]:
+    """Format every parameter of some countries with its range, unit and provenance."""
+    evidence = scenario.evidence
+    powers = build_great_power_metadata(evidence)
+    parameters = list_editable_parameters(evidence)
+    lines = []
+    for code in codes:
+        values = collect_scenario_values(scenario, code)
+        posture, has_treaty = EffectiveValues(scenario).find_status(code)
+        posture = label_posture(posture, powers)
+        treaty = "in force" if has_treaty else str(values["treaty"].value).replace("_", " ")
+        absent = "" if code in scenario.include else f"; not in {scenario.name}"
+        lines.append(f"{evidence.countries[code].name} ({code}), {scenario.start}: {posture}; treaty: {treaty}{absent}")
+        rows = [["parameter", "value", "range", "unit", "provenance"]]
+        for name in parameters:
+            value = values[name]
+            bounds = "{:g} to {:g}".format(*value.bounds) if value.bounds else "fixed"
+            unit = label_parameter_unit(name, evidence)
+            rows.append([to_display_parameter_name(name), f"{value.value:g}", bounds, unit, value.provenance])
+        tariff = _get_base_year_tariff(evidence, code)
+        rows.append([TARIFF, f"{tariff.value:g}", "fixed", "%", tariff.provenance])
+        lines += [*_align_columns(rows, right_aligned=[1], gap=2), *format_tariff_changes(scenario, [code]), ""]
+
+    if with_meanings:
+        lines += [*_format_definitions(_list_meanings(parameters, evidence) | _describe_tariff(scenario)), ""]
+    return [
+        *lines,
+        "Each run draws its value from the range. Estimates and built-in ranges are",
+        "model-labelled and not reviewed by a subject expert.",
+        f"Sources: pactsim evidence {codes[0]}.trust_in_us    Meanings: pactsim countries --all",
+        f'Tweak:   pactsim compare {_choose_example_scenario(scenario)} --set "{codes[0]}.trade_dependence*=0.5"',
+    ]
+
+
+def _choose_example_scenario(scenario: Scenario) -> str:
+    """Return the scenario for a suggested command: the one shown, or the main use if it is only the baseline."""
+    if scenario.name == "status_quo":
+        return "asian_nato"
+    return scenario.name if scenario.name in find_scenario_files() else "SCENARIO"
+
+
+def format_parameter_list(evidence: Evidence) -> list[str]:
+    """Format the name, unit and meaning of everything that the country table holds."""
+    powers = build_great_power_metadata(evidence)
+    postures = ", ".join(f"{name} ({label_posture(name, powers)})" for name in evidence.postures)
+    treaty = fill_power_name_placeholders("defence treaty with {hub}", powers)
+    entries = _list_meanings(list_editable_parameters(evidence), evidence)
+    entries["posture"] = f"at the start: {postures}"
+    entries["treaty"] = f"{treaty}: {', '.join(TREATY_STATES)}"
+    return [
+        "Country parameters [unit], for --set, --vary and --countries",
+        "",
+        *_format_definitions(entries),
+        "",
+        "Values: pactsim countries Japan     Sources: pactsim evidence trust_in_us",
+    ]
+
+
+def _list_meanings(parameters: Iterable[str], evidence: Evidence) -> dict[str, str]:
+    meanings = {}
+    for name in parameters:
+        unit = label_parameter_unit(name, evidence).replace(" ", "\N{NO-BREAK SPACE}")
+        meanings[to_display_parameter_name(name)] = f"{describe_parameter(name, evidence)} [{unit}]"
+    return meanings
+
+
+def _format_definitions(entries: Mapping[str, str], indent: str = "") -> list[str]:
+    """Format names with their wrapped definitions beside them."""
+    width = len(indent) + max(map(len, entries)) + 2
+    lines = []
+    for name, text in entries.items():
+        first = f"{indent}{name}".ljust(width)
+        lines += wrap(text, _LINE_WIDTH, initial_indent=first, subsequent_indent=" " * width, break_on_hyphens=False)
+    return [line.replace("\N{NO-BREAK SPACE}", " ") for line in lines]
+
+
+def _align_columns(rows: Sequence[Sequence[str]], right_aligned: Sequence[int], gap: int = 0) -> list[str]:
+    """Align cells in columns, with two spaces before a column of text and `gap` spaces before one of numbers."""
+    widths = [max(map(len, column)) for column in zip(*rows, strict=True)]
+    lines = []
+    for first, *others in rows:
+        line = first.ljust(widths[0])
+        for index, cell in enumerate(others, start=1):
+            if index in right_aligned:
+                line += " " * gap + cell.rjust(widths[index])
+            else:
+                line += "  " + cell.ljust(widths[index])
+        lines.append(line.rstrip())
+    return lines
+
+
+def format_country_changes(scenario: Scenario) -> list[str]:
+    """Format the old and the new value of each country parameter that a table or `--set` has changed."""
+    evidence = scenario.evidence
+    lines = []
+    for path, before, after in scenario.overrides:
+        effect = scenario.effects.get(path)
+        match path.split("."):
+            case ["countries", code, name] if code in evidence.countries and name in STATUS_COLUMNS:
+                lines.append(f"  {code}.{name}: {before} -> {after}")
+            case ["countries", code, name] if code in evidence.countries and name in evidence.definitions:
+                lines += _format_parameter_change(evidence, code, name, (before, after), effect)
+            case ["countries", _, name] if effect:
+                for code, change in effect.values.items():
+                    own_effect = effect.model_copy(update={"values": {code: change}})
+                    lines += _format_parameter_change(evidence, code, name, (change.before[1], after), own_effect)
+    return lines
+
+
+def _format_parameter_change(
+    evidence: Evidence, code: str, name: str, entries: tuple[Any, Any], effect: OverrideEffect | None
+) -> list[str]:
+    before, after = entries
+    unit = label_parameter_unit(name, evidence)
+    text = f"{code}.{to_display_parameter_name(name)}: {_format_entry(before)} -> {_format_entry(after)} [{unit}]"
+    remarks = [] if isinstance(after, Mapping) else remark_on_effects([effect], "{:g}".format)
+    return wrap(append_remarks(text, remarks), _LINE_WIDTH, initial_indent="  ", subsequent_indent="    ")
+
+
+def _format_entry(entry: Any) -> str:
+    if isinstance(entry, Mapping):
+        return "{value:g} ({low:g} to {high:g})".format(**entry)
+    return f"{entry:g}" if isinstance(entry, float) else str(entry)
+
+
+def build_country_json(scenario: Scenario, codes: Sequence[str]) -> dict[str, Any]:
+    """Return the output of `pactsim countries --json`: the definition and the values of every parameter."""
+    evidence = scenario.evidence
+    names = {to_display_parameter_name(name): name for name in list_editable_parameters(evidence)}
+    definitions = {
+        shown: {
+            "stored_name": name,
+            "unit": label_parameter_unit(name, evidence),
+            "meaning": describe_parameter(name, evidence),
+        }
+        for shown, name in names.items()
+    }
+    countries = []
+    for code in codes:
+        values = collect_scenario_values(scenario, code)
+        countries.append(
+            {
+                "country": code,
+                "name": evidence.countries[code].name,
+                **{name: values[name].value for name in STATUS_COLUMNS},
+                TARIFF: _get_base_year_tariff(evidence, code).value,
+                "parameters": {shown: _value_to_dict(values[name]) for shown, name in names.items()},
+            }
+        )
+    return {"scenario": scenario.name, "year": scenario.start, "parameters": definitions, "countries": countries}
+
+
+def _value_to_dict(value: CountryValue) -> dict[str, Any]:
+    low, high = value.bounds or (value.value, value.value)
+    return {"value": value.value, "low": low, "high": high, "provenance": value.provenance}

@@ -1,0 +1,19 @@
+"""The last lines of the overview, on how far to trust the results."""
+
+from __future__ import annotations
+
+from sim.common.utils.formatting import format_count
+from sim.studies.analysis.results import StudyResults
+
+MIN_RELIABLE_RUNS = 30
+"""With fewer runs, the overview and the summary warn that their intervals are unreliable."""
+
+_CAVEAT = "Intervals show Monte Carlo error, not model error. This is not a forecast."
+
+
+def list_caveat_lines(results: StudyResults) -> list[str]:
+    """Say what the intervals cover, and warn if there are too few runs for them."""
+    if results.world_count >= MIN_RELIABLE_RUNS:
+        return [_CAVEAT]
+    runs = format_count(results.world_count, "run")
+    return [f"Only {runs}: too few to trust these results; use at least 100.", _CAVEAT]

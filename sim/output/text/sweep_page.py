@@ -1,0 +1,228 @@
+"""The text of a sweep: one screen for the terminal, its details, and `summary.md`."""
+
+from __future__ import annotations
+
+import textwrap
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from itertools import chain, islice, zip_longest
+
+from sim.common.schema.labels import replace_roles_with_power_names
+from sim.common.schema.manifest import find_common_year_range
+from sim.common.utils.formatting import format_count, format_number, join_words
+from sim.common.utils.text_table import TextTable, format_markdown_list, format_markdown_page
+from sim.output.text.changes import describe_changes
+from sim.output.text.compact_layout import SCREEN_WIDTH, format_compact_table, wrap_lines
+from sim.output.text.sweep_tables import (
+    tabulate_main_effects,
+    tabulate_matrices,
+    tabulate_points,
+    tabulate_strongest_effects,
+)
+from sim.scenario.calibration_mode import (
+    describe_calibration_modes,
+    describe_replaced_ranges,
+    summarise_calibration_modes,
+)
+from sim.studies.analysis.results import Row, StudyResults
+from sim.studies.sweeps.differences import describe_where_scenarios_beat_baseline
+from sim.studies.sweeps.grid import read_sweep_grid
+from sim.studies.sweeps.outcomes import SweptOutcome, select_shown_outcomes
+
+MAX_OVERVIEW_LINES = 36
+"""Height of the overview. With the study's footer, it fills a screen of 45 lines."""
+
+MAX_DETAILED_ROWS = 400
+
+_ROW_LIMITS = (26, 21, 16, 11, 8, 6, 4, 2)
+"""Numbers of rows to try, until the tables of the main outcome fit the screen."""
+
+_MAX_COMBINATIONS = 20
+"""Largest two-dimensional grid whose scenarios are shown side by side, with a row for each point."""
+
+_MAX_LISTED_CHANGES = 4
+_MAX_BASELINE_SENTENCES = 2
+_DISTRIBUTION_LABELS = {"even": "half below {:g}", "triangular": "triangular, likeliest {:g}"}
+
+
+# --- Terminal ---
+
+
+def format_sweep_page(results: StudyResults, *, details: bool = False) -> list[str]:
+    """Format a sweep as lines of at most 80 columns: one screen, or with `details` all values of the key outcomes."""
+    outcomes, responds_most = select_shown_outcomes(results)
+    head = _format_head(results, details=details)
+    sentences = _describe_findings(results, outcomes[0], responds_most=responds_most, details=details)
+    if sentences:
+        head += ["", *chain.from_iterable(map(wrap_lines, sentences))]
+    foot = ["", *chain.from_iterable(map(wrap_lines, _list_caveats(results, details=details)))]
+
+    if details:
+        tables = _iter_result_tables(results, outcomes, MAX_DETAILED_ROWS)
+        body = [line for table in tables for line in _format_table(table)]
+    else:
+        body = _fit_tables(results, outcomes, MAX_OVERVIEW_LINES - len(head) - len(foot))
+    return [*head, *body, *foot]
+
+
+def _format_head(results: StudyResults, *, details: bool) -> list[str]:
+    """Format the title, the size of the sweep and its overrides."""
+    lines = [*wrap_lines(str(results.manifest.options["title"])), *wrap_lines(describe_sweep_size(results))]
+    changes = describe_changes(results)
+    if not details and len(changes) > _MAX_LISTED_CHANGES:
+        n_listed = _MAX_LISTED_CHANGES - 1
+        changes = [*changes[:n_listed], f"and {len(changes) - n_listed} more"]
+    for index, change in enumerate(changes):
+        lines += wrap_lines(change, "Changed: " if index == 0 else " " * len("Changed: "))
+    return lines
+
+
+def _fit_tables(results: StudyResults, outcomes: Sequence[SweptOutcome], height: int) -> list[str]:
+    """Format the main outcome with as many rows as fit `height` lines, then others that fit or were asked for."""
+    for max_rows in _ROW_LIMITS:
+        n_main_tables = len(list(_iter_result_tables(results, outcomes[:1], max_rows)))
+        tables = _iter_result_tables(results, outcomes, max_rows)
+        lines = [line for table in islice(tables, n_main_tables) for line in _format_table(table)]
+        if len(lines) <= height:
+            break
+
+    is_requested = bool(results.manifest.options.get("show"))
+    for table in tables:
+        more = _format_table(table)
+        repeats_rows = not table.title  # it only adds columns to the first table
+        if not is_requested and (repeats_rows or len(lines) + len(more) > height):
+            break
+        lines += more
+    return lines
+
+
+def _format_table(table: TextTable) -> list[str]:
+    """Format a table after a blank line. A first column that is too wide is wrapped instead of being cut."""
+    columns = list(zip(table.headers, *table.rows, strict=True))
+    widths = [max(len(line) for cell in column for line in cell.split("\n")) for column in columns]
+    first_width = max(SCREEN_WIDTH - sum(widths[1:]) - 2 * len(widths[1:]), SCREEN_WIDTH // 4)
+    rows: list[Sequence[str]] = []
+    for first_cell, *cells in table.rows:
+        first_lines = textwrap.wrap(first_cell, first_width, subsequent_indent="  ") or [""]
+        rows += zip_longest(first_lines, *([cell] for cell in cells), fillvalue="")
+    titles = chain.from_iterable(map(wrap_lines, table.title.split("\n")))
+    return ["", *titles, *format_compact_table(replace(table, rows=rows, title=""))]
+
+
+# --- Content ---
+
+
+def describe_sweep_size(results: StudyResults) -> str:
+    """Describe a sweep's design, its number of runs and its years."""
+    manifest = results.manifest
+    options = manifest.options
+    design = str(options["design"]["type"]).replace("_", " ")
+    runs = f"{format_count(manifest.replicates, 'run')} per point"
+    if len(manifest.names) > 1:
+        runs += " and scenario"
+    parts = [f"{format_count(options['points'], 'point')} ({design})", runs]
+    if years := options.get("years") or find_common_year_range(manifest):
+        parts.append(f"{years[0]}-{years[1]}")
+    return ", ".join(parts)
+
+
+def _iter_result_tables(results: StudyResults, outcomes: Sequence[SweptOutcome], max_rows: int) -> Iterator[TextTable]:
+    """Yield the tables that suit a sweep's design, starting with those of the main outcome."""
+    grid = read_sweep_grid(results) if "summary" in results.tables else None
+    if grid is None:
+        for outcome in outcomes:
+            yield from tabulate_main_effects(results, outcome, max_rows)
+        return
+    is_side_by_side = len(results.scenarios) > 1 and grid.n_points <= min(_MAX_COMBINATIONS, max_rows)
+    if len(grid.axes) < 2 or is_side_by_side:
+        yield from tabulate_points(results, grid, outcomes, max_rows)
+        return
+    for outcome in outcomes:
+        yield from tabulate_matrices(results, grid, outcome, max_rows)
+
+
+def _describe_findings(results: StudyResults, main: SweptOutcome, *, responds_most: bool, details: bool) -> list[str]:
+    """Say how the main outcome was chosen, and where a scenario beats the first if the tables do not show that."""
+    sentences = [f"The outcome that responds most: {main.label}."] if responds_most else []
+    if details:
+        sentences += describe_where_scenarios_beat_baseline(results)
+    elif "summary" not in results.tables:
+        sentences += describe_where_scenarios_beat_baseline(results)[:_MAX_BASELINE_SENTENCES]
+    return sentences
+
+
+def _list_caveats(results: StudyResults, *, details: bool) -> list[str]:
+    """Return what a reader must know about the intervals and the base year."""
+    manifest = results.manifest
+    caveats = describe_calibration_modes(manifest.modes)
+    if not details and not manifest.modes.get("recalibrated"):
+        # A policy is always a what-if.
+        paths = [path for path in manifest.modes.get("what_if", ()) if not path.startswith("policies.")]
+        caveats = summarise_calibration_modes({"what_if": paths})
+    caveats += describe_replaced_ranges(manifest.replaced_ranges)
+    intervals = "Intervals show Monte Carlo error, not model error."
+    return [*caveats, intervals if details else f"{intervals} More outcomes: --details"]
+
+
+# --- Markdown ---
+
+
+def render_sweep_summary(results: StudyResults) -> str:
+    """Render the `summary.md` of a sweep."""
+    manifest = results.manifest
+    options = manifest.options
+    outcomes, responds_most = select_shown_outcomes(results)
+    bases = join_words([manifest.title(name) for name in results.scenarios])
+    changes = describe_changes(results)
+
+    parts: list[TextTable | str] = [
+        f"# {options['title']}",
+        f"*{options['question']}*" if options["question"] else "",
+        f"{bases}: {describe_sweep_size(results)}.",
+        format_markdown_list(f"Changed: {change}" for change in changes),
+        *_describe_findings(results, outcomes[0], responds_most=responds_most, details=True),
+        *map(_join_header_lines, _iter_result_tables(results, outcomes, MAX_DETAILED_ROWS)),
+        "All points use the same random draws, so only the varied parameters cause differences. Intervals are 90% "
+        "confidence intervals for Monte Carlo error only. They do not show how wrong the model may be.",
+        _tabulate_dimensions(results),
+        *tabulate_strongest_effects(results, "`"),
+    ]
+    if manifest.failures:
+        parts.append(f"{format_count(manifest.failures, 'run')} failed; the table `failed` says why.")
+    if claims := options["claims"]:
+        parts.append(f"Related claims: {', '.join(claims)} (`pactsim evidence {claims[0]}`).")
+    return format_markdown_page(parts)
+
+
+def _join_header_lines(table: TextTable) -> TextTable:
+    """Put the title and each header of a table on one line."""
+    headers = [header.replace("\n", " ") for header in table.headers]
+    return replace(table, headers=headers, title=table.title.replace("\n", ". "))
+
+
+def _tabulate_dimensions(results: StudyResults) -> TextTable | str:
+    """Build the table of what a sweep varies."""
+    dimensions = results.rows("dimensions")
+    if not dimensions:
+        return "Nothing is varied."
+    rows = []
+    for dimension in dimensions:
+        values = f"{dimension['values'] or _format_range(dimension)} {dimension['unit']}".strip()
+        distribution = str(dimension["distribution"])
+        if distribution in _DISTRIBUTION_LABELS:
+            distribution = _DISTRIBUTION_LABELS[distribution].format(dimension["mode"])
+        meaning = replace_roles_with_power_names(str(dimension["meaning"]), results.manifest.facts)
+        rows.append((f"`{dimension['path']}`", dimension["role"], values, distribution, meaning))
+
+    note = ""
+    if any(dimension["given"] for dimension in dimensions):
+        note = (
+            "Uncertain parameters also hold in the base year, as if they had been drawn. "
+            "Other entries change the scenario, as `--set` does."
+        )
+    return TextTable(("path", "role", "values", "distribution", "meaning"), rows, "What is varied", note)
+
+
+def _format_range(dimension: Row) -> str:
+    """Format the bounds of a dimension as `low to high`."""
+    return f"{format_number(dimension['low'], 6)} to {format_number(dimension['high'], 6)}"

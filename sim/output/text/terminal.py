@@ -1,0 +1,98 @@
+"""Format a study for an 80-column terminal, or as data for `--json`."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import Any
+
+from rich.console import Group, RenderableType
+from rich.text import Text
+
+from sim.output.text import choices
+from sim.output.text.details import build_details_page
+from sim.output.text.overview.page import has_overview, render_overview_answer, render_overview_outcomes
+from sim.output.text.pages import page_to_rich_renderable
+from sim.output.text.sweep_page import format_sweep_page
+from sim.output.text.sweep_tables import tabulate_strongest_effects
+from sim.studies.analysis.results import StudyResults, dataframe_to_dicts
+from sim.studies.sweeps.effects import sweep_effects_to_json
+
+PartRenderer = Callable[[StudyResults], RenderableType]
+"""A function that renders one part of a study's terminal output."""
+
+_JSON_TABLES = (
+    "comparison",
+    "differences",
+    "contributions",
+    "conditional",
+    "sensitivity",
+    "assumptions",
+    "baselines",
+    "choice_postures",
+    "choice_gaps",
+)
+
+
+def render_study_for_terminal(results: StudyResults, *, details: bool = False) -> RenderableType:
+    """Render a run, comparison, explanation or sweep for the terminal. With `details`, include the full tables."""
+    return Group(*(render(results) for render in list_terminal_parts(results, details=details)))
+
+
+def list_terminal_parts(results: StudyResults, *, details: bool = False) -> list[PartRenderer]:
+    """List the functions that render a study, in order, so that each part can be printed as soon as it is ready.
+
+    The first part of a run or comparison needs no slow table, the second needs those on the pact, and the details
+    need all of them. Other studies have a single part.
+    """
+    if choices.list_explained_choices(results):
+        return [lambda results: page_to_rich_renderable(choices.build_explanation_sections(results))]
+    if results.manifest.kind == "sweep":
+        return [lambda results: _render_sweep(results, details=details)]
+    if not has_overview(results):
+        return []
+    overview: list[PartRenderer] = [render_overview_answer, render_overview_outcomes]
+    return [*overview, _render_details] if details else overview
+
+
+def _render_details(results: StudyResults) -> RenderableType:
+    return Group(Text(), page_to_rich_renderable(build_details_page(results)))
+
+
+def _render_sweep(results: StudyResults, *, details: bool) -> RenderableType:
+    title, *lines = format_sweep_page(results, details=details)
+    parts: list[RenderableType] = [Text(title, "bold"), *map(Text, lines)]
+    if details:
+        parts += [Text(), page_to_rich_renderable([("", tabulate_strongest_effects(results))])]
+    return Group(*parts)
+
+
+def study_to_dict(results: StudyResults) -> dict[str, Any]:
+    """Return a study's identity and its main analysis tables as plain data."""
+    manifest = results.manifest
+    data: dict[str, Any] = {
+        "study": manifest.study,
+        "kind": manifest.kind,
+        "scenarios": list(results.scenarios),
+        "worlds": results.world_count,
+        "failures": manifest.failures,
+        "overrides": manifest.model_dump(mode="json")["overrides"],
+        "seed": manifest.seed,
+        "version": manifest.version,
+        "inputs_fingerprint": manifest.inputs_fingerprint,
+    }
+    if "levels" in results.tables:
+        data["outcomes"] = {
+            name: {"label": outcome.label, "unit": outcome.unit, "better": outcome.better}
+            for name, outcome in results.outcomes.items()
+        }
+    if manifest.kind == "sweep":
+        data["effects"] = sweep_effects_to_json(results)
+
+    # The comparison table already contains the levels.
+    table_names = _JSON_TABLES if "comparison" in results.tables else ("levels", *_JSON_TABLES)
+    for name in table_names:
+        if name in results.tables:
+            data[name] = dataframe_to_dicts(results.frame(name))
+    if choices.list_explained_choices(results):
+        data.update(choices.serialize_explanation(results))
+    return data

@@ -1,0 +1,116 @@
+"""The `pactsim run` command."""
+
+from __future__ import annotations
+
+from contextlib import suppress
+from dataclasses import replace
+from pathlib import Path
+from typing import Annotated
+
+import typer
+
+from sim.common.schema.manifest import ParentStudyLink
+from sim.common.storage.studies import find_study_folder, open_study
+from sim.errors import InputError
+from sim.pipeline import options
+from sim.pipeline.completion import complete_scenario_names
+from sim.pipeline.options import make_cli_value_option
+from sim.pipeline.question import Answer, QuestionSession, question
+
+
+@question(
+    "run",
+    "pactsim run us_retreat",
+    "pactsim run asian_nato --set policies.pact.quorum=2 --replicates 50",
+    "pactsim run my_idea.yaml --levers my_levers.py",
+    "pactsim run --from latest",
+    "pactsim run --from colleague/manifest.json --set parameters.pact_anger=0.8",
+    has_details=True,
+)
+def run_or_repeat_scenario(
+    session: QuestionSession,
+    scenario: Annotated[
+        str | None,
+        typer.Argument(
+            metavar="SCENARIO",
+            help="Scenario name or file.",
+            show_default=False,
+            autocompletion=complete_scenario_names,
+        ),
+    ] = None,
+    source: Annotated[
+        Path | None, make_cli_value_option("--from", "STUDY", "Repeat or vary this study, or its manifest.json.")
+    ] = None,
+    replicates: options.ReplicatesOption = None,
+    keep: options.KeepOption = None,
+) -> Answer:
+    """Simulate one scenario, or repeat a study from its manifest.
+
+    The study folder contains tables, figures and a summary. If you press Ctrl-C,
+    the finished runs are saved. Outcomes are based on all runs; the yearly tables
+    contain the first 1,000, or the number given by --keep.
+
+    --from repeats a study made by run, compare or explain, as recorded in its
+    manifest, and reports whether the tables agree within 1e-9. They do unless the
+    program or the evidence has changed. The original is kept.
+
+    Combined with --set, --until, --replicates, --seed or --keep, --from creates a
+    new study that records the original and the changes. --set changes all of its
+    scenarios; B:path=value changes only one.
+    """
+    from sim.pipeline.simulate import simulate_and_build_answer
+
+    if source is not None:
+        if scenario is not None:
+            raise InputError.at("--from", f"repeats a whole study; omit the scenario '{scenario}'")
+        return _repeat_study_from_manifest(session, Path(source), replicates, keep)  # `sim.ask` may pass a string
+    if scenario is None:
+        raise InputError.at("run", "needs a scenario, or --from and a manifest")
+    return simulate_and_build_answer(session, "run", session.load_scenarios(scenario, replicates=replicates), keep=keep)
+
+
+def _repeat_study_from_manifest(
+    session: QuestionSession, source: Path, replicates: int | None, keep: int | None
+) -> Answer:
+    """Repeat the study that `source` names, applying any overrides from the options."""
+    from sim.pipeline.rerun import apply_cli_overrides_to_request, build_rerun_request
+    from sim.pipeline.simulate import simulate_and_build_answer
+
+    study = open_study(_find_study_to_repeat(session, source))
+    folder, original = study.path, study.manifest
+    request, warnings = build_rerun_request(folder, session.evidence)
+    session.warn(warnings)
+    request, changes = apply_cli_overrides_to_request(session, request, replicates, keep)
+
+    if not changes:
+        session = replace(session, table_format=session.table_format or original.format)
+    answer = simulate_and_build_answer(
+        session,
+        request.kind,
+        request.scenarios,
+        ParentStudyLink(study=original.study, changes=changes) if changes else original.varies,
+        country=request.country,
+        year=request.year,
+        worlds=request.worlds,
+        keep=request.keep,
+    )
+    if changes:
+        return answer
+
+    # An exact repeat keeps the original's history and is saved with it, unless the user chose another folder.
+    assert answer.manifest is not None
+    manifest = answer.manifest.model_copy(update={"command": original.command})
+    results_dir = None if session.output_dir_is_explicit else folder.parent
+    return replace(answer, manifest=manifest, repeated_study=study, results_dir=results_dir)
+
+
+def _find_study_to_repeat(session: QuestionSession, source: Path) -> Path:
+    """Find a study in the results folder or, because `--results` may name a new one, in the default folder."""
+    from sim.pipeline.rerun import REPEATABLE_KINDS
+
+    try:
+        return find_study_folder(source, session.lookup_dir, *REPEATABLE_KINDS)
+    except InputError:
+        with suppress(InputError):
+            return find_study_folder(source, options.DEFAULT_RESULTS_DIR, *REPEATABLE_KINDS)
+        raise

@@ -1,0 +1,1 @@
+"""Simulating many runs, and the statistics, explanations and sweeps over them."""

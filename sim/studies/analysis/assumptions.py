@@ -1,0 +1,160 @@
+"""Build the `assumptions` table: the sampled parameters on which a scenario's headline result depends most."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass
+from functools import partial
+from typing import Any
+
+import numpy as np
+import pandas as pd
+from numpy.typing import NDArray
+
+from sim.common.schema.outcomes import ALL, Array
+from sim.common.utils.statistics import mean_with_confidence_interval, wilson_interval
+from sim.model.draws import sample_parameter_values
+from sim.policy.base import path_to_parameter_name
+from sim.studies.analysis.results import Row, dataframe_to_dicts
+from sim.studies.analysis.stored_worlds import StoredWorldTrajectories, open_outcome_source
+from sim.studies.analysis.trends import assess_trends, correlate_with_parameter_ranks
+
+MAX_ASSUMPTIONS = 3
+"""Number of parameters listed for each scenario."""
+
+END_GROUPS = 5
+"""The low and the high end of a parameter are the first and the last of this many equal groups of runs."""
+
+MAX_CHUNK_DRAWS = 2**18
+"""Number of parameter values held in memory at once (2 MB)."""
+
+DrawReader = Callable[[Sequence[Row]], Array]
+"""Returns the values that the runs drew for some parameters, with shape (parameters, runs)."""
+
+
+@dataclass(frozen=True)
+class ScenarioHeadlineQuantity:
+    """The quantity that a scenario's headline reports.
+
+    Attributes:
+        outcome: Name of the outcome.
+        scope: Country code, or `all` for the region.
+        measure: `level` for the share of runs with an event, or `difference` for the change from the baseline.
+    """
+
+    outcome: str
+    scope: str
+    measure: str
+
+
+def build_influential_parameters_table(
+    worlds: StoredWorldTrajectories, headlines: Mapping[str, ScenarioHeadlineQuantity]
+) -> pd.DataFrame:
+    """Return the most influential parameters of each scenario in `headlines`. Empty if no parameter is sampled.
+
+    The `draws` table is complete only for the runs that are kept year by year. The values of all runs are therefore
+    recomputed from the seed and the `numbers` table, which requires the version that simulated the study.
+    """
+    study = worlds.study
+    if not headlines or not study.has_table("numbers"):
+        return pd.DataFrame()
+    outcome_names = {headline.outcome for headline in headlines.values()}
+    source = open_outcome_source(worlds, names=outcome_names)
+    numbers = dataframe_to_dicts(study.table("numbers"))
+
+    rows = []
+    for scenario, headline in headlines.items():
+        (measured,) = source.read([headline.outcome])
+        by_scenario = measured.total
+        if headline.scope != ALL:
+            units = source.units(source.outcomes[headline.outcome].table)
+            by_scenario = measured.by_unit[:, units.index(headline.scope)]
+        values = by_scenario[study.scenarios.index(scenario)]
+        scenarios = [scenario]
+        if headline.measure == "difference":
+            values = values - by_scenario[0]
+            scenarios.append(study.scenarios[0])
+
+        finished = ~np.isnan(values)
+        read_draws = partial(_recompute_draws, study.manifest.seed, source.replicates[finished].astype(np.int64))
+        candidates = _list_sampled_parameters(numbers, scenarios)
+        key = {"scenario": scenario, "outcome": headline.outcome, "scope": headline.scope, "measure": headline.measure}
+        ranked = rank_assumptions(values[finished], candidates, read_draws, is_event=headline.measure == "level")
+        rows += [{**key, **row} for row in ranked]
+    return pd.DataFrame(rows)
+
+
+def _list_sampled_parameters(numbers: Sequence[Row], scenarios: Sequence[str]) -> list[Row]:
+    """Return a row of the `numbers` table for each parameter, from the first of `scenarios` that samples it."""
+    by_path: dict[str, Row] = {}
+    for scenario in scenarios:
+        for row in numbers:
+            if row["scenario"] == scenario and row["low"] < row["high"]:
+                by_path.setdefault(row["path"], row)
+    return [by_path[path] for path in sorted(by_path)]
+
+
+def _recompute_draws(seed: int, replicates: NDArray[np.int64], parameters: Sequence[Row]) -> Array:
+    """Return the values that runs drew for rows of the `numbers` table, with shape (parameters, runs)."""
+    ranges = [(path_to_parameter_name(row["path"]), (row["low"], row["value"], row["high"])) for row in parameters]
+    return sample_parameter_values(seed, replicates, ranges).T
+
+
+def rank_assumptions(
+    values: Array, candidates: Sequence[Row], read_draws: DrawReader, *, is_event: bool = False
+) -> list[dict[str, Any]]:
+    """Find the parameters with the strongest trend in a result, and measure the result at their ends.
+
+    Args:
+        values: The result in each run, shape (runs,).
+        candidates: The `path`, `unit` and `meaning` of each sampled parameter.
+        read_draws: Provides the values of candidates.
+        is_event: Whether the result is 0 or 1 in every run.
+
+    Returns:
+        At most `MAX_ASSUMPTIONS` rows. Significant ones come first, by decreasing gap between their two ends.
+    """
+    if not candidates or not len(values):
+        return []
+    chunk_size = max(1, MAX_CHUNK_DRAWS // len(values))
+    chunks = [candidates[start : start + chunk_size] for start in range(0, len(candidates), chunk_size)]
+    correlations = np.concatenate([correlate_with_parameter_ranks(values, read_draws(chunk)) for chunk in chunks])
+    tests = assess_trends(correlations, len(values))
+
+    rows = []
+    for index in np.argsort(-np.abs(correlations), kind="stable")[:MAX_ASSUMPTIONS]:
+        candidate = candidates[index]
+        (draws,) = read_draws([candidate])
+        rows.append(
+            {
+                "parameter": candidate["path"],
+                "unit": candidate["unit"],
+                "meaning": candidate["meaning"],
+                "significant": bool(tests.significant[index]),
+                "correlation": float(correlations[index]),
+                "q_value": float(tests.q_values[index]),
+                "result": float(values.mean()),
+                **_measure_ends(values, draws, is_event=is_event),
+                "candidates": len(candidates),
+                "worlds": len(values),
+            }
+        )
+    rows.sort(key=lambda row: (not row["significant"], -abs(row["high_result"] - row["low_result"])))
+    return [{"rank": rank, **row} for rank, row in enumerate(rows, start=1)]
+
+
+def _measure_ends(values: Array, draws: Array, *, is_event: bool) -> dict[str, float]:
+    """Return the range of a parameter and the mean result in the runs with its lowest and its highest values."""
+    order = np.argsort(draws, kind="stable")
+    size = max(1, len(draws) // END_GROUPS)
+    columns = {}
+    for end, runs in (("low", order[:size]), ("high", order[-size:])):
+        mean, ci_low, ci_high = mean_with_confidence_interval(values[runs])
+        if is_event:
+            ci_low, ci_high = wilson_interval(np.array(values[runs].sum()), size)
+        columns[f"{end}_from"] = float(draws[runs].min())
+        columns[f"{end}_to"] = float(draws[runs].max())
+        columns[f"{end}_result"] = float(mean)
+        columns[f"{end}_ci_low"] = float(ci_low)
+        columns[f"{end}_ci_high"] = float(ci_high)
+    return columns

@@ -1,0 +1,85 @@
+"""Load a stored study as `StudyResults`, reading or recomputing its analysis tables."""
+
+from __future__ import annotations
+
+from contextlib import suppress
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+from sim.common.schema.registry import select_question_tables
+from sim.common.schema.tables import ANALYSIS_TABLES, PACT_TABLES
+from sim.errors import InputError
+
+if TYPE_CHECKING:
+    from sim.common.schema.manifest import Manifest
+    from sim.common.storage.studies import StoredStudy
+    from sim.studies.analysis.results import StudyResults
+    from sim.studies.analysis.stored_worlds import StoredWorldTrajectories
+
+MAX_HEATMAP_POINTS = 10_000
+"""Largest grid sweep of up to two dimensions whose points are shown individually."""
+
+
+def load_stored_study_results(study: StoredStudy) -> StudyResults:
+    """Return the results of a finished study from its stored tables.
+
+    Only `trends` is computed, for a comparison that was saved without it.
+    """
+    from sim.studies.analysis.results import StudyResults
+
+    names = dict.fromkeys((*ANALYSIS_TABLES, *_raw_table_names(study.manifest)))
+    tables = {name: study.table(name) for name in names if study.has_table(name)}
+    if "conditional" in tables and "trends" not in tables:
+        from sim.studies.analysis.stored_worlds import StoredWorldTrajectories
+        from sim.studies.analysis.trends import build_disputed_trends_table
+
+        with suppress(InputError):  # the other results remain readable if the tables of the runs are damaged
+            tables["trends"] = build_disputed_trends_table(StoredWorldTrajectories(study))
+    return StudyResults(study.manifest, tables)
+
+
+def analyse_stored_worlds(study: StoredStudy, worlds: StoredWorldTrajectories | None = None) -> StudyResults:
+    """Return the results of a study, computing its analysis tables from its `worlds`, which are opened by default."""
+    from sim.studies.analysis.results import StudyResults
+    from sim.studies.analysis.tables import build_study_analysis_tables
+
+    raw_tables = {name: study.table(name) for name in _raw_table_names(study.manifest) if study.has_table(name)}
+    has_worlds = study.has_table("countries") or study.has_table("terms")
+    analysis_tables = build_study_analysis_tables(study, worlds) if has_worlds else {}
+    return StudyResults(study.manifest, {**analysis_tables, **raw_tables})
+
+
+def load_and_analyse_study(study_dir: Path) -> StudyResults:
+    """Open a study folder and return its results, computing the analysis tables from the stored worlds."""
+    from sim.common.storage.studies import open_study
+
+    return analyse_stored_worlds(open_study(study_dir))
+
+
+def list_tables_for_sweep_figures(manifest: Manifest) -> tuple[str, ...]:
+    """Return the names of the tables that a sweep's figures need. Other kinds of study need none."""
+    if manifest.kind != "sweep":
+        return ()
+    sweep = manifest.options
+    names = ("dimensions", "responses", "effects", "differences")
+    is_flat_grid = sweep["design"]["type"] == "grid" and len(sweep["dimensions"]) <= 2
+    if is_flat_grid and sweep["points"] <= MAX_HEATMAP_POINTS:
+        return (*names, "points", "summary")
+    if sweep["design"]["type"] == "grid" and len(manifest.names) > 1 and sweep["points"] <= MAX_HEATMAP_POINTS:
+        return (*names, "points")
+    return names
+
+
+def _raw_table_names(manifest: Manifest) -> tuple[str, ...]:
+    """Return the names of the tables that figures and reports use as stored, and that are never recomputed."""
+    return (
+        "terms",
+        "choices",
+        "flips",
+        "politics",
+        "choice_shifts",
+        "assumptions",
+        *select_question_tables(manifest.tables),
+        *PACT_TABLES,
+        *list_tables_for_sweep_figures(manifest),
+    )

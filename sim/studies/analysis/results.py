@@ -1,0 +1,417 @@
+"""`StudyResults`, the view of a study that headlines, figures and reports are built from.
+
+This module is part of the browser bundle, so it must not import pandas at module level.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from functools import cached_property
+from typing import TYPE_CHECKING, Any, Protocol
+
+import numpy as np
+from numpy.typing import NDArray
+
+from sim.common.schema.labels import fill_power_name_placeholders, label_posture, label_utility_term
+from sim.common.schema.manifest import Manifest, find_common_year_range
+from sim.common.schema.outcome_catalogue import OutcomeCatalogue, build_outcome_catalogue
+from sim.common.schema.outcomes import ALL, UNIT_COLUMNS, Array, Outcome
+from sim.common.schema.provenance import format_study_provenance
+from sim.common.utils.formatting import MAX_SCENARIO_TITLE_LENGTH, format_count, truncate_text
+from sim.common.utils.statistics import paired_difference
+
+if TYPE_CHECKING:
+    import pandas as pd
+
+    from sim.common.schema.measurement import OutcomeValues
+
+Row = Mapping[str, Any]
+"""One row of a table, by column name."""
+
+WorldMask = NDArray[np.bool_]
+"""Selection of worlds, shape (worlds,)."""
+
+_RowIndex = dict[tuple[str, str, str], dict[str, Row]]
+"""Rows by outcome, scenario and kind, and then by scope."""
+
+
+class PerWorldOutcomeProvider(Protocol):
+    """Provider of the outcome values of every single world in a study."""
+
+    @property
+    def outcomes(self) -> Mapping[str, Outcome]:
+        """The outcomes that can be read, by name."""
+
+    def units(self, table: str) -> tuple[str, ...]:
+        """Return the countries or flashpoints of a table, or `("all",)` for the regional table."""
+
+    def read(self, names: Sequence[str]) -> list[OutcomeValues]:
+        """Return the values of outcomes, of shape (scenarios, worlds) or (scenarios, units, worlds)."""
+
+
+@dataclass(frozen=True)
+class StudyResults:
+    """Read-only access to a study's manifest and result tables. Does not require pandas.
+
+    Levels and differences normally come from the `levels` and `comparison` tables. If `source` is given they are
+    computed from it on demand instead. This serves the headline before a study is saved, the browser, and answers for
+    a subset of the worlds.
+
+    Attributes:
+        manifest: The study's manifest.
+        tables: Tables by name, each a DataFrame or a sequence of rows. Those of a stored study are DataFrames.
+            `rows` and `frame` return either form, converting if necessary.
+        source: Outcome values of every world, or None to use the tables.
+        world_mask: Worlds of `source` to include. None includes all of them.
+        source_years: Years that the worlds of `source` cover.
+    """
+
+    manifest: Manifest
+    tables: Mapping[str, Any]
+    source: PerWorldOutcomeProvider | None = None
+    world_mask: WorldMask | None = None
+    source_years: tuple[float, ...] = ()
+    # A field rather than a cached property, so that copies made by `select_worlds` share it.
+    _source_cache: dict[str, OutcomeValues] = field(default_factory=dict, repr=False, compare=False)
+
+    # --- Tables ---
+
+    def rows(self, table: str) -> Sequence[Row]:
+        """Return the rows of a table, or no rows if the study does not have it."""
+        data = self.tables.get(table, ())
+        if isinstance(data, Sequence):
+            return data
+        if table not in self._row_cache:
+            self._row_cache[table] = dataframe_to_dicts(data)
+        return self._row_cache[table]
+
+    def frame(self, table: str) -> pd.DataFrame:
+        """Return a table as a DataFrame.
+
+        Raises:
+            KeyError: If the study does not have the table.
+        """
+        import pandas as pd
+
+        data = self.tables[table]
+        return data if isinstance(data, pd.DataFrame) else pd.DataFrame(list(data))
+
+    def scenario_rows(self, table: str, scenario: str) -> list[Row]:
+        """Return the rows of a table that belong to one scenario."""
+        return [row for row in self.rows(table) if row["scenario"] == scenario]
+
+    def select_worlds(self, mask: WorldMask, **tables: Sequence[Row]) -> StudyResults:
+        """Return the results of a subset of the worlds. Requires a `source`.
+
+        Args:
+            mask: Worlds to keep. Worlds that are already excluded stay excluded.
+            **tables: Tables to add or replace, computed for the same subset.
+        """
+        if self.source is None:
+            raise ValueError("worlds can only be selected from results that have an outcome source")
+        if self.world_mask is not None:
+            mask = self.world_mask & mask
+        return replace(self, world_mask=mask, tables={**self.tables, **tables})
+
+    # --- What the study covers ---
+
+    @property
+    def scenarios(self) -> tuple[str, ...]:
+        """Scenario names, starting with the baseline."""
+        return self.manifest.names
+
+    @property
+    def is_comparison(self) -> bool:
+        """Whether the other scenarios are compared with the first."""
+        if self.source is not None:
+            return len(self.scenarios) > 1
+        return "comparison" in self.tables
+
+    @cached_property
+    def outcomes(self) -> OutcomeCatalogue:
+        """Definitions of the study's outcomes, with labels that name the two powers."""
+        return build_outcome_catalogue(self.postures, self.manifest.facts, find_common_year_range(self.manifest))
+
+    @cached_property
+    def posture_sides(self) -> Mapping[str, float]:
+        """Side of each posture, from -1 (challenger) to 1 (hub). Empty if the manifest lists no postures."""
+        return {posture.name: posture.side for posture in self.manifest.facts.postures}
+
+    @cached_property
+    def postures(self) -> tuple[str, ...]:
+        """Posture names from the challenger's side to the hub's, or in table order if the manifest lists none."""
+        if self.posture_sides:
+            return tuple(self.posture_sides)
+        rows = self.rows("postures") or self.rows("choice_postures")
+        return tuple(dict.fromkeys(str(row["posture"]) for row in rows))
+
+    @cached_property
+    def countries(self) -> tuple[str, ...]:
+        """Country codes in alphabetical order."""
+        if self.source is not None:
+            return self.source.units("countries")
+        return tuple(sorted({str(row["country"]) for row in self.rows("postures")}))
+
+    @cached_property
+    def years(self) -> tuple[float, ...]:
+        """Simulated years in ascending order."""
+        if self.source is not None:
+            return self.source_years
+        return tuple(sorted({row["year"] for row in self.rows("postures")}))
+
+    @property
+    def last_year(self) -> int:
+        """Calendar year of the last time step."""
+        return int(self.years[-1])
+
+    @cached_property
+    def world_count(self) -> int:
+        """Number of worlds that the results are based on: those that finished in every scenario."""
+        if self.world_mask is not None:
+            return int(self.world_mask.sum())
+        for table in ("comparison", "levels"):
+            if rows := self.rows(table):
+                return min(int(row["worlds"]) for row in rows)
+        # Take the maximum, because a posture may be unavailable in some worlds.
+        return max((int(row["worlds"]) for row in self.rows("choice_gaps")), default=self.manifest.replicates)
+
+    @cached_property
+    def lacks_margins(self) -> bool:
+        """Whether the study comes from a model version that did not record how firmly postures are held."""
+        if "choice_postures" in self.tables:
+            return bool(self.frame("choice_postures")["margin"].isna().all())
+        return "levels" in self.tables and not self.level_rows(self.scenarios[0], "margin.end")
+
+    # --- Outcomes ---
+
+    def level_rows(self, scenario: str, outcome: str, kind: str = ALL) -> Mapping[str, Row]:
+        """Return the mean of an outcome in one scenario, as rows of the `levels` table by scope.
+
+        Args:
+            scenario: Scenario name.
+            outcome: Outcome name.
+            kind: `all`, `country` or `flashpoint`.
+
+        Returns:
+            A row for each scope (`all`, or each country or flashpoint). Empty if the study lacks the outcome.
+        """
+        if self.source is None:
+            return self._level_index.get((outcome, scenario, kind), {})
+        if not self._can_measure(outcome, kind):
+            return {}
+        mean = self._read_values(outcome, scenario, kind).mean(axis=-1)
+        return self._build_rows(outcome, kind, {"mean": mean})
+
+    def comparison_rows(self, outcome: str, b: str, kind: str = ALL) -> Mapping[str, Row]:
+        """Return the difference that a scenario makes to an outcome, as rows of the `comparison` table by scope.
+
+        Args:
+            outcome: Outcome name.
+            b: Scenario to compare with the baseline.
+            kind: `all`, `country` or `flashpoint`.
+
+        Returns:
+            A row for each scope (`all`, or each country or flashpoint). Empty if the study lacks the outcome.
+        """
+        key = (outcome, b, kind)
+        if key not in self._comparison_index and self._can_measure(outcome, kind):
+            baseline_values = self._read_values(outcome, self.scenarios[0], kind)
+            values = self._read_values(outcome, b, kind)
+            columns = paired_difference(baseline_values, values)._asdict()
+            self._comparison_index[key] = self._build_rows(outcome, kind, columns)
+        return self._comparison_index.get(key, {})
+
+    def conditional_rows(self, outcome: str, b: str, parameter: str) -> list[Row]:
+        """Return the regional difference in an outcome for the low, middle and high tercile of a parameter."""
+        return self._conditional_index.get((outcome, b, parameter), [])
+
+    def trend_rows(self, outcome: str, b: str, measure: str) -> list[Row]:
+        """Return the disputed parameters' tests for a trend in a regional `level` or `difference`, strongest first."""
+        key = (outcome, b, measure)
+        rows: list[Row] = [row for row in self.rows("trends") if (row["outcome"], row["b"], row["measure"]) == key]
+        return sorted(rows, key=lambda row: int(row["rank"]))
+
+    def select_headline_outcomes(self, available: Collection[str]) -> list[str]:
+        """Return the headline outcomes among `available` in display order, or all of them if none is a headline."""
+        names = [name for name in self.outcomes if name in available]
+        headline_names = [name for name in names if self.outcomes[name].headline]
+        return headline_names or names
+
+    # --- Postures and paths over time ---
+
+    def path_frame(self, scenario: str, quantity: str) -> pd.DataFrame:
+        """Return the rows of the `paths` table for one scenario and quantity, such as `countries.trust`."""
+        paths = self.frame("paths")
+        return paths[(paths["quantity"] == quantity) & (paths["scenario"] == scenario)]
+
+    def posture_share_frame(self, scenario: str) -> pd.DataFrame:
+        """Return the share of worlds in each posture (columns) by country and year (index)."""
+        table = self.frame("postures")
+        rows = table[table["scenario"] == scenario]
+        shares = rows.pivot(index=["country", "year"], columns="posture", values="share")
+        return shares[list(self.postures)]
+
+    def final_posture_shares(self, scenario: str) -> dict[str, list[float]]:
+        """Return, for each country, the share of worlds in which it ends in each of `postures`."""
+        if scenario not in self._final_share_cache:
+            last_year = self.posture_share_frame(scenario).groupby(level="country").last()
+            shares = last_year.to_numpy(dtype=np.float64).tolist()
+            self._final_share_cache[scenario] = dict(zip(map(str, last_year.index), shares, strict=True))
+        return self._final_share_cache[scenario]
+
+    def final_posture_shifts(self, b: str) -> dict[str, float]:
+        """Return, for each country, the total variation distance between its final postures in `b` and the baseline.
+
+        This is a lower bound on the share of worlds in which the country ends in a different posture.
+        """
+        baseline = self.final_posture_shares(self.scenarios[0])
+        other = self.final_posture_shares(b)
+        return {code: float(np.abs(np.subtract(other[code], baseline[code])).sum()) / 2 for code in baseline}
+
+    @cached_property
+    def countries_by_change(self) -> tuple[str, ...]:
+        """Country codes, most affected by the scenarios first. Ties go to the country closer to the hub."""
+        baseline = self.final_posture_shares(self.scenarios[0])
+        shifts_by_scenario = [self.final_posture_shifts(b) for b in self.scenarios[1:]]
+
+        def sort_key(code: str) -> tuple[float, float, str]:
+            total_shift = round(sum(shifts[code] for shifts in shifts_by_scenario), 2)
+            mean_posture_index = float(np.arange(len(self.postures)) @ np.array(baseline[code]))
+            return -total_shift, -mean_posture_index, code
+
+        return tuple(sorted(baseline, key=sort_key))
+
+    # --- Labels and notes ---
+
+    def scenario_title(self, scenario: str, max_length: int = MAX_SCENARIO_TITLE_LENGTH) -> str:
+        """Return the title of a scenario, shortened to at most `max_length` characters.
+
+        If a long title shares the part before its comma with another scenario, the part after the comma is kept.
+        Otherwise the scenario's label is used, if it has one.
+        """
+        title = self.manifest.title(scenario)
+        if len(title) <= max_length:
+            return title
+        prefix, _, variant = title.partition(", ")
+        other_prefixes = [self.manifest.title(name).partition(", ")[0] for name in self.scenarios if name != scenario]
+        if not variant or prefix not in other_prefixes:
+            label = self.manifest.scenarios.get(scenario, {}).get("label")
+            return truncate_text(label or title, max_length)
+        variant = variant[:1].upper() + variant[1:]
+        if len(variant) <= max_length:
+            return variant
+        return f"\N{HORIZONTAL ELLIPSIS}{variant[1 - max_length :].lstrip()}"
+
+    def insert_power_names(self, text: str) -> str:
+        """Replace `{hub}`, `{hubs}` and `{challenger}` in a text with the names of the two powers."""
+        return fill_power_name_placeholders(text, self.manifest.facts)
+
+    def posture_label(self, name: str) -> str:
+        """Return the display name of a posture."""
+        return label_posture(name, self.manifest.facts)
+
+    def term_label(self, name: str) -> str:
+        """Return the display name of a utility term."""
+        return label_utility_term(name, self.manifest.facts)
+
+    @cached_property
+    def partial_paths_note(self) -> str:
+        """Note that yearly paths cover only the first worlds. Empty if they cover all of them."""
+        if "paths" not in self.tables:
+            return ""
+        path_worlds = int(self.frame("paths")["worlds"].min())
+        if path_worlds >= self.world_count:
+            return ""
+        return f"Bands and paths: first {path_worlds:,} of {format_count(self.world_count, 'run')}."
+
+    def format_source_note(self) -> str:
+        """Return the line below a figure that gives the sample size, seed, program version and inputs."""
+        sample = format_count(self.world_count, "run")
+        if len(self.scenarios) > 1:
+            sample += " of each scenario with the same draws"
+        if self.manifest.kind == "sweep":
+            sample = f"{format_count(self.manifest.options['points'], 'point')}, each with {sample}"
+        parts = [f"{sample}, seed {self.manifest.seed}."]
+        if self.partial_paths_note:
+            parts.append(self.partial_paths_note)
+        parts.append(format_study_provenance(self.manifest))
+        return " ".join(parts)
+
+    # --- Computing rows from `source` ---
+
+    def _can_measure(self, outcome: str, kind: str) -> bool:
+        """Return whether `source` provides an outcome for this kind of scope."""
+        if self.source is None or outcome not in self.outcomes or outcome not in self.source.outcomes:
+            return False
+        return kind in (ALL, UNIT_COLUMNS[self.outcomes[outcome].table])
+
+    def _read_values(self, outcome: str, scenario: str, kind: str) -> Array:
+        """Return an outcome in the selected worlds of one scenario, shape (scopes, worlds)."""
+        assert self.source is not None
+        if outcome not in self._source_cache:
+            (self._source_cache[outcome],) = self.source.read([outcome])
+        measured = self._source_cache[outcome]
+        by_scenario = measured.total[:, None] if kind == ALL else measured.by_unit
+        values = by_scenario[self.scenarios.index(scenario)]
+        # The order of summation depends on memory layout. Use the same layout as the stored tables are computed from.
+        if self.world_mask is not None:
+            values = np.compress(self.world_mask, values, axis=1)
+        return np.ascontiguousarray(values)
+
+    def _build_rows(self, outcome: str, kind: str, columns: Mapping[str, Array]) -> dict[str, Row]:
+        """Turn columns that have one value per scope into rows by scope."""
+        assert self.source is not None
+        scopes = (ALL,) if kind == ALL else self.source.units(self.outcomes[outcome].table)
+        rows: dict[str, Row] = {}
+        for index, scope in enumerate(scopes):
+            statistics = {name: float(column[index]) for name, column in columns.items()}
+            rows[scope] = {"outcome": outcome, "kind": kind, "scope": scope, "worlds": self.world_count, **statistics}
+        return rows
+
+    # --- Caches ---
+
+    @cached_property
+    def _comparison_index(self) -> _RowIndex:
+        """Rows of the `comparison` table or, with a `source`, those computed so far."""
+        if self.source is not None:
+            return {}
+        return _index_rows_by_outcome(self.rows("comparison"), scenario_column="b")
+
+    @cached_property
+    def _level_index(self) -> _RowIndex:
+        return _index_rows_by_outcome(self.rows("levels"), scenario_column="scenario")
+
+    @cached_property
+    def _conditional_index(self) -> dict[tuple[str, str, str], list[Row]]:
+        index: dict[tuple[str, str, str], list[Row]] = {}
+        for row in self.rows("conditional"):
+            if row["kind"] == ALL:
+                index.setdefault((row["outcome"], row["b"], row["split"]), []).append(row)
+        for rows in index.values():
+            rows.sort(key=lambda row: str(row["group"]))
+        return index
+
+    @cached_property
+    def _row_cache(self) -> dict[str, list[dict[str, Any]]]:
+        return {}
+
+    @cached_property
+    def _final_share_cache(self) -> dict[str, dict[str, list[float]]]:
+        return {}
+
+
+def dataframe_to_dicts(frame: pd.DataFrame) -> list[dict[str, Any]]:
+    """Convert a DataFrame to a list of dictionaries of built-in Python values."""
+    names = [str(name) for name in frame.columns]
+    columns = [frame[name].tolist() for name in names]
+    return [dict(zip(names, values, strict=True)) for values in zip(*columns, strict=True)]
+
+
+def _index_rows_by_outcome(rows: Sequence[Row], scenario_column: str) -> _RowIndex:
+    """Index rows by outcome, scenario and kind, and then by scope."""
+    index: _RowIndex = {}
+    for row in rows:
+        key = (row["outcome"], row[scenario_column], row["kind"])
+        index.setdefault(key, {})[row["scope"]] = row
+    return index

@@ -1,0 +1,119 @@
+"""Build the `postures`, `pact_postures`, `paths` and `links` tables, which summarise the saved yearly trajectories."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from itertools import combinations
+
+import numpy as np
+import pandas as pd
+
+from sim.common.utils.statistics import percentiles_5_and_95
+from sim.studies.analysis.stored_worlds import StoredWorldTrajectories
+
+PATH_COLUMNS = {
+    "theatre": (
+        "pact_in_force",
+        "members",
+        "hub_side_share",
+        "challenger_side_share",
+        "unaligned_share",
+        "polarisation",
+        "mean_trust",
+    ),
+    "countries": ("side", "alignment", "member", "signed", "trust", "effort", "trade_loss", "capability", "margin"),
+    "flashpoints": ("deterrence", "hazard"),
+}
+"""Columns that the `paths` table summarises, by table."""
+
+
+def build_posture_shares_table(worlds: StoredWorldTrajectories) -> pd.DataFrame:
+    """Return the share of worlds in which each country holds each posture, by scenario and year."""
+    keys = ["scenario", "year", "country"]
+    panel = worlds.panel("countries")
+    is_finished = panel.present[:, :, None, None]
+    counts = [panel.indicator("posture", posture).sum(axis=1, where=is_finished) for posture in worlds.postures]
+    shares = np.stack(counts, axis=-1) / is_finished.sum(axis=1, keepdims=True)
+    full_index = pd.MultiIndex.from_product(
+        [panel.scenarios, panel.years, panel.units, worlds.postures], names=[*keys, "posture"]
+    )
+    return pd.DataFrame({"share": shares.reshape(-1)}, index=full_index).reset_index()
+
+
+def build_pact_posture_shares_table(worlds: StoredWorldTrajectories) -> pd.DataFrame:
+    """Return each country's final postures among the worlds that end with a pact in force, by scenario."""
+    panel = worlds.panel("countries")
+    ends_with_pact = (panel.to_array("member")[:, :, -1] == 1).any(axis=-1)  # shape (scenarios, worlds)
+    rows = []
+    if ends_with_pact.any():
+        final = {posture: panel.final_indicator("posture", posture) for posture in worlds.postures}
+        for index in np.flatnonzero(ends_with_pact.any(axis=1)):
+            selected = ends_with_pact[index]
+            for posture, is_held in final.items():
+                shares = is_held[index][selected].mean(axis=0)
+                for country, share in zip(panel.units, shares, strict=True):
+                    rows.append((panel.scenarios[index], country, posture, float(share), int(selected.sum())))
+    return pd.DataFrame(rows, columns=["scenario", "country", "posture", "share", "worlds"])
+
+
+def build_time_series_table(
+    worlds: StoredWorldTrajectories, columns_by_table: Mapping[str, Sequence[str]] = PATH_COLUMNS
+) -> pd.DataFrame:
+    """Return the mean and spread over worlds of columns of the yearly tables, by scenario, year and scope."""
+    frames = []
+    for table, columns in columns_by_table.items():
+        if not worlds.study.has_table(table):
+            continue
+        panel = worlds.panel(table)
+        row_count = len(panel.years) * len(panel.units)
+        statistics = []
+        for column in columns:
+            for all_values, present in zip(panel.to_array(column), panel.present, strict=True):
+                # One row for each year and unit, and one column for each finished world.
+                values = np.compress(present, np.moveaxis(all_values, 0, -1), axis=-1).reshape(row_count, -1)
+                mean = np.asfortranarray(values).mean(axis=-1)  # adds the worlds one by one, in order
+                statistics.append((mean, *percentiles_5_and_95(values)))
+
+        mean, low, high = np.concatenate(statistics, axis=1)
+        shape = (len(columns), len(panel.scenarios), len(panel.years), len(panel.units))
+        quantity, scenario, year, unit = np.indices(shape).reshape(len(shape), -1)
+        frame = {
+            "year": panel.years[year],
+            "scope": np.array(panel.units)[unit],
+            "mean": mean,
+            "low": low,
+            "high": high,
+            "scenario": np.array(panel.scenarios)[scenario],
+            "quantity": np.array([f"{table}.{column}" for column in columns])[quantity],
+            "worlds": panel.present.sum(axis=1)[scenario],
+        }
+        frames.append(pd.DataFrame(frame))
+    return pd.concat(frames, ignore_index=True)
+
+
+def build_alliance_links_table(worlds: StoredWorldTrajectories) -> pd.DataFrame:
+    """Return the links between countries in the last year: treaties with the hub, pact membership and ties."""
+    metadata = worlds.study.manifest.facts
+    panel = worlds.panel("countries")
+    is_member = panel.to_array("member")[:, :, -1]
+    treaty_postures = sorted({posture.name for posture in metadata.postures if posture.treaty})
+    has_treaty = np.zeros(is_member.shape)
+    for posture in treaty_postures:
+        has_treaty += panel.final_indicator("posture", posture)
+
+    rows: list[tuple[str, str, str, str, float]] = []
+    for index, scenario in enumerate(panel.scenarios):
+        present = panel.present[index]
+        if metadata.hub is not None and treaty_postures:
+            treaty_shares = has_treaty[index][present].mean(axis=0)
+            for country, share in zip(panel.units, treaty_shares, strict=True):
+                rows.append((scenario, "hub", metadata.hub.code, country, float(share)))
+
+        members = is_member[index][present]
+        joint_shares = members.T @ members / len(members)
+        for first, second in combinations(range(len(panel.units)), 2):
+            rows.append((scenario, "pact", panel.units[first], panel.units[second], float(joint_shares[first, second])))
+
+        rows += [(scenario, "tie", min(tie.pair), max(tie.pair), tie.value) for tie in metadata.ties]
+    frame = pd.DataFrame(rows, columns=["scenario", "kind", "first", "second", "value"])
+    return frame[frame["value"] > 0].reset_index(drop=True)

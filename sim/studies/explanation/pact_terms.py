@@ -1,0 +1,465 @@
+"""Analyse a pact on offer: who would sign it, on which terms it would form, and what effects it would have."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import suppress
+from dataclasses import dataclass
+from functools import reduce
+from typing import TYPE_CHECKING, Any, NamedTuple
+
+import numpy as np
+
+from sim.common.schema.measurement import YearlyTableArrays, measure_outcome
+from sim.common.schema.outcome_catalogue import build_outcome_catalogue
+from sim.common.schema.outcomes import ALL, FIRST_YEARS, UNIT_COLUMNS, Outcome
+from sim.common.schema.tables import AS_OFFERED
+from sim.common.utils.formatting import add_article_to_country_name
+from sim.common.utils.statistics import mean_with_confidence_interval, percentiles_5_and_95
+from sim.errors import InputError
+from sim.evidence.loader import Evidence
+from sim.model.equations import TERM_NAMES
+from sim.model.mechanisms.offers import has_required_cosigners
+from sim.model.numerics import Flags, Floats
+from sim.model.recorder import RecordedColumns
+from sim.policy.base import Policy
+from sim.policy.builtin import FormalPact
+from sim.scenario.loader import override_resolved_scenario
+from sim.scenario.models import Scenario
+from sim.studies.explanation.reruns import RERUN_BATCH_SIZE, RecordedWorlds, make_factory_for_same_worlds
+from sim.studies.simulation.batches import simulate_world_batch, split_into_batches
+from sim.studies.simulation.factory import ModelFactory, WorldIds
+from sim.studies.simulation.output import get_result_tables_of_scenario
+
+if TYPE_CHECKING:
+    from sim.model.batch_model import BatchModel
+
+SAFETY_OUTCOME = "flashpoint_deterrence.mean"
+CRISES_OUTCOME = "crises.sum"
+PACT_EFFECT_OUTCOMES = (
+    SAFETY_OUTCOME,
+    "deterrence.mean",
+    "hazard.mean",
+    CRISES_OUTCOME,
+    "wars.sum",
+    "side.end",
+    "margin.mean",
+    "trust.mean",
+    "effort.mean",
+    "coercion_loss.mean",
+    "trade_loss.mean",
+    "nuclear.end",
+    "attack_risk.mean",
+    "conquest_risk.mean",
+)
+"""The outcomes of the table `pact_effects`."""
+
+PACT_CHANGE_OUTCOMES = (SAFETY_OUTCOME, CRISES_OUTCOME)
+"""The outcomes of the table `pact_changes`."""
+
+MAX_PACT_WORLDS = 1000
+"""The greatest number of worlds that are rerun for the tables on a pact."""
+
+OutcomePair = tuple[Floats, Floats]
+"""The values of an outcome in every world: without a pact, and with the pact in force."""
+
+OutcomeKey = tuple[str, str, str]
+"""The name of an outcome, the kind of unit and the unit."""
+
+OutcomePairs = Mapping[OutcomeKey, OutcomePair]
+
+
+@dataclass(frozen=True)
+class PactInviteeResponses:
+    """How the invited countries respond to a pact, in several worlds.
+
+    Attributes:
+        invited: the codes of the invited countries.
+        terms: the gain from signing at the first offer, % of GDP a year; shape (terms, countries, worlds).
+        signs: whether each country would sign at the first offer; shape (countries, worlds).
+        is_fixed: whether a policy decides on the country's signature; shape (countries,).
+        has_quorum: whether enough countries signed at the first offer; shape (worlds,).
+        formed: whether the pact entered into force within ten years, or by the end if offered later; shape (worlds,).
+        joined: whether each country was a member at the end of that period; shape (countries, worlds).
+    """
+
+    invited: tuple[str, ...]
+    terms: Floats
+    signs: Flags
+    is_fixed: Flags
+    has_quorum: Flags
+    formed: Flags
+    joined: Flags
+
+    def select_worlds(self, worlds: Flags) -> PactInviteeResponses:
+        """Return the response in some of the worlds."""
+        return PactInviteeResponses(
+            invited=self.invited,
+            terms=self.terms.compress(worlds, -1),  # Indexing would change the layout, and so the rounding of means.
+            signs=self.signs[:, worlds],
+            is_fixed=self.is_fixed,
+            has_quorum=self.has_quorum[worlds],
+            formed=self.formed[worlds],
+            joined=self.joined[:, worlds],
+        )
+
+    @classmethod
+    def concatenate(cls, responses: Sequence[PactInviteeResponses]) -> PactInviteeResponses:
+        """Combine the responses to the same pact in several batches of worlds."""
+        return cls(
+            invited=responses[0].invited,
+            terms=np.concatenate([response.terms for response in responses], -1),
+            signs=np.concatenate([response.signs for response in responses], -1),
+            is_fixed=responses[0].is_fixed,
+            has_quorum=np.concatenate([response.has_quorum for response in responses]),
+            formed=np.concatenate([response.formed for response in responses]),
+            joined=np.concatenate([response.joined for response in responses], -1),
+        )
+
+
+def scenario_offers_pact(scenario: Scenario) -> bool:
+    """Return whether a scenario offers a pact that countries may refuse."""
+    return any(isinstance(policy, FormalPact) and not policy.in_force for policy in scenario.policies)
+
+
+# --- Tables -------------------------------------------------------------------------------------------------------
+def iter_pact_tables(
+    factory: ModelFactory, ids: WorldIds, recorded: RecordedWorlds | None = None
+) -> Iterator[dict[str, list[dict[str, Any]]]]:
+    """Yield the rows of `pact_votes`, and then those of the slower tables `pact_changes` and `pact_effects`.
+
+    Args:
+        factory: the factory of the study's scenarios.
+        ids: the worlds that the study has finished.
+        recorded: the study's own results, which are used instead of simulating the same scenario again.
+    """
+    ids = ids[:MAX_PACT_WORLDS]
+    responses = {}
+    if len(ids) and not factory.too_slow_to_rerun:
+        indices = [index for index, scenario in enumerate(factory.scenarios) if scenario_offers_pact(scenario)]
+        responses = simulate_pact_responses(factory, ids, indices, recorded)
+
+    votes = []
+    for index, response in responses.items():
+        votes += [{"scenario": factory.scenarios[index].name, **row} for row in iter_pact_vote_rows(response)]
+    yield {"pact_votes": votes}
+
+    changes: list[dict[str, Any]] = []
+    effects = []
+    for index, response in responses.items():
+        scenario = factory.scenarios[index]
+        least_willing = response.invited[int(response.signs.mean(1).argmin())]
+        alternatives = make_alternative_pact_scenarios(scenario, least_willing, factory.evidence)
+        rerun_factory = make_factory_for_same_worlds(factory, alternatives.values())
+        alternative_responses = simulate_pact_responses(rerun_factory, ids, range(len(alternatives)), recorded)
+        outcomes, *alternative_outcomes = simulate_with_and_without_pact(
+            factory, [scenario, *alternatives.values()], ids, recorded
+        )
+
+        effects += [{"scenario": scenario.name, **row} for row in iter_pact_effect_rows(outcomes)]
+        changes += _iter_alternative_pact_rows(scenario.name, AS_OFFERED, response, outcomes)
+        descriptions = list(alternatives)
+        for position, other_response in alternative_responses.items():
+            other_outcomes = alternative_outcomes[position]
+            changes += _iter_alternative_pact_rows(
+                scenario.name, descriptions[position], other_response, other_outcomes
+            )
+    yield {"pact_changes": changes, "pact_effects": effects}
+
+
+def iter_pact_vote_rows(response: PactInviteeResponses) -> Iterator[dict[str, Any]]:
+    """Yield one row of `pact_votes` for each invited country."""
+    for row, country in enumerate(response.invited):
+        terms = response.terms[:, row]
+        gain = terms.sum(0)
+        low, high = percentiles_5_and_95(gain)
+        shortfall = -gain[gain <= 0]
+        needs_payment = len(shortfall) > 0 and not response.is_fixed[row]
+        yield {
+            "country": country,
+            "signs": float(response.signs[row].mean()),
+            "joins": float(response.joined[row].mean()),
+            "worth": float(gain.mean()),
+            "low": float(low),
+            "high": float(high),
+            **dict(zip(TERM_NAMES, terms.mean(-1).tolist(), strict=True)),
+            "payment": float(np.median(shortfall)) if needs_payment else None,
+            "worlds": len(gain),
+        }
+
+
+def _iter_alternative_pact_rows(
+    scenario: str, change: str, response: PactInviteeResponses, outcomes: OutcomePairs
+) -> Iterator[dict[str, Any]]:
+    """Yield the rows of `pact_changes` for one version of a pact: one for the pact, then one for each country."""
+    world_count = len(response.has_quorum)
+    yield {
+        "scenario": scenario,
+        "change": change,
+        "country": ALL,
+        "signs": float(response.has_quorum.mean()),
+        "joins": float(response.formed.mean()),
+        "safety": _mean_pact_effect(outcomes, SAFETY_OUTCOME),
+        "crises": _mean_pact_effect(outcomes, CRISES_OUTCOME),
+        "worlds": world_count,
+    }
+    for row, country in enumerate(response.invited):
+        yield {
+            "scenario": scenario,
+            "change": change,
+            "country": country,
+            "signs": float(response.signs[row].mean()),
+            "joins": float(response.joined[row].mean()),
+            "safety": None,
+            "crises": None,
+            "worlds": world_count,
+        }
+
+
+def _mean_pact_effect(outcomes: OutcomePairs, name: str) -> float | None:
+    """Return the pact's mean effect on an outcome, or None if every world failed."""
+    if not outcomes:
+        return None
+    without_pact, with_pact = outcomes[name, ALL, ALL]
+    return float((with_pact - without_pact).mean())
+
+
+def iter_pact_effect_rows(outcomes: OutcomePairs) -> Iterator[dict[str, Any]]:
+    """Yield one row of `pact_effects` for each outcome and unit."""
+    for (name, kind, scope), (without_pact, with_pact) in outcomes.items():
+        difference, low, high = mean_with_confidence_interval(with_pact - without_pact)
+        yield {
+            "outcome": name,
+            "kind": kind,
+            "scope": scope,
+            "without": float(without_pact.mean()),
+            "in_force": float(with_pact.mean()),
+            "difference": float(difference),
+            "ci_low": float(low),
+            "ci_high": float(high),
+            "worlds": len(without_pact),
+        }
+
+
+# --- Alternative terms --------------------------------------------------------------------------------------------
+def find_first_pact_policy(scenario: Scenario) -> tuple[str, FormalPact] | None:
+    """Return the `--set` path of a scenario's first `formal_pact` policy and the policy itself, or None."""
+    for index, policy in enumerate(scenario.policies):
+        if isinstance(policy, FormalPact):
+            return f"policies.{policy.id or index}", policy
+    return None
+
+
+def list_alternative_pact_terms(scenario: Scenario, excluded: str, evidence: Evidence) -> dict[str, tuple[str, ...]]:
+    """Return other terms on which a pact could be offered: the `--set` overrides for each, by description.
+
+    Args:
+        scenario: a scenario that offers a pact.
+        excluded: the code of a country that could be left out, or an empty string.
+        evidence: the scenario's evidence.
+    """
+    pact_policy = find_first_pact_policy(scenario)
+    if pact_policy is None:
+        return {}
+    path, pact = pact_policy
+
+    def set_quorum(quorum: int) -> tuple[str, ...]:
+        lower_minimum = [f"{path}.minimum={quorum}"] if pact.minimum > quorum else []
+        return f"{path}.quorum={quorum}", *lower_minimum
+
+    alternatives: dict[str, tuple[str, ...]] = {}
+    if pact.needed > 2:
+        alternatives["if two are enough"] = set_quorum(2)
+    remaining = [code for code in pact.invited if code != excluded]
+    if 2 <= len(remaining) < len(pact.invited):
+        name = add_article_to_country_name(evidence.countries[excluded].name)
+        invite_remaining = f"{path}.invited=[{', '.join(remaining)}]"
+        alternatives[f"without {name}"] = (invite_remaining, *set_quorum(min(pact.needed, len(remaining))))
+    if pact.duty != "article 5":
+        alternatives["if members do what they deem necessary, as in NATO"] = (f"{path}.duty=article 5",)
+    if pact.duty != "consult":
+        alternatives["if members only consult each other"] = (f"{path}.duty=consult",)
+    if pact.led and not pact.replaces:
+        replace_treaties = f"{path}.replaces=treaties"
+        alternatives["if it replaces the treaties"] = (replace_treaties,)
+        if pact.needed > 2:
+            alternatives["if it replaces the treaties and two are enough"] = (replace_treaties, *set_quorum(2))
+    return alternatives
+
+
+def make_alternative_pact_scenarios(scenario: Scenario, excluded: str, evidence: Evidence) -> dict[str, Scenario]:
+    """Return the scenario under each valid entry of `list_alternative_pact_terms`, by description."""
+    resolved = scenario.resolved()
+    alternatives = {}
+    for description, overrides in list_alternative_pact_terms(scenario, excluded, evidence).items():
+        with suppress(InputError):  # for example, the excluded country is one that must sign
+            alternatives[description] = override_resolved_scenario(resolved, overrides, evidence)
+    return alternatives
+
+
+# --- Who signs ----------------------------------------------------------------------------------------------------
+def simulate_pact_responses(
+    factory: ModelFactory, ids: WorldIds, indices: Sequence[int], recorded: RecordedWorlds | None = None
+) -> dict[int, PactInviteeResponses]:
+    """Simulate the responses to the pacts of some scenarios, and return them by scenario index.
+
+    A scenario whose offer begins after the end of the run is left out.
+    """
+    if not indices:
+        return {}
+    by_scenario: dict[int, list[PactInviteeResponses]] = {}
+    for batch_ids in split_into_batches(ids.tolist(), RERUN_BATCH_SIZE):
+        for index, model in zip(indices, factory.build_models(batch_ids, scenario_indices=indices), strict=True):
+            scenario = factory.scenarios[index]
+            tables = None if recorded is None else recorded.find_tables(scenario, batch_ids)
+            response = _simulate_pact_offer(model, _pact_formation_deadline(scenario), tables)
+            model.release()
+            if response is not None:
+                by_scenario.setdefault(index, []).append(response)
+    return {index: PactInviteeResponses.concatenate(responses) for index, responses in by_scenario.items()}
+
+
+def _simulate_pact_offer(
+    model: BatchModel, deadline: float, tables: Mapping[str, YearlyTableArrays] | None
+) -> PactInviteeResponses | None:
+    """Step a model through the first offer of its pact, and follow the pact to the deadline; None without an offer.
+
+    Args:
+        model: a model that has not been stepped yet.
+        deadline: the year before which the pact must enter into force.
+        tables: the results of the same worlds, if they are known. The model then stops after the first offer.
+    """
+    inputs = model.inputs
+    while model.t < inputs.steps and model.signing_terms is None:
+        model.step()
+    if model.signing_terms is None or inputs.pact is None:
+        return None
+    offer_step = model.t - 1
+    has_quorum = model.state.signed.sum(0) >= inputs.pact.quorum
+    signs, is_fixed = find_would_be_signers(model, model.signing_terms, offer_step)
+
+    stop = max(model.t, int(np.searchsorted(inputs.grid.starts, deadline)))
+    rows = np.flatnonzero(inputs.pact.invited[:stop].any((0, 2)))
+    invited = tuple(inputs.evidence.countries[row] for row in rows)
+    if tables is None:
+        formed = model.state.pact
+        while model.t < stop:
+            model.step()
+            formed = formed | model.state.pact
+        joined = model.is_member[rows]
+    else:
+        countries = tables["countries"]
+        formed = np.asarray(tables["theatre"].get_column("pact_in_force")[offer_step:stop, 0].any(0))
+        joined = countries.get_column("member")[stop - 1, [countries.units.index(code) for code in invited]] > 0
+    return PactInviteeResponses(
+        invited=invited,
+        terms=model.signing_terms[:, rows],
+        signs=signs[rows],
+        is_fixed=is_fixed[rows],
+        has_quorum=has_quorum,
+        formed=formed,
+        joined=joined,
+    )
+
+
+def _pact_formation_deadline(scenario: Scenario) -> float:
+    """Return the year before which a pact must enter into force to count as formed; no limit for a late offer."""
+    deadline = scenario.start + FIRST_YEARS
+    is_late = any(isinstance(policy, FormalPact) and policy.span[0] >= deadline for policy in scenario.policies)
+    return math.inf if is_late else deadline
+
+
+def find_would_be_signers(model: BatchModel, signing_terms: Floats, step: int) -> tuple[Flags, Flags]:
+    """Return which countries would sign in a step regardless of the quorum, and for which a policy decides."""
+    fixed_signature = model.levers.signature[step]
+    is_willing = np.where(fixed_signature < 0, signing_terms.sum(0) > 0, fixed_signature > 0)
+    signs = is_willing & has_required_cosigners(model.inputs.only_if[step], is_willing)
+    return signs, fixed_signature[:, 0] >= 0
+
+
+# --- Effects of a pact in force -----------------------------------------------------------------------------------
+def simulate_with_and_without_pact(
+    factory: ModelFactory, scenarios: Sequence[Scenario], ids: WorldIds, recorded: RecordedWorlds | None = None
+) -> list[OutcomePairs]:
+    """Compare the outcomes with and without the pact, for scenarios that differ only in the pact's terms.
+
+    The first scenario gets all `PACT_EFFECT_OUTCOMES`, and the others at least the `PACT_CHANGE_OUTCOMES`. A world
+    that fails under any of the terms is left out everywhere.
+    """
+    without_pact = tuple(policy for policy in scenarios[0].policies if not isinstance(policy, FormalPact))
+    with_pact = [tuple(map(_put_pact_in_force, scenario.policies)) for scenario in scenarios]
+
+    # Several sets of terms are the same once the pact is in force. Each is simulated once.
+    distinct = []
+    for policies in with_pact:
+        if policies not in distinct:
+            distinct.append(policies)
+    measured = []
+    for policies in (without_pact, *distinct):
+        names = PACT_EFFECT_OUTCOMES if policies in (without_pact, with_pact[0]) else PACT_CHANGE_OUTCOMES
+        variant = scenarios[0].model_copy(update={"policies": policies})
+        measured.append(_measure_variant(factory, variant, names, ids, recorded))
+
+    finished = reduce(np.intersect1d, [variant_outcomes.replicates for variant_outcomes in measured])
+    if not len(finished):
+        return [{}] * len(scenarios)
+    before, *after = (variant_outcomes.select_worlds(finished) for variant_outcomes in measured)
+    pairs = [{key: (before[key], values) for key, values in in_force.items()} for in_force in after]
+    return [pairs[distinct.index(policies)] for policies in with_pact]
+
+
+def _put_pact_in_force(policy: Policy) -> Policy:
+    """Put a pact in force. With all invited countries as members, its quorum and `replaces` have no effect."""
+    if not isinstance(policy, FormalPact):
+        return policy
+    return policy.model_copy(update={"in_force": True, "quorum": None, "replaces": None})
+
+
+class _MeasuredOutcomes(NamedTuple):
+    """The ids of the worlds that finished under a scenario, and their outcomes; all of shape (worlds,)."""
+
+    replicates: WorldIds
+    values: Mapping[OutcomeKey, Floats]
+
+    def select_worlds(self, ids: WorldIds) -> dict[OutcomeKey, Floats]:
+        """Return the outcomes of some of the worlds."""
+        selected = np.isin(self.replicates, ids)
+        return {key: values[selected] for key, values in self.values.items()}
+
+
+def _measure_variant(
+    factory: ModelFactory, scenario: Scenario, names: Sequence[str], ids: WorldIds, recorded: RecordedWorlds | None
+) -> _MeasuredOutcomes:
+    """Measure some outcomes under a scenario. Worlds are simulated unless the study has recorded them."""
+    catalogue = build_outcome_catalogue(factory.evidence.postures)
+    outcomes = [catalogue[name] for name in names]
+    rerun_factory = make_factory_for_same_worlds(factory, [scenario], columns=RecordedColumns.for_outcomes(outcomes))
+
+    finished: list[int] = []
+    by_batch: dict[OutcomeKey, list[Floats]] = {}
+    for batch_ids in split_into_batches(ids.tolist(), RERUN_BATCH_SIZE):
+        tables = None if recorded is None else recorded.find_tables(rerun_factory.scenarios[0], batch_ids)
+        if tables is None:
+            batch, _ = simulate_world_batch(rerun_factory, batch_ids)
+            tables = get_result_tables_of_scenario(rerun_factory, batch, 0)
+            finished += batch.replicates.tolist()
+        else:
+            finished += batch_ids.tolist()
+        for key, values in _iter_outcome_values(outcomes, tables):
+            by_batch.setdefault(key, []).append(values)
+    merged = {key: np.concatenate(batches) for key, batches in by_batch.items()}
+    return _MeasuredOutcomes(np.array(finished, np.int64), merged)
+
+
+def _iter_outcome_values(
+    outcomes: Sequence[Outcome], tables: Mapping[str, YearlyTableArrays]
+) -> Iterator[tuple[OutcomeKey, Floats]]:
+    """Yield the values of some outcomes in every world, in total and for each unit."""
+    for outcome in outcomes:
+        table = tables[outcome.table]
+        values = measure_outcome(outcome, table)
+        yield (outcome.name, ALL, ALL), values.total
+        if kind := UNIT_COLUMNS[outcome.table]:
+            for unit, unit_values in zip(table.units, values.by_unit, strict=True):
+                yield (outcome.name, kind, unit), unit_values

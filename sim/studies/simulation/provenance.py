@@ -1,0 +1,173 @@
+"""Describe the evidence and plugin files behind a study, for its manifest."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from pathlib import Path
+
+from sim.common.parsing.files import display_path
+from sim.common.schema.manifest import Manifest, ManifestPluginEntry
+from sim.common.schema.metadata import (
+    BaseYearTieDepthMetadata,
+    CountryMetadata,
+    GreatPowerMetadata,
+    MapLocation,
+    PostureMetadata,
+    StudyReferenceData,
+)
+from sim.common.schema.outcome_catalogue import get_custom_outcomes
+from sim.common.schema.outcomes import outcome_definition_to_dict
+from sim.common.schema.tables import CONQUERED
+from sim.common.utils.file_reads import hash_text_file_or_empty
+from sim.errors import InputError, InputProblem, SourceLocation
+from sim.evidence.loader import Evidence
+from sim.evidence.records import CountryRecord, GreatPowerRecord, country_pair_key
+from sim.model.inputs import list_country_parameter_names
+from sim.policy.plugins import get_loaded_plugins
+from sim.scenario.models import Scenario
+
+MAX_DISTANCE_KM = 20_000.0
+"""Half the Earth's circumference. Used as the distance to the hub when it has no garrison anywhere."""
+
+MIN_GARRISON_TROOPS = 1.0
+"""Smallest number of troops, in thousands, that counts as a garrison."""
+
+
+def list_plugin_dependencies(scenarios: Iterable[Scenario]) -> tuple[ManifestPluginEntry, ...]:
+    """List the plugin files that a study depends on, followed by the data files that those plugins read.
+
+    A study depends on a plugin if the plugin defines an outcome, or a policy type that one of the scenarios uses.
+    Records of data files have no `types`.
+    """
+    used_names = set(get_custom_outcomes())
+    for scenario in scenarios:
+        used_names.update(policy.type for policy in scenario.policies)
+    plugins = [plugin for plugin in get_loaded_plugins() if not used_names.isdisjoint(plugin.types)]
+    records = [
+        ManifestPluginEntry(file=plugin.file, sha256=plugin.fingerprint, types=plugin.types) for plugin in plugins
+    ]
+
+    data_files = [path for plugin in plugins for path in sorted(plugin.data_files)]
+    for path in dict.fromkeys(data_files):
+        digest = hash_text_file_or_empty(path)
+        if digest:
+            records.append(ManifestPluginEntry(file=display_path(path), sha256=digest, types=()))
+    return tuple(records)
+
+
+def list_changed_plugin_warnings(manifest: Manifest, path: Path) -> list[str]:
+    """Return a warning for each plugin or data file that has changed since a study was run.
+
+    Args:
+        manifest: The study's manifest.
+        path: Location of the manifest, for error messages.
+
+    Raises:
+        InputError: A required plugin is not loaded. Plugins are code, so only the user may decide to load them.
+    """
+    plugin_by_type = {name: plugin for plugin in get_loaded_plugins() for name in plugin.types}
+    problems = []
+    warnings = []
+    for record in manifest.levers:
+        missing = [name for name in record.types if name not in plugin_by_type]
+        if missing:
+            message = f"the study used '{record.file}', which defines {', '.join(missing)}; add --levers {record.file}"
+            problems.append(InputProblem(SourceLocation(str(path)), "levers", message))
+            continue
+        if record.types:
+            plugin = plugin_by_type[record.types[0]]
+            # Older studies stored the hash of the file alone instead of the fingerprint.
+            unchanged = record.sha256 in (plugin.fingerprint, plugin.sha256)
+        else:
+            unchanged = record.sha256 == hash_text_file_or_empty(Path(record.file))
+        if not unchanged:
+            warnings.append(f"'{record.file}' has changed since the study was created; its tables may differ")
+    if problems:
+        raise InputError(problems)
+    return warnings
+
+
+def extract_evidence_for_analysis(evidence: Evidence, include: Sequence[str]) -> StudyReferenceData:
+    """Extract the parts of the evidence that are needed to analyse and plot a study without the evidence files.
+
+    Args:
+        evidence: The evidence that the study uses.
+        include: Codes of the simulated countries. If empty, all countries of the evidence are used.
+    """
+    countries = {code: evidence.countries[code] for code in include or evidence.countries}
+    flashpoints = {
+        key: MapLocation(name=flashpoint.name, latitude=flashpoint.latitude.value, longitude=flashpoint.longitude.value)
+        for key, flashpoint in evidence.flashpoints.items()
+    }
+    ties = tuple(
+        BaseYearTieDepthMetadata(pair=pair, value=tie.value)
+        for pair, tie in sorted(evidence.dyads.tie.items())
+        if set(pair) <= set(countries)
+    )
+    return StudyReferenceData(
+        hub=_extract_great_power_metadata(evidence.hub),
+        challenger=_extract_great_power_metadata(evidence.challenger),
+        postures=_extract_posture_metadata(evidence),
+        countries={code: _extract_country_metadata(evidence, country) for code, country in countries.items()},
+        flashpoints=flashpoints,
+        ties=ties,
+        exact=all(_has_only_fixed_parameters(evidence, country) for country in countries.values()),
+        outcomes=tuple(outcome_definition_to_dict(outcome) for outcome in get_custom_outcomes().values()),
+    )
+
+
+def distance_to_hub_garrison(evidence: Evidence, country: CountryRecord) -> float:
+    """Return the distance in km from a country to the hub's nearest garrison, or 0 if it hosts one."""
+    distances = []
+    for host in evidence.countries.values():
+        if host.parameters["hub_troops"].value < MIN_GARRISON_TROOPS:
+            continue
+        if host is country:
+            distances.append(0.0)
+        else:
+            distances.append(evidence.dyads.distance_km[country_pair_key(country.iso3, host.iso3)].value)
+    return min(distances, default=MAX_DISTANCE_KM)
+
+
+def _extract_great_power_metadata(power: GreatPowerRecord) -> GreatPowerMetadata:
+    """Extract the name and location of a great power."""
+    return GreatPowerMetadata(
+        code=power.iso3, name=power.name, latitude=power.latitude.value, longitude=power.longitude.value
+    )
+
+
+def _extract_posture_metadata(evidence: Evidence) -> tuple[PostureMetadata, ...]:
+    """List the postures from the challenger's side to the hub's, preceded by the state of being conquered."""
+    conquered = PostureMetadata(name=CONQUERED, side=-1, meaning="conquered by the challenger")
+    postures = [
+        PostureMetadata(
+            name=posture.name,
+            side=posture.attributes["side"].value,
+            treaty=posture.needs in ("treaty", "pact"),
+            meaning=posture.meaning,
+        )
+        for posture in evidence.postures.values()
+    ]
+    return (conquered, *postures)
+
+
+def _extract_country_metadata(evidence: Evidence, country: CountryRecord) -> CountryMetadata:
+    """Extract the values of a country that maps and naive baselines use."""
+    return CountryMetadata(
+        name=country.name,
+        latitude=country.latitude.value,
+        longitude=country.longitude.value,
+        distance_challenger=country.parameters["distance_challenger"].value,
+        distance_hub=distance_to_hub_garrison(evidence, country),
+        export_share_challenger=country.parameters["export_share_challenger"].value,
+        export_share_hub=country.parameters["export_share_hub"].value,
+        posture=country.posture.value,
+        treaty=country.treaty.value,
+        gdp=country.parameters["gdp"].value,
+    )
+
+
+def _has_only_fixed_parameters(evidence: Evidence, country: CountryRecord) -> bool:
+    """Return whether every model parameter of a country is a single value instead of a range."""
+    parameters = [country.parameters[name] for name in list_country_parameter_names(evidence)]
+    return all(parameter.low == parameter.high for parameter in parameters)

@@ -1,0 +1,146 @@
+"""Convert the arrays of a run into the Arrow tables that a study stores.
+
+PyArrow is imported inside the functions, because it is slow to load and the first results are printed without it.
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Mapping, Sequence
+from typing import TYPE_CHECKING, Any
+
+import numpy as np
+from numpy.typing import NDArray
+
+from sim.agents.custom_rules import get_custom_rule_columns
+from sim.common.schema.columns import ColumnSpec
+from sim.common.schema.outcomes import ALL, DISPUTED_PARAMETERS, UNIT_COLUMNS
+from sim.common.schema.tables import RUN_TABLES, list_custom_country_columns
+from sim.model.inputs import get_category_labels
+from sim.model.recorder import recorded_columns
+from sim.policy.levers import TimeGrid
+from sim.studies.simulation.factory import ModelFactory, WorldIds
+from sim.studies.simulation.output import AccumulatedRunResults, BatchResult, Floats, WorldFailure
+
+if TYPE_CHECKING:
+    import pyarrow as pa
+
+
+def build_yearly_tables(factory: ModelFactory, batch: BatchResult) -> dict[str, pa.Table]:
+    """Build the tables `countries`, `theatre` and `flashpoints`."""
+    theatre = [values[:, :, None] for values in batch.theatre]  # the region is the table's only unit
+    return {
+        "countries": _build_yearly_table(factory, batch.replicates, "countries", batch.countries),
+        "theatre": _build_yearly_table(factory, batch.replicates, "theatre", theatre),
+        "flashpoints": _build_yearly_table(factory, batch.replicates, "flashpoints", batch.flashpoints),
+    }
+
+
+def build_draws_and_failures_tables(factory: ModelFactory, output: AccumulatedRunResults) -> dict[str, pa.Table]:
+    """Build the tables `draws` and `failures`, which also cover the worlds that are not kept."""
+    return {"draws": build_parameter_draws_table(factory, output), "failures": _build_failures_table(output.failures)}
+
+
+def build_parameter_draws_table(factory: ModelFactory, output: AccumulatedRunResults) -> pa.Table:
+    """Build the `draws` table: every uncertain parameter of the kept worlds, and the disputed ones of the rest."""
+    import pyarrow as pa
+
+    ids = np.concatenate([np.empty(0, np.int64), *output.replicates])
+    uncertain = set(factory.uncertain_parameters)
+    kept = _tabulate_parameter_draws(factory, ids[: output.n_kept], sorted(uncertain))
+    rest = _tabulate_parameter_draws(factory, ids[output.n_kept :], sorted(uncertain.intersection(DISPUTED_PARAMETERS)))
+    return pa.concat_tables([kept, rest]).unify_dictionaries()
+
+
+def _tabulate_parameter_draws(factory: ModelFactory, ids: WorldIds, names: Sequence[str]) -> pa.Table:
+    """Build a table with one row per world and parameter."""
+    import pyarrow as pa
+
+    name_codes = np.tile(np.arange(len(names)), len(ids))
+    columns = {
+        "replicate": np.repeat(ids.astype(np.int32), len(names)),
+        "parameter": _build_categorical_column(name_codes, names),
+        "value": factory.draw_parameters(ids, names).reshape(-1),
+    }
+    return pa.table(columns)
+
+
+def _build_failures_table(failures: Sequence[WorldFailure]) -> pa.Table:
+    """Build a table with one row per failed world and scenario."""
+    import pyarrow as pa
+
+    columns = {
+        "scenario": pa.array([failure.scenario for failure in failures], pa.string()),
+        "replicate": pa.array([failure.replicate for failure in failures], pa.int32()),
+        "error": pa.array([failure.error for failure in failures], pa.string()),
+        "traceback": pa.array([failure.traceback for failure in failures], pa.string()),
+    }
+    return pa.table(columns)
+
+
+def _build_yearly_table(factory: ModelFactory, ids: WorldIds, name: str, arrays: Sequence[Floats]) -> pa.Table:
+    """Build a table with one row per scenario, world, time step and unit.
+
+    Args:
+        factory: The factory that built the models.
+        ids: World ids, shape (worlds,).
+        name: `countries`, `theatre` or `flashpoints`.
+        arrays: The recorded values of each scenario, shape (worlds, steps, units, columns).
+    """
+    import pyarrow as pa
+
+    columns = [RUN_TABLES[name].column(column) for column in recorded_columns(name)]
+    if name == "countries":
+        columns += list_custom_country_columns({"agent": {"records": get_custom_rule_columns(factory.agent)}})
+    grid = factory.scenario_arrays[0].grid
+    categories = get_category_labels(grid)
+    scenario_names = [scenario.name for scenario in factory.scenarios]
+    unit_names = {"countries": grid.countries, "flashpoints": grid.flashpoints, "theatre": (ALL,)}[name]
+
+    # Rows are stored in alphabetical order of scenarios and units. Building them in that order saves sorting them.
+    scenario_order = np.argsort(np.array(scenario_names))
+    unit_order = np.argsort(np.array(unit_names))
+    unit_positions = slice(None) if (np.diff(unit_order) > 0).all() else np.argsort(unit_order)
+    shape = (len(arrays), *arrays[0].shape[:-1])
+
+    def repeat_for_rows(values: NDArray[Any], axis: int) -> NDArray[Any]:
+        """Return a key column, given its values along one axis of `shape`."""
+        return np.tile(np.repeat(values, math.prod(shape[axis + 1 :])), math.prod(shape[:axis]))
+
+    data: dict[str, object] = {
+        "scenario": _build_categorical_column(repeat_for_rows(scenario_order, 0), scenario_names),
+        "replicate": repeat_for_rows(ids.astype(np.int32), 1),
+        "year": repeat_for_rows(_get_step_start_years(grid), 2),
+    }
+    if unit_column := UNIT_COLUMNS[name]:
+        data[unit_column] = _build_categorical_column(repeat_for_rows(unit_order, 3), unit_names)
+    # A rule's column comes last, so it replaces a built-in column of the same name.
+    for index, column in enumerate(columns):
+        values = np.empty(shape)
+        for position, scenario in enumerate(scenario_order):
+            values[position][:, :, unit_positions] = arrays[scenario][..., index]
+        data[column.name] = _cast_recorded_column(column, values.reshape(-1), categories)
+    return pa.table(data)
+
+
+def _get_step_start_years(grid: TimeGrid) -> NDArray[np.int32] | Floats:
+    """Return the start of each time step, as integers if the step is one year."""
+    return grid.starts.astype(np.int32) if grid.step == 1 else grid.starts
+
+
+def _cast_recorded_column(column: ColumnSpec, values: Floats, categories: Mapping[str, Sequence[str]]) -> object:
+    """Convert recorded floats to the column's type. Text is recorded as an index into `categories`."""
+    if column.kind == "text":
+        return _build_categorical_column(values, categories[column.name])
+    if column.kind == "flag":
+        return values > 0.0
+    if column.kind == "integer":
+        return values.astype(np.int32)
+    return values
+
+
+def _build_categorical_column(codes: NDArray[np.int64] | Floats, labels: Sequence[str]) -> pa.DictionaryArray:
+    """Build a categorical column from indices into `labels`."""
+    import pyarrow as pa
+
+    return pa.DictionaryArray.from_arrays(codes.astype(np.int32), pa.array(list(labels), pa.string()))

@@ -1,0 +1,176 @@
+"""Run simulation jobs in the current process or in a pool of worker processes."""
+
+from __future__ import annotations
+
+from collections import deque
+from collections.abc import Callable, Generator, Mapping, Sequence
+from dataclasses import dataclass
+from pathlib import Path
+from typing import TYPE_CHECKING, Any, Generic, Self, TypeVar
+
+from sim.agents.custom_rules import get_files_read_by_rule, hash_rule, is_importable_by_workers
+from sim.agents.rule_warnings import warn_once_per_rule
+from sim.common.utils.parallel import can_start_processes, count_usable_cores, process_pool
+from sim.evidence.loader import load_evidence
+from sim.policy.plugins import get_loaded_plugins, load_plugins
+from sim.scenario.loader import scenario_from_resolved_dict
+from sim.studies.simulation.factory import ModelFactory, UnvectorisedRuleFallback
+
+if TYPE_CHECKING:
+    from concurrent.futures import Future
+
+    from sim.agents.country import Country
+
+MIN_PARALLEL_WORLDS = 6000
+"""Smaller runs finish in less time than it takes to start worker processes."""
+
+QUEUED_JOBS_PER_WORKER = 4
+"""Jobs submitted in advance. This keeps workers busy while results are written, without piling them up in memory."""
+
+Job = TypeVar("Job")
+JobResult = TypeVar("JobResult")
+
+
+def map_jobs_across_workers(
+    factory: ModelFactory,
+    function: Callable[[ModelFactory, Job], JobResult],
+    jobs: Sequence[Job],
+    n_worlds: int,
+    workers: int | None = None,
+) -> Generator[JobResult, None, None]:
+    """Yield `function(factory, job)` for each job in order, using worker processes if that is faster.
+
+    Args:
+        factory: Builds the models. Each worker rebuilds its own copy.
+        function: A module-level function, so that it can be pickled.
+        jobs: The second argument of each call.
+        n_worlds: Total number of worlds that the jobs simulate, summed over scenarios.
+        workers: Number of processes. By default, large runs use one per core.
+    """
+    n_workers = workers or count_usable_cores()
+    is_quick = workers is None and n_worlds < MIN_PARALLEL_WORLDS and factory.agent is None
+    worth_parallelising = n_workers != 1 and len(jobs) != 1 and not is_quick
+    if worth_parallelising and is_importable_by_workers(factory.agent) and can_start_processes():
+        yield from _map_jobs_in_pool(factory, function, jobs, min(n_workers, len(jobs)))
+    else:
+        for job in jobs:
+            yield function(factory, job)
+
+
+def _map_jobs_in_pool(
+    factory: ModelFactory, function: Callable[[ModelFactory, Job], JobResult], jobs: Sequence[Job], n_workers: int
+) -> Generator[JobResult, None, None]:
+    """Yield the result of each job in order, computed in a process pool."""
+    rule = factory.agent
+    unsubmitted = deque(jobs)
+    n_done = 0
+    setup = _WorkerSetup.from_factory(factory)
+    # A user's rule or plugin may hold open files or use libraries that do not survive a fork.
+    has_user_code = rule is not None or bool(setup.plugin_files)
+    with process_pool(n_workers, _initialize_worker, setup, may_fork=not has_user_code) as pool:
+        futures: deque[Future[_WorkerJobResult[JobResult] | None]] = deque()
+        while unsubmitted and len(futures) < QUEUED_JOBS_PER_WORKER * n_workers:
+            futures.append(pool.submit(_run_job_in_worker, function, unsubmitted.popleft()))
+
+        while futures:
+            reply = futures.popleft().result()
+            if reply is None:
+                break
+            factory.fallbacks.update(reply.fallbacks)
+            if rule is not None:
+                get_files_read_by_rule(rule).update(reply.files_read)
+            if unsubmitted:
+                futures.append(pool.submit(_run_job_in_worker, function, unsubmitted.popleft()))
+            n_done += 1
+            yield reply.result
+
+    # Jobs remain only if the workers imported a different version of the user's rule.
+    remaining = jobs[n_done:]
+    if remaining and rule is not None:
+        warn_once_per_rule(
+            rule, f"{rule.__name__} reads values that were changed after its import, so it runs on one core"
+        )
+    for job in remaining:
+        yield function(factory, job)
+
+
+@dataclass(frozen=True)
+class _WorkerSetup:
+    """Picklable data from which a worker rebuilds the model factory.
+
+    Attributes:
+        evidence_root: Folder of the evidence.
+        evidence_year: Edition of the evidence, or None for the current one.
+        plugin_files: Files that define the user's policy types and outcomes.
+        scenarios: Resolved scenarios as plain data, because the user's policy classes cannot be pickled.
+        rule: The user's `Country` subclass, if any.
+        rule_hash: Hash of that rule in the main process.
+    """
+
+    evidence_root: Path
+    evidence_year: int | None
+    plugin_files: Sequence[str]
+    scenarios: Sequence[Mapping[str, Any]]
+    rule: type[Country] | None
+    rule_hash: str | None
+
+    @classmethod
+    def from_factory(cls, factory: ModelFactory) -> Self:
+        """Describe a factory of the main process."""
+        return cls(
+            evidence_root=factory.evidence.root,
+            evidence_year=factory.evidence.year,
+            plugin_files=[plugin.file for plugin in get_loaded_plugins()],
+            scenarios=[scenario.resolved() for scenario in factory.scenarios],
+            rule=factory.agent,
+            rule_hash=None if factory.agent is None else hash_rule(factory.agent),
+        )
+
+
+@dataclass(frozen=True)
+class _WorkerJobResult(Generic[JobResult]):
+    """A job's result, and what the worker learned about the user's rule while running it.
+
+    Attributes:
+        result: The return value of the job.
+        fallbacks: The slower evaluation methods that the rule needed.
+        files_read: The data files that the rule opened.
+    """
+
+    result: JobResult
+    fallbacks: set[UnvectorisedRuleFallback]
+    files_read: set[Path]
+
+
+# State of a worker process, set once by `_initialize_worker`.
+_worker_factory: ModelFactory | None = None
+_rule_differs = False
+
+
+def _initialize_worker(setup: _WorkerSetup) -> None:
+    """Rebuild the model factory in a new worker process."""
+    global _worker_factory, _rule_differs
+    _rule_differs = setup.rule is not None and hash_rule(setup.rule) != setup.rule_hash
+    load_plugins(setup.plugin_files)
+    evidence = load_evidence(setup.evidence_root, setup.evidence_year)
+    scenarios = tuple(scenario_from_resolved_dict(resolved, evidence) for resolved in setup.scenarios)
+    _worker_factory = ModelFactory(evidence, scenarios, setup.rule)
+
+
+def _run_job_in_worker(
+    function: Callable[[ModelFactory, Job], JobResult], job: Job
+) -> _WorkerJobResult[JobResult] | None:
+    """Run one job in a worker process.
+
+    Returns:
+        The reply, or None if the worker's copy of the rule differs from the main process's. That happens when the user
+        changes a value that the rule reads after importing it.
+    """
+    if _rule_differs:
+        return None
+    factory = _worker_factory
+    if factory is None:
+        raise RuntimeError("the worker process was not initialised")
+    result = function(factory, job)
+    files_read = set() if factory.agent is None else get_files_read_by_rule(factory.agent)
+    return _WorkerJobResult(result, factory.fallbacks, files_read)

@@ -1,0 +1,193 @@
+"""Store the finished units of a running sweep, so that it can be resumed after an interruption."""
+
+from __future__ import annotations
+
+import json
+import os
+from collections.abc import Iterator
+from contextlib import contextmanager, suppress
+from dataclasses import dataclass
+from io import BytesIO
+from pathlib import Path
+
+import numpy as np
+import pyarrow as pa
+import pyarrow.parquet as pq
+from numpy.typing import NDArray
+from pydantic import ValidationError
+
+from sim.common.parsing.files import display_path
+from sim.common.schema import migrations
+from sim.common.storage.layout import (
+    CHECKPOINT_PART_NAME,
+    CHECKPOINT_PARTS_FOLDER,
+    CHECKPOINT_POINTS_FILE,
+    MANIFEST_FILE,
+    UNFINISHED_FILE,
+)
+from sim.common.storage.output_files import describe_os_error, write_atomically
+from sim.common.storage.studies import describe_how_to_resume
+from sim.errors import InputError, InputProblem, RunFailed, SourceLocation
+from sim.studies.sweeps.design import SweepDesignPoints
+from sim.studies.sweeps.plan import PreparedSweep, SweepPlan
+
+ERROR_COLUMN = "error"
+"""Column of a unit's table that holds the error message of each failed world."""
+
+ErrorMessages = NDArray[np.object_]
+"""An error message for each world; None where the world finished."""
+
+
+@dataclass(frozen=True)
+class SweepCheckpoint:
+    """The folder of an unfinished sweep: its plan, its points, and one Parquet file for each finished unit."""
+
+    folder: Path
+    plan: SweepPlan
+
+    @classmethod
+    def create(cls, root: Path, sweep: PreparedSweep) -> SweepCheckpoint:
+        """Create the folder of a sweep under `root`, and write its plan and points."""
+        plan = sweep.plan
+        checkpoint = cls(root / plan.study, plan)
+        plan_fields = plan.model_dump(mode="json", exclude_unset=True)
+        content = {migrations.FORMAT_VERSION_KEY: migrations.FORMAT_VERSION, **plan_fields}
+        with checkpoint._report_write_errors("the study could not be set up"):
+            checkpoint._units_folder.mkdir(parents=True, exist_ok=True)
+            pq.write_table(sweep.points.to_table(plan.dimensions), checkpoint.folder / CHECKPOINT_POINTS_FILE)
+            with suppress(ValueError):  # the sweep has no file, or its file is on another drive
+                content["file"] = os.path.relpath(plan.file, checkpoint.folder)
+            # The plan is written last, because its presence marks the folder as a checkpoint.
+            text = json.dumps(content, indent=2, ensure_ascii=False)
+            write_atomically(checkpoint.folder / UNFINISHED_FILE, text.encode())
+        return checkpoint
+
+    @classmethod
+    def open(cls, folder: Path) -> SweepCheckpoint:
+        """Open the checkpoint in a folder, or raise an `InputError` if there is none or it is unreadable."""
+        path = folder / UNFINISHED_FILE
+        try:
+            content = dict(migrations.read_and_migrate_study_json(path))
+            content.pop(migrations.FORMAT_VERSION_KEY, None)
+            plan = SweepPlan.model_validate(content)
+        except FileNotFoundError:
+            if (folder / MANIFEST_FILE).is_file():
+                raise _build_file_error(folder, "is finished, so there is nothing to resume") from None
+            raise _build_file_error(folder, "is not an unfinished sweep") from None
+        except OSError as error:
+            raise _build_file_error(path, f"cannot be read: {error.strerror}") from None
+        except ValidationError as error:
+            detail = error.errors()[0]
+            entry = ".".join(map(str, detail["loc"]))
+            raise _build_file_error(path, f"cannot be read by this version: {detail['msg']}", entry) from None
+        sweep_file = os.path.normpath(folder.absolute() / plan.file) if plan.file else ""
+        return cls(folder, plan.model_copy(update={"file": sweep_file}))
+
+    @property
+    def resume_hint(self) -> str:
+        """Instructions for resuming the sweep, for use in messages."""
+        return describe_how_to_resume(Path(display_path(self.folder)))
+
+    def read_points(self) -> SweepDesignPoints:
+        """Read the design's points and check that they match the plan."""
+        path = self.folder / CHECKPOINT_POINTS_FILE
+        try:
+            points = SweepDesignPoints.from_table(pq.read_table(path), self.plan.dimensions)
+        except (OSError, KeyError, pa.ArrowException):
+            raise _build_file_error(path, "the points cannot be read") from None
+        if points.digest != self.plan.digest:
+            raise _build_file_error(path, "does not match the plan")
+        return points
+
+    def find_finished_units(self) -> set[int]:
+        """Return the indices of the finished units, and delete those that are damaged or of another plan."""
+        units = set()
+        for path in sorted(self._units_folder.iterdir()):
+            if not CHECKPOINT_PART_NAME.fullmatch(path.name):
+                continue  # a file of the user's
+            if path.stem.isdigit() and self._is_valid_unit(int(path.stem)):
+                units.add(int(path.stem))
+            else:
+                path.unlink(missing_ok=True)
+        return units
+
+    def write_unit(self, unit: int, content: bytes) -> None:
+        """Write the Parquet file of a finished unit."""
+        with self._report_write_errors(f"the results of unit {unit + 1:,} of {self.plan.units:,} could not be written"):
+            write_atomically(self._get_unit_path(unit), content)
+
+    def read_unit(self, unit: int) -> pa.Table:
+        """Read the table of a finished unit, or raise `RunFailed` if it is damaged."""
+        try:
+            return self._read_parquet(unit)
+        except (OSError, pa.ArrowException) as error:
+            reason = str(error).splitlines()[0]
+            message = f"the results of unit {unit + 1:,} cannot be read ({reason}); {self.resume_hint}"
+            raise RunFailed(f"{display_path(self.folder)}: {message}") from None
+
+    def read_worlds(self) -> pa.Table:
+        """Combine the finished units into a table with the columns of a finished study's `worlds` table."""
+        scenario_names = np.array(self.plan.scenario_order, object)
+        tables = []
+        for unit in sorted(int(path.stem) for path in self._units_folder.glob("[0-9]*.parquet")):
+            if self._read_metadata(unit).get(b"unit") != str(unit).encode():
+                continue
+            scenario, point, replicate = self.plan.locate_worlds(unit)
+            columns = {"scenario": scenario_names[scenario], "point": point, "replicate": replicate}
+            outcomes = self.read_unit(unit).drop_columns([ERROR_COLUMN])
+            columns.update(zip(outcomes.column_names, outcomes.columns, strict=True))
+            tables.append(pa.table(columns))
+        if not tables:
+            raise _build_file_error(self.folder, f"none of its runs has finished; {self.resume_hint}")
+        return pa.concat_tables(tables)
+
+    @property
+    def _units_folder(self) -> Path:
+        return self.folder / CHECKPOINT_PARTS_FOLDER
+
+    def _get_unit_path(self, unit: int) -> Path:
+        return self._units_folder / f"{unit:06}.parquet"
+
+    def _read_parquet(self, unit: int) -> pa.Table:
+        file = pq.ParquetFile(BytesIO(self._get_unit_path(unit).read_bytes()), page_checksum_verification=True)
+        # An Arrow thread that still held the buffer at interpreter exit would abort the process.
+        return file.read(use_threads=False)
+
+    def _read_metadata(self, unit: int) -> dict[bytes, bytes]:
+        """Return the metadata of a unit's file; empty if the file is damaged."""
+        try:
+            return self._read_parquet(unit).schema.metadata or {}
+        except (OSError, pa.ArrowException):
+            return {}
+
+    def _is_valid_unit(self, unit: int) -> bool:
+        """Return whether a unit's file is intact and belongs to this plan."""
+        expected = {b"unit": str(unit).encode(), b"plan": self.plan.fingerprint.encode()}
+        if unit >= self.plan.units or self._read_metadata(unit) != expected:
+            return False
+        # The fingerprint does not cover the size of the units.
+        return bool(pq.read_metadata(self._get_unit_path(unit)).num_rows == self.plan.count_worlds([unit]))
+
+    @contextmanager
+    def _report_write_errors(self, failure: str) -> Iterator[None]:
+        """Convert an `OSError` to `RunFailed`, with instructions for resuming if that is possible."""
+        try:
+            yield
+        except OSError as error:
+            message = f"{display_path(self.folder)}: {failure}: {describe_os_error(error).lower()}"
+            if (self.folder / UNFINISHED_FILE).is_file():
+                message += f"; completed work units are saved: free some space, then {self.resume_hint}"
+            raise RunFailed(message) from error
+
+
+def find_unfinished_sweeps(root: Path) -> list[SweepCheckpoint]:
+    """Return the checkpoints in a results folder, skipping unreadable ones."""
+    checkpoints = []
+    for path in sorted(root.glob(f"*/{UNFINISHED_FILE}")):
+        with suppress(InputError):
+            checkpoints.append(SweepCheckpoint.open(path.parent))
+    return checkpoints
+
+
+def _build_file_error(path: Path, message: str, entry: str = "") -> InputError:
+    return InputError([InputProblem(SourceLocation(display_path(path)), entry, message)])

@@ -1,0 +1,77 @@
+"""The values over which a parameter is varied if `--vary` names only its path."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from typing import Any
+
+from sim.evidence.records import ALL_COUNTRIES, ALLIES, SourcedParameter
+from sim.policy.base import Policy, find_policy_index
+from sim.policy.builtin import registry
+from sim.scenario.effective import EffectiveValues
+from sim.scenario.lookup import find_evidence_value
+from sim.scenario.models import Scenario
+from sim.scenario.short_paths import build_implied_policy
+from sim.studies.sweeps.vary import ValueRange
+
+YEAR_FIELDS = ("start", "end")
+
+_USUAL_POLICY_RANGES = {("tariff", "rate"): ValueRange(0, 50), ("tariff", "change"): ValueRange(0, 50)}
+"""Ranges by policy type and field, where the allowed range is far wider than anything under discussion."""
+
+
+def find_allowed_field_range(field: str, schema: Mapping[str, Any], scenario: Scenario) -> ValueRange | None:
+    """Return the range that the JSON schema of a policy's field allows, or the horizon for a year. None if open."""
+    if field in YEAR_FIELDS:
+        return ValueRange(float(scenario.start), float(scenario.end))
+    if "minimum" in schema and "maximum" in schema:
+        return ValueRange(float(schema["minimum"]), float(schema["maximum"]))
+    return None
+
+
+def find_default_values(path: str, scenario: Scenario) -> ValueRange | list[Any] | None:
+    """Return the range or the choices over which a sweep varies a path in a scenario, or None if there are none."""
+    paths: list[tuple[str, ...]]
+    match path.split("."):
+        case ["policies", name, field]:
+            return _find_policy_field_values(name, field, scenario)
+        case ["countries", code, name] if code == ALL_COUNTRIES:
+            paths = [("countries", country, name) for country in scenario.include]
+        case ["countries", code, name] if code == ALLIES:
+            paths = [("countries", country, name) for country in EffectiveValues(scenario).list_allies()]
+        case parts:
+            paths = [tuple(parts)]
+    return _span_evidence_ranges(paths, scenario)
+
+
+def _span_evidence_ranges(paths: Sequence[Sequence[str]], scenario: Scenario) -> ValueRange | None:
+    """Return the range that covers the uncertainty ranges of some parameters in the evidence."""
+    records = [find_evidence_value(path, scenario.evidence) for path in paths]
+    parameters = [record for record in records if isinstance(record, SourcedParameter)]
+    low = min((parameter.low for parameter in parameters), default=0.0)
+    high = max((parameter.high for parameter in parameters), default=0.0)
+    return ValueRange(low, high) if low < high else None
+
+
+def _find_policy_field_values(name: str, field: str, scenario: Scenario) -> ValueRange | list[Any] | None:
+    """Return the range of a numeric field, or both values of a switch. `name` is a policy's id, index or type."""
+    policies = scenario.policies
+    index = find_policy_index(name, [policy.id for policy in policies], [policy.type for policy in policies])
+    policy_type = (build_implied_policy(name) or {}).get("type", "") if index is None else policies[index].type
+    policy_class: type[Policy] | None = registry().get(policy_type)
+    if policy_class is None or field not in policy_class.model_fields:
+        return None
+    if usual_range := _USUAL_POLICY_RANGES.get((policy_type, field)):
+        return usual_range
+
+    schema = policy_class.model_json_schema()["properties"][field]
+    for variant in schema.get("anyOf", [schema]):
+        if variant.get("type") == "boolean":
+            return [False, True]
+        if allowed := find_allowed_field_range(field, variant, scenario):
+            if index is not None and schema.get("unit") == "countries":
+                # A number of members cannot exceed the number of invited countries.
+                n_invited = len(getattr(policies[index], "invited", scenario.include))
+                return ValueRange(allowed.low, n_invited) if allowed.low < n_invited else None
+            return allowed
+    return None

@@ -1,0 +1,389 @@
+"""Read and validate what a sweep varies: the `levers` and `uncertainties` of its file, and `--vary`."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from functools import cached_property
+from typing import Any, Literal
+
+from sim.common.parsing.scalars import coerce_scalar
+from sim.common.parsing.yaml_tree import YamlNode, yaml_node_from_data
+from sim.errors import InputError, InputProblem, SourceLocation, collect_input_errors, suggest_similar_name
+from sim.evidence.loader import Evidence
+from sim.evidence.records import ALL_COUNTRIES, MeasurementUnit, SourcedParameter
+from sim.evidence.retired import describe_deprecated_parameter, suggest_current_path
+from sim.model.catalog import ParameterCatalog, can_vary_by_world
+from sim.policy.base import path_to_parameter_name
+from sim.scenario.error_messages import validate_yaml_node
+from sim.scenario.file_schema import list_settable_parameters
+from sim.scenario.lookup import get_numeric_scenario_setting
+from sim.scenario.models import DESCRIPTIVE_KEYS, MEMBERSHIP_KEYS, Scenario
+from sim.scenario.overrides import apply_overrides
+from sim.scenario.paths import setting_overwrites_earlier
+from sim.scenario.short_paths import build_implied_policy, expand_path_for_scenarios
+from sim.scenario.unit_warnings import find_likely_unit_mistakes
+from sim.studies.simulation.parameter_table import get_parameter_unit_and_meaning
+from sim.studies.sweeps.default_values import find_default_values
+from sim.studies.sweeps.design import SAMPLE_SIZE_FIELDS, DimensionValue, SweepDimension
+from sim.studies.sweeps.file_schema import EVIDENCE_RANGE, SweepFileSchema, SweepRange
+from sim.studies.sweeps.scenario_builder import ScenarioVariantBuilder
+from sim.studies.sweeps.vary import RANGE_SEPARATOR, VALUES_SYNTAX, ValueRange, VaryArgument
+
+DimensionRole = Literal["lever", "uncertainty"]
+
+SECTION_BY_ROLE: dict[DimensionRole, str] = {"lever": "levers", "uncertainty": "uncertainties"}
+
+FIXED_KEYS = (
+    *DESCRIPTIVE_KEYS,
+    *MEMBERSHIP_KEYS,
+    "extends",
+    "countries_file",
+    "edition",
+    "replicates",
+    "seed",
+    "draws",
+)
+"""Scenario keys that a sweep cannot vary."""
+
+
+@dataclass(frozen=True)
+class _RawSweepDimension:
+    """One entry under `levers` or `uncertainties`, or one argument of `--vary`, before validation."""
+
+    role: DimensionRole
+    path: str
+    node: YamlNode
+    is_argument: bool = False
+
+    def make_problem(self, message: str, suggestion: str | None = None) -> InputProblem:
+        key = "" if self.is_argument else f"{SECTION_BY_ROLE[self.role]}.{self.path}"
+        return InputProblem(self.node.key_location, key, message, suggestion)
+
+    def make_error(self, message: str, suggestion: str | None = None) -> InputError:
+        return InputError([self.make_problem(message, suggestion)])
+
+
+class SweepDimensionReader:
+    """Converts the entries of a sweep file to dimensions, checking them against the base scenarios.
+
+    Attributes:
+        evidence: The evidence of the base scenarios.
+        bases: The base scenarios.
+        design_type: The type of the sweep's design.
+        notes: Warnings collected while reading.
+        sections: The `levers` and `uncertainties` of a sweep file that has the same dimensions without `--vary`.
+    """
+
+    def __init__(self, evidence: Evidence, bases: Sequence[Scenario], design_type: str) -> None:
+        self.evidence = evidence
+        self.bases = bases
+        self.design_type = design_type
+        self._builders = {base.name: ScenarioVariantBuilder(base.resolved(), evidence) for base in bases}
+        self.notes: list[str] = []
+        self.sections: dict[str, dict[str, Any]] = {}
+
+    @cached_property
+    def units(self) -> dict[str, MeasurementUnit]:
+        """The unit and bounds of every parameter that a scenario can set, by path."""
+        return dict(list_settable_parameters(self.evidence))
+
+    @cached_property
+    def parameters(self) -> dict[str, SourcedParameter]:
+        """The parameters in the evidence, by their names in the model."""
+        return dict(ParameterCatalog.from_evidence(self.evidence).parameters)
+
+    def read_dimensions(
+        self, content: SweepFileSchema, tree: YamlNode, arguments: Sequence[VaryArgument], problems: list[InputProblem]
+    ) -> list[SweepDimension]:
+        """Return the valid dimensions, levers first, and append the errors in the others to `problems`."""
+        entries = [
+            _RawSweepDimension(role, expand_path_for_scenarios(key, self.bases), tree.get((section, key)) or tree)
+            for role, section in SECTION_BY_ROLE.items()
+            for key in getattr(content, section)
+        ]
+        for argument in arguments:
+            with collect_input_errors(problems):
+                self._add_or_replace_entry(entries, argument)
+
+        dimensions: dict[str, SweepDimension] = {}
+        for entry in sorted(entries, key=lambda entry: entry.role != "lever"):
+            if retirement := describe_deprecated_parameter(entry.path):
+                self.notes.append(f"{entry.path} {retirement}; it is not varied")
+                continue
+            with collect_input_errors(problems):
+                self._check_path(entry, dimensions)
+                dimensions[entry.path] = self._read_dimension(entry)
+        return list(dimensions.values())
+
+    def _add_or_replace_entry(self, entries: list[_RawSweepDimension], argument: VaryArgument) -> None:
+        """Add an argument of `--vary` as a lever. If the file varies the same setting, take its place and its role."""
+        if self.design_type == "table":
+            argument.reject("does not apply to a design of type table, whose points come from its file")
+        node = yaml_node_from_data(argument.read_values(), argument.location)
+        for index, entry in enumerate(entries):
+            if not entry.is_argument and self._find_overlap(argument.path, [entry.path]):
+                entries[index] = _RawSweepDimension(entry.role, argument.path, node, is_argument=True)
+                return
+        entries.append(_RawSweepDimension("lever", argument.path, node, is_argument=True))
+
+    def check_range(self, dimension: SweepDimension) -> list[str]:
+        """Return an error message for each value or bound of a dimension that its unit does not allow."""
+        unit = self.units[dimension.path]
+        allowed = f"{unit.name} must be between {unit.minimum:,.15g} and {unit.maximum:,.15g}"
+        return [
+            f"{value:g} is out of range, {allowed}"
+            for value in _list_values_or_bounds(dimension)
+            if isinstance(value, int | float) and not unit.minimum <= value <= unit.maximum
+        ]
+
+    def _check_path(self, entry: _RawSweepDimension, earlier: Mapping[str, SweepDimension]) -> None:
+        """Raise an `InputError` if a path is already varied or cannot be varied."""
+        path = entry.path
+        if path in earlier:
+            raise entry.make_error("is varied twice")
+        if other := self._find_overlap(path, earlier):
+            raise entry.make_error(f"is varied twice, also as {other}")
+        section = path.split(".")[0]
+        if section in FIXED_KEYS:
+            raise entry.make_error("applies to the whole sweep and cannot be varied")
+        if section == "parameters" and path not in self.units:
+            raise entry.make_error("is not a coefficient of the model", suggest_similar_name(path, self.units))
+
+    def _find_overlap(self, path: str, others: Iterable[str]) -> str | None:
+        """Return one of the other paths that sets the same entry as `path` in some scenario, or None."""
+        for other in others:
+            for base in self.bases:
+                if setting_overwrites_earlier(path, other, base) or setting_overwrites_earlier(other, path, base):
+                    return other
+        return None
+
+    def _read_dimension(self, entry: _RawSweepDimension) -> SweepDimension:
+        """Convert an entry to a dimension, and decide whether it is set per world or by changing the scenario."""
+        path = entry.path
+        parameter_name = path_to_parameter_name(path) if path in self.units else None
+        parameter = self.parameters.get(parameter_name) if parameter_name else None
+        unit, meaning = self._find_unit_and_meaning(path)
+
+        entry = replace(entry, node=_coerce_numbers(self._expand_shorthand(entry, unit), unit))
+        self.sections.setdefault(SECTION_BY_ROLE[entry.role], {})[path] = entry.node.data
+        distribution = (
+            _read_listed_dimension_values(entry) if entry.node.is_list else self._read_range(entry, parameter)
+        )
+        dimension = SweepDimension(path=path, role=entry.role, unit=unit, meaning=meaning, **distribution)
+
+        if parameter_name is not None and not dimension.is_categorical:
+            is_shared_uncertainty = entry.role == "uncertainty" and _is_for_all_countries(path)
+            if is_shared_uncertainty or can_vary_by_world(parameter_name):
+                dimension = dimension.model_copy(update={"number": parameter_name, "whole": False})
+        self.notes += self._find_unit_warnings(dimension)
+
+        if dimension.recalibrates:
+            return self._complete_recalibrating_dimension(dimension, entry, parameter)
+        return self._complete_scenario_dimension(dimension, entry, parameter)
+
+    def _find_unit_and_meaning(self, path: str) -> tuple[str, str]:
+        """Return the unit and the meaning of a path, including one that adds a policy to the scenarios."""
+        scenarios = [base.resolved() for base in self.bases]
+        if path.startswith("policies.") and (implied := build_implied_policy(path.split(".")[1])):
+            scenarios.append({**scenarios[0], "policies": [implied]})
+        return get_parameter_unit_and_meaning(path, self.evidence, scenarios)
+
+    def _expand_shorthand(self, entry: _RawSweepDimension, unit: str) -> YamlNode:
+        """Rewrite `LOW:HIGH[:STEP]`, or an argument without values, as a list or as the bounds of a sampled range."""
+        node = entry.node
+        values: ValueRange | list[Any]
+        if isinstance(node.value, str) and RANGE_SEPARATOR in node.value:
+            try:
+                values = ValueRange.parse(node.value, unit)
+            except ValueError as error:
+                raise entry.make_error(str(error)) from None
+        elif entry.is_argument and node.data is None:
+            values = self._find_default_values(entry)
+        else:
+            return node
+
+        data: object = values
+        if isinstance(values, ValueRange):
+            numbers = values.list_values(whole=self._takes_only_integers(entry.path, values))
+            is_sampled = self.design_type in SAMPLE_SIZE_FIELDS and values.step is None
+            data = {"low": numbers[0], "high": numbers[-1]} if is_sampled else numbers
+        return replace(yaml_node_from_data(data, node.value_location), key_location=node.key_location)
+
+    def _find_default_values(self, entry: _RawSweepDimension) -> ValueRange | list[Any]:
+        """Return the values of an argument that has none, from the first scenario that suggests any."""
+        for base in self.bases:
+            if values := find_default_values(entry.path, base):
+                return values
+        # An error that is the same for a number and for a list concerns the path.
+        builder = self._builders[self.bases[-1].name]
+        first, second = (builder.find_error([f"{entry.path}={value}"]) for value in ("1", '["JPN"]'))
+        if first and second and first.sentence == second.sentence:
+            raise entry.make_error(first.sentence, first.nearest)
+        raise entry.make_error(f"has no default range; after an equals sign, give {VALUES_SYNTAX}")
+
+    def _takes_only_integers(self, path: str, value_range: ValueRange) -> bool:
+        """Return whether a range has integer ends and every scenario rejects a fraction within it."""
+        if value_range.low % 1 or value_range.high % 1:
+            return False
+        override = f"{path}={value_range.low + 0.5}"
+        return all(builder.find_error([override]) for builder in self._builders.values())
+
+    def _read_range(self, entry: _RawSweepDimension, parameter: SourcedParameter | None) -> dict[str, Any]:
+        """Return the `SweepDimension` fields of a range, whose bounds are in the entry or in the evidence."""
+        node = entry.node
+        problems: list[InputProblem] = []
+        bounds: SweepRange | None = SweepRange()
+        if node.value != EVIDENCE_RANGE and node.data is not None:
+            bounds = validate_yaml_node(node, SweepRange, (SECTION_BY_ROLE[entry.role], entry.path), {}, problems)
+        if bounds is None:
+            raise InputError(problems)
+        if self.design_type == "table":
+            return {"distribution": "table"}
+
+        if bounds.low is not None and bounds.high is not None:
+            return {
+                "low": bounds.low,
+                "mode": (bounds.low + bounds.high) / 2,
+                "high": bounds.high,
+                "distribution": "uniform",
+                "whole": type(node.data["low"]) is int and type(node.data["high"]) is int,
+                "levels": bounds.levels,
+            }
+        if parameter is None or parameter.low >= parameter.high:
+            raise self._make_missing_range_error(entry)
+        return {
+            "low": parameter.low,
+            "mode": parameter.value,
+            "high": parameter.high,
+            "distribution": "uniform" if entry.role == "lever" else "even",
+            "levels": bounds.levels,
+        }
+
+    def _make_missing_range_error(self, entry: _RawSweepDimension) -> InputError:
+        advice = "needs 'low' and 'high', or a list of values"
+        if entry.path in self.units:
+            return entry.make_error(f"has no range in the evidence; {advice}")
+        suggestion = None if entry.path.startswith("policies.") else suggest_current_path(entry.path, self.units)
+        return entry.make_error(f"is not a parameter in the evidence; {advice}", suggestion)
+
+    def _find_unit_warnings(self, dimension: SweepDimension) -> Iterator[str]:
+        """Yield a warning if all values are below 1 although the parameter is probably a percentage."""
+        values = [value for value in _list_values_or_bounds(dimension) if isinstance(value, int | float) and value]
+        if not values or not all(abs(value) < 1 for value in values):
+            return
+        base = self.bases[0]
+        tree = yaml_node_from_data(base.resolved(), SourceLocation(base.name))
+        tree, _, _ = apply_overrides(tree, [f"{dimension.path}={values[-1]}"], self.evidence)
+        for warning in find_likely_unit_mistakes(tree, self.evidence):
+            if warning not in base.notes:
+                yield warning
+
+    def _complete_recalibrating_dimension(
+        self, dimension: SweepDimension, entry: _RawSweepDimension, parameter: SourcedParameter | None
+    ) -> SweepDimension:
+        """Validate a dimension that replaces a random draw, and set its central value."""
+        messages = self.check_range(dimension)
+        if dimension.path.startswith("countries.") and not _is_for_all_countries(dimension.path):
+            country = dimension.path.split(".")[1]
+            messages += [
+                f"{country} is not included in {base.name}" for base in self.bases if country not in base.include
+            ]
+        if messages:
+            raise InputError(entry.make_problem(message) for message in messages)
+
+        for base in self.bases:
+            if (central := get_numeric_scenario_setting(base, dimension.path)) is not None:
+                return dimension.model_copy(update={"central": central})
+        return dimension.model_copy(update={"central": parameter.value if parameter else None})
+
+    def _complete_scenario_dimension(
+        self, dimension: SweepDimension, entry: _RawSweepDimension, parameter: SourcedParameter | None
+    ) -> SweepDimension:
+        """Validate a dimension that acts like `--set`, and set its central value if the base scenarios agree on one."""
+        bases = [base for base in self.bases if dimension.applies_to(base.resolved())]
+        if not bases and not any(base.policies for base in self.bases):
+            names = " or ".join(base.name for base in self.bases)
+            raise entry.make_error(f"there is no policy '{dimension.path.split('.')[1]}' in {names}")
+        bases = bases or list(self.bases)  # validation then lists the ids of their policies
+        for base in self.bases:
+            if base not in bases:
+                self.notes.append(f"{base.name} has no such policy, so {dimension.path} does not vary in it")
+
+        problems = []
+        for base in bases:
+            if problem := self._check_values(base, dimension):
+                message = f"{base.name}: {problem.sentence}" if len(self.bases) > 1 else problem.sentence
+                problems.append(entry.make_problem(message, problem.nearest))
+        if problems:
+            raise InputError(problems)
+
+        # Integer bounds restrict the range to integers only if the scenario rejects a fraction.
+        if dimension.whole and dimension.low is not None:
+            continuous = dimension.model_copy(update={"whole": False})
+            if self._check_value(bases[0], continuous, dimension.low + 0.5) is None:
+                dimension = continuous
+
+        central_values = {get_numeric_scenario_setting(base, dimension.path) for base in bases}
+        if parameter is not None:
+            central_values = {parameter.value if value is None else value for value in central_values}
+        if dimension.is_categorical or len(central_values) > 1:
+            return dimension
+        return dimension.model_copy(update={"central": central_values.pop()})
+
+    def _check_values(self, base: Scenario, dimension: SweepDimension) -> InputProblem | None:
+        """Return the first error that a listed value or a bound of a dimension causes in a scenario, or None."""
+        for value in _list_values_or_bounds(dimension):
+            if dimension.whole and isinstance(value, float):
+                value = int(value)
+            if problem := self._check_value(base, dimension, value):
+                return problem
+        return None
+
+    def _check_value(self, base: Scenario, dimension: SweepDimension, value: DimensionValue) -> InputProblem | None:
+        """Return the first error that one value of a dimension causes in a scenario, or None."""
+        cell = dimension.to_column((value,))[0] if dimension.values or isinstance(value, tuple) else value
+        return self._builders[base.name].find_error([dimension.format_override(cell) or ""])
+
+
+def _read_listed_dimension_values(entry: _RawSweepDimension) -> dict[str, Any]:
+    """Return the `SweepDimension` fields of an entry that lists its values."""
+    values = [tuple(item.data) if item.is_list else item.data for item in entry.node.child_nodes()]
+    if not values or not all(isinstance(value, bool | int | float | str | tuple) for value in values):
+        raise entry.make_error("must contain numbers, strings or lists of names")
+    for value in values:
+        if isinstance(value, tuple) and not all(isinstance(name, str) for name in value):
+            raise entry.make_error("a nested list may contain only names")
+    distinct_values = {(isinstance(value, bool), value) for value in values}  # keeps True apart from 1
+    if len(distinct_values) < len(values):
+        raise entry.make_error("contains a duplicate value")
+    if len({_classify_value_type(value) for value in values}) > 1:
+        raise entry.make_error("must not mix numbers, strings and lists")
+    return {"distribution": "listed", "values": tuple(values)}
+
+
+def _classify_value_type(value: DimensionValue) -> str:
+    if isinstance(value, tuple):
+        return "list"
+    return "word" if isinstance(value, bool | str) else "number"
+
+
+def _coerce_numbers(node: YamlNode, unit: str) -> YamlNode:
+    """Convert the listed values or the bounds of an entry from notations such as `40%` to numbers."""
+    if not node.children:
+        return node
+    children = {
+        key: replace(item, value=coerce_scalar(item.value, "float", unit)) for key, item in node.children.items()
+    }
+    return replace(node, children=children)
+
+
+def _list_values_or_bounds(dimension: SweepDimension) -> list[DimensionValue]:
+    """Return a dimension's listed values, or else those bounds of its range that are set."""
+    if dimension.values:
+        return list(dimension.values)
+    return [bound for bound in (dimension.low, dimension.high) if bound is not None]
+
+
+def _is_for_all_countries(path: str) -> bool:
+    return path.startswith(f"countries.{ALL_COUNTRIES}.")

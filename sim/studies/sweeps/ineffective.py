@@ -1,0 +1,174 @@
+"""Warn about settings that a sweep discards, and about dimensions that have no effect."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import suppress
+from typing import Any
+
+import numpy as np
+
+from sim.common.schema.parameter_names import to_display_path
+from sim.errors import InputError
+from sim.scenario.ineffective import IneffectiveSetting, find_ineffective_settings
+from sim.scenario.input_warnings import describe_unsimulated_actors
+from sim.scenario.loader import override_resolved_scenario
+from sim.scenario.models import Scenario
+from sim.scenario.paths import setting_overwrites_earlier
+from sim.scenario.value_warnings import (
+    describe_combined_values,
+    warn_about_added_tariffs,
+    warn_about_clipped_policies,
+    warn_about_export_shares,
+)
+from sim.studies.sweeps.design import DimensionColumn, SweepDesignPoints, SweepDimension, is_missing_cell
+
+SAMPLED_POINTS = 8
+"""Number of evenly spaced points at which settings are checked, in addition to the extremes of each policy field."""
+
+_SUMMED_FIELDS = (".rate", ".change", ".value", ".export_share_challenger", ".export_share_hub")
+
+
+def iter_discarded_override_warnings(
+    bases: Sequence[Scenario], dimensions: Sequence[SweepDimension], sets: Sequence[str], used: Mapping[str, Any]
+) -> Iterator[str]:
+    """Yield a warning for each `--set` whose value the sweep replaces.
+
+    Args:
+        bases: The sweep's base scenarios.
+        dimensions: The sweep's dimensions.
+        sets: The overrides as the user wrote them.
+        used: The seed and the number of replicates that the sweep uses, by name.
+    """
+    for text in sets:
+        name = text.partition("=")[0].strip()
+        if name in used and getattr(bases[0], name) != used[name]:
+            yield f"--set {text} has no effect: the sweep uses {name} = {used[name]}; change that with --{name}"
+    for base in bases:
+        for dimension in dimensions:
+            paths = [override.path for override in base.overrides if _discards_override(dimension, override.path, base)]
+            if paths:
+                is_from_group = paths[0].startswith("countries.") and paths[0] != dimension.path
+                setting = f"{'the change of' if is_from_group else '--set'} {to_display_path(paths[0])}"
+                others = f" and {len(paths) - 1} more" if len(paths) > 1 else ""
+                varied = to_display_path(dimension.path)
+                yield f"{setting}{others} has no effect at the points where the sweep varies {varied}"
+
+
+def remove_discarded_overrides(
+    base: Scenario, dimensions: Sequence[SweepDimension], points: SweepDesignPoints
+) -> Scenario:
+    """Return a base scenario without the records of the overrides that a sweep replaces at every point."""
+    always_set = [
+        dimension
+        for dimension, column in zip(dimensions, points.columns, strict=True)
+        if not any(map(is_missing_cell, set(column.tolist())))
+    ]
+    overrides = [
+        override
+        for override in base.overrides
+        if not any(_discards_override(dimension, override.path, base) for dimension in always_set)
+    ]
+    return base.model_copy(update={"overrides": tuple(overrides)})
+
+
+def _discards_override(dimension: SweepDimension, path: str, base: Scenario) -> bool:
+    """Return whether a dimension replaces an overridden value, directly or as that of a member of its group."""
+    name = dimension.path.rpartition(".")[2]
+    member_paths = [f"countries.{code}.{name}" for code in dimension.list_countries(base.resolved())]
+    return path in member_paths or setting_overwrites_earlier(dimension.path, path, base)
+
+
+def iter_combined_value_warnings(
+    bases: Sequence[Scenario], dimensions: Sequence[SweepDimension], points: SweepDesignPoints
+) -> Iterator[str]:
+    """Yield a warning of each kind for values that are impossible, or other than stated, at some point of a sweep."""
+    relevant = [index for index, dimension in enumerate(dimensions) if _can_combine(dimension)]
+    for base in bases if relevant else ():
+        known = set(describe_combined_values(base))
+        checks = [warn_about_export_shares, warn_about_clipped_policies, warn_about_added_tariffs]
+        for point in _select_extreme_points([points.columns[index] for index in relevant]):
+            try:
+                scenario = _build_scenario_at_design_point(base, point, dimensions, points)
+            except InputError:
+                continue  # reported as a failed point
+            values = (dimensions[index].format_override(points.columns[index][point]) for index in relevant)
+            where = ", ".join(to_display_path(value) for value in values if value)
+            for check in list(checks):
+                if warning := next((text for text in check(scenario) if text not in known), None):
+                    checks.remove(check)
+                    yield f"{base.name} with {where}: {warning}"
+
+
+def _can_combine(dimension: SweepDimension) -> bool:
+    """Return whether a dimension is a number that is added to others: an export share or a setting of a policy."""
+    return dimension.path.endswith(_SUMMED_FIELDS) and not dimension.is_categorical
+
+
+def _select_extreme_points(columns: Sequence[DimensionColumn]) -> list[int]:
+    """Return the points at which each of some columns, and their sum, is lowest and highest."""
+    numbers = np.nan_to_num(np.array(columns, dtype=np.float64))
+    numbers = np.vstack([numbers, numbers.sum(axis=0)])
+    return list(dict.fromkeys([*numbers.argmin(axis=1).tolist(), *numbers.argmax(axis=1).tolist()]))
+
+
+def iter_ineffective_dimension_warnings(
+    bases: Sequence[Scenario], dimensions: Sequence[SweepDimension], points: SweepDesignPoints
+) -> Iterator[str]:
+    """Yield a warning for each setting that has no effect at any checked point of a sweep.
+
+    A dimension that takes effect in one of several scenarios is not reported.
+    """
+    paths = [dimension.path for dimension in dimensions]
+    findings_by_base = [_find_always_ineffective_settings(base, dimensions, points) for base in bases]
+    for base, findings in zip(bases, findings_by_base, strict=True):
+        for path, finding in findings.items():
+            is_swept = any(setting_overwrites_earlier(path, swept, base) for swept in paths)
+            if not is_swept or all(path in other for other in findings_by_base):
+                yield f"{base.name}: {finding}"
+        with suppress(InputError):
+            yield from describe_unsimulated_actors(_build_scenario_at_design_point(base, 0, dimensions, points))
+    for dimension in dimensions:
+        if dimension.recalibrates and dimension.path.endswith(".distance_adversary"):
+            reason = "only its change from the base year counts; vary it under 'levers'"
+            yield f"{dimension.path} has no effect as an uncertainty: {reason}"
+
+
+def _find_always_ineffective_settings(
+    base: Scenario, dimensions: Sequence[SweepDimension], points: SweepDesignPoints
+) -> dict[str, IneffectiveSetting]:
+    """Return the settings that are ineffective at every checked point, by path."""
+    paths = [dimension.path for dimension in dimensions]
+    common: dict[str, IneffectiveSetting] | None = None
+    for point in _select_points_to_check(dimensions, points):
+        try:
+            scenario = _build_scenario_at_design_point(base, point, dimensions, points)
+        except InputError:
+            continue  # reported as a failed point
+        findings = {finding.path: finding for finding in find_ineffective_settings(scenario, paths)}
+        common = findings if common is None else {path: common[path] for path in common if path in findings}
+        if not common:
+            break
+    return common or {}
+
+
+def _select_points_to_check(dimensions: Sequence[SweepDimension], points: SweepDesignPoints) -> list[int]:
+    """Return evenly spaced points, and those with the extreme values of each dimension that changes the scenario."""
+    selected = np.linspace(0, len(points) - 1, SAMPLED_POINTS).astype(int).tolist()
+    for dimension, column in zip(dimensions, points.columns, strict=True):
+        if dimension.number is None:
+            values = column.astype(str) if column.dtype == object else column
+            _, first_points = np.unique(values, return_index=True)
+            selected += [int(first_points[0]), int(first_points[-1])]
+    return list(dict.fromkeys(selected))
+
+
+def _build_scenario_at_design_point(
+    base: Scenario, point: int, dimensions: Sequence[SweepDimension], points: SweepDesignPoints
+) -> Scenario:
+    """Return a base scenario with the values of all dimensions at one point."""
+    resolved = base.resolved()
+    overrides = []
+    for dimension, column in zip(dimensions, points.columns, strict=True):
+        overrides += dimension.list_overrides(column[point], resolved)
+    return override_resolved_scenario(resolved, overrides, base.evidence)

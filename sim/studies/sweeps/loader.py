@@ -1,0 +1,509 @@
+"""Read and validate a sweep, from a file or from the command line, and generate the points of its design."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator, Sequence
+from dataclasses import replace
+from pathlib import Path
+
+import numpy as np
+from pydantic import ValidationError
+
+from sim.common.parsing.country_names import to_country_code
+from sim.common.parsing.csv_reader import InputTable
+from sim.common.parsing.yaml_reader import read_yaml
+from sim.common.parsing.yaml_tree import YamlNode, yaml_node_from_data
+from sim.common.schema.manifest import MODEL_VERSION
+from sim.common.schema.outcome_catalogue import build_outcome_catalogue
+from sim.common.schema.outcomes import ALL, YEAR_SEPARATOR
+from sim.common.utils.formatting import join_words
+from sim.errors import InputError, InputProblem, SourceLocation, collect_input_errors
+from sim.evidence.loader import Evidence
+from sim.scenario.calibration_mode import list_replaced_ranges
+from sim.scenario.error_messages import validate_yaml_node
+from sim.scenario.files import locate_scenario_file
+from sim.scenario.input_warnings import describe_input_warnings
+from sim.scenario.loader import load_inline_scenario, load_scenario
+from sim.scenario.models import Scenario
+from sim.scenario.override_records import build_override_records
+from sim.scenario.study import load_and_harmonise_scenarios
+from sim.studies.analysis.conditions import normalise_outcome_scope_syntax
+from sim.studies.simulation.provenance import list_plugin_dependencies
+from sim.studies.sweeps.design import (
+    SAMPLE_SIZE_FIELDS,
+    DimensionColumn,
+    SweepDesign,
+    SweepDesignPoints,
+    SweepDimension,
+    generate_design_points,
+    parse_design_table_column,
+    read_design_csv,
+)
+from sim.studies.sweeps.dimension_reader import SweepDimensionReader
+from sim.studies.sweeps.file_schema import SweepFileSchema
+from sim.studies.sweeps.ineffective import (
+    iter_combined_value_warnings,
+    iter_discarded_override_warnings,
+    iter_ineffective_dimension_warnings,
+    remove_discarded_overrides,
+)
+from sim.studies.sweeps.outcomes import resolve_swept_outcome_name
+from sim.studies.sweeps.plan import PreparedSweep, SweepCommandLineOverrides, SweepPlan, SweepScenarioVariants
+from sim.studies.sweeps.reach import (
+    describe_countries_left_out,
+    limit_dimensions_to_their_countries,
+    list_levers_that_replace_ranges,
+)
+from sim.studies.sweeps.scenario_builder import ScenarioVariantBuilder
+from sim.studies.sweeps.unit_size import MAX_WORLDS_PER_UNIT, choose_worlds_per_unit
+from sim.studies.sweeps.vary import VaryArgument
+from sim.version import program_version
+
+DEFAULT_REPLICATES = 100
+"""Number of worlds at each point of a sweep file, unless the file or the command line sets it."""
+
+QUICK_SWEEP_REPLICATES = (1000, 500, 200)
+QUICK_SWEEP_WORLDS = 10_000
+"""A sweep without a file uses the first of `QUICK_SWEEP_REPLICATES` that needs at most this many worlds in all."""
+
+MAX_CHECKED_SCENARIOS = 2000
+"""Largest number of scenario variants that are validated before the sweep starts."""
+
+MAX_REPORTED_PROBLEMS = 10
+
+
+def load_sweep_file(path: Path, evidence: Evidence, changes: SweepCommandLineOverrides) -> PreparedSweep:
+    """Read a sweep file and prepare it for running.
+
+    Args:
+        path: The sweep file.
+        evidence: The evidence to validate against.
+        changes: Command-line options that override the file.
+
+    Raises:
+        InputError: With every error found.
+    """
+    problems: list[InputProblem] = []
+    tree = read_yaml(path, problems)
+    bases = _load_base_scenarios(tree, path, evidence, changes.sets, problems)
+    return _prepare_sweep(tree, path, bases, evidence, changes, problems)
+
+
+def load_scenario_sweep(evidence: Evidence, changes: SweepCommandLineOverrides) -> PreparedSweep:
+    """Prepare a sweep without a file: a grid of `changes.vary` over `changes.scenarios`.
+
+    Raises:
+        InputError: With every error found.
+    """
+    bases = load_and_harmonise_scenarios(changes.scenarios, changes.sets, evidence)
+    for base in bases:
+        if base.edition != bases[0].edition:
+            raise InputError.at("sweep", _describe_different_editions(base, bases[0]))
+
+    # A country whose own parameter is varied is also measured individually.
+    paths = [argument.path for argument in _parse_vary_arguments(changes.vary, bases, [])]
+    codes = dict.fromkeys(path.split(".")[1] for path in paths if path.startswith("countries."))
+    content = {
+        "title": f"Sweep of {join_words([base.title for base in bases])}",
+        "base": [base.name for base in bases],
+        "countries": [code for code in codes if all(code in base.include for base in bases)],
+    }
+    return _prepare_sweep(yaml_node_from_data(content, SourceLocation("sweep")), None, bases, evidence, changes, [])
+
+
+def _prepare_sweep(
+    tree: YamlNode,
+    path: Path | None,
+    bases: Sequence[Scenario],
+    evidence: Evidence,
+    changes: SweepCommandLineOverrides,
+    problems: list[InputProblem],
+) -> PreparedSweep:
+    """Validate the content of a sweep and generate its points.
+
+    Args:
+        tree: The content of a sweep file.
+        path: That file; None if the content comes from the command line.
+        bases: The valid base scenarios.
+        evidence: The evidence to validate against.
+        changes: Command-line options that override the content.
+        problems: The errors found so far.
+    """
+    # Validate the structure of the file.
+    scenario_evidence = evidence.for_scenarios(*bases)
+    tree = _expand_design_name(_expand_country_outcomes(tree, scenario_evidence))
+    context: dict[str, Collection[str]] = {
+        "claims": tuple(evidence.claims),
+        "outcomes": tuple(build_outcome_catalogue(scenario_evidence.postures)),
+    }
+    if bases:  # otherwise an unreadable scenario may define further countries
+        context["countries"] = tuple(scenario_evidence.countries)
+    content = validate_yaml_node(tree, SweepFileSchema, (), context, problems)
+    if content is None or not bases:
+        raise InputError(problems)
+
+    # Validate what is varied and what is measured.
+    reader = SweepDimensionReader(scenario_evidence, bases, content.design.type)
+    arguments = _parse_vary_arguments(changes.vary, bases, problems)
+    dimensions = reader.read_dimensions(content, tree, arguments, problems)
+    content = _add_shown_outcomes(content, tree, changes.show, scenario_evidence, problems)
+    problems += _check_measured_years(content, tree, bases)
+    problems += _check_countries_in_scenarios(content, tree, bases)
+    if problems:
+        raise InputError(problems)
+
+    # Generate the points.
+    seed = next(seed for seed in (changes.seed, content.seed, bases[0].seed) if seed is not None)
+    design = _override_design_sample_size(content.design, changes.points)
+    table = None
+    if path is not None and design.type == "table":
+        table = read_design_csv(path.parent / str(design.file), [dimension.path for dimension in dimensions], bases)
+        dimensions, points = _read_design_table_points(table, dimensions, reader)
+        reader.notes += table.notes
+    else:
+        points = generate_design_points(design, dimensions, seed)
+    dimensions = _apply_sparse_columns_by_scenario(dimensions, points)
+    dimensions = limit_dimensions_to_their_countries(dimensions, bases, changes.sets, [item.path for item in arguments])
+
+    default_replicates = DEFAULT_REPLICATES if path else _choose_quick_replicates(len(bases) * len(points))
+    replicates = changes.replicates or content.replicates or default_replicates
+
+    name = path.stem if path else "-".join(base.name for base in bases)
+    title = content.title or name.replace("_", " ")
+    settings_in_plan = {"title", "base", "levers", "uncertainties", "design", "replicates", "seed"}
+    other_settings = content.model_dump(mode="json", exclude=settings_in_plan, exclude_defaults=True)
+    plan = SweepPlan(
+        name=name,
+        title=title,
+        question=content.question,
+        claims=tuple(content.claims),
+        file=str(path.absolute()) if path else "",
+        changes=changes,
+        bases={base.name: {**base.resolved(), "seed": seed, "replicates": replicates} for base in bases},
+        dimensions=tuple(dimensions),
+        design=design,
+        points=len(points),
+        digest=points.digest,
+        replicates=replicates,
+        seed=seed,
+        outcomes=_list_outcomes_to_measure(content, scenario_evidence),
+        countries=tuple(content.countries),
+        years=(content.years.start, content.years.end) if content.years else None,
+        unit=MAX_WORLDS_PER_UNIT,
+        law=MODEL_VERSION,
+        seeds=evidence.fingerprint,
+        version=program_version(),
+        levers=list_plugin_dependencies(bases),
+        show=tuple(content.show),
+        overrides=build_override_records(remove_discarded_overrides(base, dimensions, points) for base in bases),
+        replaced_ranges=tuple(
+            dict.fromkeys([*list_levers_that_replace_ranges(dimensions, bases), *list_replaced_ranges(bases)])
+        ),
+        definition={"title": title, **reader.sections, **other_settings},
+    )
+    _validate_design_point_scenarios(plan, points, table, scenario_evidence)
+    _check_years_in_shortest_horizon(content, tree, plan, points, bases)
+    plan = plan.model_copy(update={"unit": choose_worlds_per_unit(plan, points, scenario_evidence)})
+    notes = (
+        *describe_input_warnings(bases, evidence),
+        *reader.notes,
+        *describe_countries_left_out(dimensions, bases),
+        *(warning for argument in arguments for warning in argument.list_warnings(bases)),
+        *iter_discarded_override_warnings(bases, dimensions, changes.sets, {"seed": seed, "replicates": replicates}),
+        *iter_ineffective_dimension_warnings(bases, dimensions, points),
+        *iter_combined_value_warnings(bases, dimensions, points),
+    )
+    return PreparedSweep(plan, points, tuple(dict.fromkeys(notes)))
+
+
+def _choose_quick_replicates(n_points: int) -> int:
+    """Return the number of worlds per point with which a sweep of so many points, in all scenarios, takes seconds."""
+    affordable = (count for count in QUICK_SWEEP_REPLICATES if count * n_points <= QUICK_SWEEP_WORLDS)
+    return next(affordable, DEFAULT_REPLICATES)
+
+
+def _parse_vary_arguments(
+    texts: Sequence[str], bases: Sequence[Scenario], problems: list[InputProblem]
+) -> list[VaryArgument]:
+    """Return the valid arguments of `--vary`, and append the errors in the others to `problems`."""
+    arguments = []
+    for text in texts:
+        with collect_input_errors(problems):
+            arguments.append(VaryArgument.parse(text, bases))
+    return arguments
+
+
+def _expand_design_name(tree: YamlNode) -> YamlNode:
+    """Rewrite `design: grid` as `design: {type: grid}`."""
+    design = tree.child("design")
+    if design is None or not isinstance(design.value, str):
+        return tree
+    return tree.with_child("design", replace(design, value=None, children={"type": design}))
+
+
+def _add_shown_outcomes(
+    content: SweepFileSchema, tree: YamlNode, arguments: Sequence[str], evidence: Evidence, problems: list[InputProblem]
+) -> SweepFileSchema:
+    """Resolve the outcomes under `show`, or those of `--outcome` instead, and make the sweep measure them."""
+    requests = {text: SourceLocation(f"--outcome {text}") for text in arguments}
+    if not requests and (listed := tree.child("show")):
+        requests = {str(item.value): item.value_location for item in listed.child_nodes()}
+
+    catalogue = build_outcome_catalogue(evidence.postures)
+    measured = _list_outcomes_to_measure(content, evidence)
+    known = {name: catalogue[name] for name in (*measured, *catalogue)}
+    outcomes = list(content.outcomes or ())
+    countries = list(content.countries)
+    shown = []
+    for text, location in requests.items():
+        with collect_input_errors(problems):
+            name, scope = resolve_swept_outcome_name(text, known, evidence.countries, location)
+            shown.append(name if scope == ALL else f"{name}.{scope}")
+            if name not in (*measured, *outcomes):
+                outcomes = [*outcomes, name] if outcomes else list(catalogue)
+            if scope not in (ALL, *countries):
+                countries.append(scope)
+    update = {"show": list(dict.fromkeys(shown)), "outcomes": outcomes or None, "countries": countries}
+    return content.model_copy(update=update)
+
+
+def _describe_different_editions(scenario: Scenario, first: Scenario) -> str:
+    return f"'{scenario.name}' and '{first.name}' use different editions of the evidence"
+
+
+def _load_base_scenarios(
+    tree: YamlNode, path: Path, evidence: Evidence, sets: Sequence[str], problems: list[InputProblem]
+) -> list[Scenario]:
+    """Return the valid scenarios under `base`, and append the errors in the others to `problems`."""
+    base = tree.child("base") or tree
+    entries = base.child_nodes() if base.is_list else [base]
+    if not entries:
+        problems.append(InputProblem(base.value_location, "base", "must name a scenario"))
+
+    scenarios: list[Scenario] = []
+    for entry in entries:
+        try:
+            scenario = _load_base_scenario(entry, path, evidence, sets)
+        except InputError as error:
+            # An unknown name is reported under `extends`, but the user wrote it under `base`.
+            problems += [
+                replace(problem, path="base") if problem.path == "extends" else problem for problem in error.problems
+            ]
+            continue
+        if any(other.name == scenario.name for other in scenarios):
+            message = f"the scenario '{scenario.name}' is listed twice"
+            problems.append(InputProblem(entry.value_location, "base", message))
+        elif scenarios and scenario.edition != scenarios[0].edition:
+            message = _describe_different_editions(scenario, scenarios[0])
+            problems.append(InputProblem(entry.value_location, "base", message))
+        else:
+            scenarios.append(scenario)
+    return scenarios
+
+
+def _load_base_scenario(entry: YamlNode, path: Path, evidence: Evidence, sets: Sequence[str]) -> Scenario:
+    """Load a base scenario that the sweep file names or contains."""
+    if entry.is_mapping:
+        return load_inline_scenario(entry, path, path.stem, evidence, sets)
+    location = entry.value_location
+    if not isinstance(entry.value, str):
+        raise InputError([InputProblem(location, "base", "must be a scenario name or path, or an inline scenario")])
+    file = locate_scenario_file(entry.value, path.parent, location)
+    if not file.is_file():
+        raise InputError([InputProblem(location, "base", f"there is no file '{entry.value}'")])
+    return load_scenario(file, sets, evidence)
+
+
+def _expand_country_outcomes(tree: YamlNode, evidence: Evidence) -> YamlNode:
+    """Rewrite an outcome such as `side.end of JPN` as the outcome `side.end` and an entry `JPN` in `countries`."""
+    outcome_list = tree.child("outcomes")
+    if outcome_list is None or not outcome_list.is_list:
+        return tree
+    catalogue = build_outcome_catalogue(evidence.postures)
+    country_list = tree.child("countries") or outcome_list.with_items([])
+    countries = {item.value: item for item in country_list.child_nodes()}
+
+    outcomes: list[YamlNode] = []
+    for item in outcome_list.child_nodes():
+        outcome, _, scope = normalise_outcome_scope_syntax(str(item.value)).rpartition(".")
+        if item.value not in catalogue and outcome in catalogue:
+            code = to_country_code(scope.replace("_", " "))
+            countries.setdefault(code, replace(item, value=code))
+            item = replace(item, value=outcome)
+        if all(item.value != earlier.value for earlier in outcomes):
+            outcomes.append(item)
+
+    if countries:
+        tree = tree.with_child("countries", country_list.with_items(list(countries.values())))
+    return tree.with_child("outcomes", outcome_list.with_items(outcomes))
+
+
+def _list_outcomes_to_measure(content: SweepFileSchema, evidence: Evidence) -> tuple[str, ...]:
+    """Return the names of the outcomes to measure, followed by their versions for each year in `at`."""
+    catalogue = build_outcome_catalogue(evidence.postures)
+    if content.outcomes:
+        names = list(content.outcomes)
+    elif content.years is None:
+        names = list(catalogue)
+    else:
+        names = [name for name, outcome in catalogue.items() if outcome.when != "first_ten_years"]
+
+    datable = [name for name in names if catalogue[name].when != "first_ten_years"]
+    for year in sorted(set(content.at)):
+        names += [f"{name}{YEAR_SEPARATOR}{year}" for name in datable]
+    return tuple(names)
+
+
+def _check_countries_in_scenarios(
+    content: SweepFileSchema, tree: YamlNode, bases: Sequence[Scenario]
+) -> Iterator[InputProblem]:
+    """Yield an error for each individually measured country that a base scenario does not include."""
+    for index, code in enumerate(content.countries):
+        missing_from = [base.name for base in bases if code not in base.include]
+        if missing_from:
+            location = (tree.get(("countries", index)) or tree).value_location
+            yield InputProblem(location, f"countries[{index}]", f"{code} is not included in {', '.join(missing_from)}")
+
+
+def _check_measured_years(
+    content: SweepFileSchema, tree: YamlNode, bases: Sequence[Scenario]
+) -> Iterator[InputProblem]:
+    """Yield an error if `at` or `years` is outside a scenario's horizon, or omits years that an outcome needs."""
+    years = content.years
+    for index, year in enumerate(content.at):
+        location = (tree.get(("at", index)) or tree).value_location
+        for base in bases:
+            period = years or base
+            if not period.start <= year <= period.end:
+                message = f"must be between {period.start} and {period.end} ({base.name})"
+                yield InputProblem(location, f"at[{index}]", message)
+    if years is None:
+        return
+
+    location = (tree.child("years") or tree).value_location
+    catalogue = build_outcome_catalogue(())
+    first_decade_outcomes = [
+        name for name in content.outcomes or () if name in catalogue and catalogue[name].when == "first_ten_years"
+    ]
+    for base in bases:
+        if years.start < base.start or years.end > base.end:
+            yield InputProblem(
+                location, "years", f"must be within the horizon of {base.name}, {base.start} to {base.end}"
+            )
+        if first_decade_outcomes and years.start != base.start:
+            message = f"must include the first years, over which {first_decade_outcomes[0]} is measured"
+            yield InputProblem(location, "years", message)
+
+
+def _check_years_in_shortest_horizon(
+    content: SweepFileSchema, tree: YamlNode, plan: SweepPlan, points: SweepDesignPoints, bases: Sequence[Scenario]
+) -> None:
+    """Check that the measured years lie within the shortest horizon of a sweep that varies it."""
+    shortest = {}
+    for dimension, column in zip(plan.dimensions, points.columns, strict=True):
+        if dimension.path == "horizon.start":
+            shortest["start"] = int(np.nanmax(column))
+        elif dimension.path == "horizon.end":
+            shortest["end"] = int(np.nanmin(column))
+    if not shortest:
+        return
+    shortened_bases = [base.model_copy(update=shortest) for base in bases]
+    if problems := list(_check_measured_years(content, tree, shortened_bases)):
+        raise InputError(problems)
+
+
+def _override_design_sample_size(design: SweepDesign, size: int | None) -> SweepDesign:
+    """Return the design with the sample size given by `--points`, if any."""
+    if size is None:
+        return design
+    if design.type not in SAMPLE_SIZE_FIELDS:
+        message = f"does not apply to a design of type {design.type}, whose size is determined by its levels"
+        raise InputError.at("--points", f"{message}; choose them with --vary PATH=LOW:HIGH:STEP")
+    try:
+        return SweepDesign.model_validate(
+            design.model_dump(exclude_unset=True) | {SAMPLE_SIZE_FIELDS[design.type]: size}
+        )
+    except ValidationError as error:
+        raise InputError.at("--points", error.errors()[0]["msg"].removeprefix("Value error, ")) from None
+
+
+def _read_design_table_points(
+    table: InputTable, dimensions: Sequence[SweepDimension], reader: SweepDimensionReader
+) -> tuple[list[SweepDimension], SweepDesignPoints]:
+    """Read the points of a `table` design, and update the dimensions with the values found in the table."""
+    parsed = [
+        parse_design_table_column(dimension, table.read_column(dimension.path, dimension.unit))
+        for dimension in dimensions
+    ]
+    table.raise_if_invalid()
+    for dimension, column in parsed:
+        if dimension.recalibrates:
+            _check_design_table_numbers(table, dimension)
+        if dimension.number is not None and not dimension.is_categorical:
+            _check_design_table_bounds(table, dimension, column, reader)
+    table.raise_if_invalid()
+    return [dimension for dimension, _ in parsed], SweepDesignPoints([column for _, column in parsed])
+
+
+def _check_design_table_numbers(table: InputTable, dimension: SweepDimension) -> None:
+    """Report the cells of a recalibrating dimension that are empty or not numbers."""
+    path = dimension.path
+    cells = [table.get_cell(row, path) for row in table.rows]
+    if "" in cells:
+        table.report_cell(table.rows[cells.index("")], path, "has an empty cell, but every run needs a number")
+    if dimension.is_categorical:
+        for row, cell in zip(table.rows, cells, strict=True):
+            if cell:
+                table.read_number(row, path, "the value")  # reports the cell unless it is a number
+
+
+def _check_design_table_bounds(
+    table: InputTable, dimension: SweepDimension, column: DimensionColumn, reader: SweepDimensionReader
+) -> None:
+    """Report the cells that are out of range in a dimension whose values no scenario validates."""
+    for bound in {dimension.low, dimension.high} - {None}:
+        row = table.rows[column.tolist().index(bound)]
+        for message in reader.check_range(dimension.model_copy(update={"low": bound, "high": None})):
+            table.report_cell(row, dimension.path, message)
+
+
+def _apply_sparse_columns_by_scenario(
+    dimensions: Sequence[SweepDimension], points: SweepDesignPoints
+) -> list[SweepDimension]:
+    """Make a dimension change the scenario if it lacks a number at some point, since it cannot be set per world."""
+    updated = []
+    for dimension, column in zip(dimensions, points.columns, strict=True):
+        if dimension.number is not None and (column.dtype == object or np.isnan(column).any()):
+            dimension = dimension.model_copy(update={"number": None})
+        updated.append(dimension)
+    return updated
+
+
+def _validate_design_point_scenarios(
+    plan: SweepPlan, points: SweepDesignPoints, table: InputTable | None, evidence: Evidence
+) -> None:
+    """Validate the scenario of each point, because values that are valid alone may be invalid together."""
+    variants = SweepScenarioVariants.from_plan(plan, points)
+    if len(variants.first_points) * len(plan.bases) > MAX_CHECKED_SCENARIOS:
+        return  # invalid points are reported as failed worlds instead
+
+    problems = []
+    for name, resolved in plan.bases.items():
+        builder = ScenarioVariantBuilder(resolved, evidence)
+        for code, point in enumerate(variants.first_points):
+            overrides = variants.list_overrides(code, resolved)
+            problem = builder.find_error(overrides)
+            if problem is None:
+                continue
+            variant = f"{name} with {', '.join(overrides)}"
+            if table is None:
+                problems.append(InputProblem(SourceLocation(plan.file or "--vary"), variant, problem.sentence))
+                continue
+            # Point at a cell that is invalid by itself, or else at the start of the row.
+            invalid = [override for override in overrides if builder.find_error([override])]
+            column = invalid[0].partition("=")[0] if invalid else table.header[0]
+            table.report_cell(table.rows[point], column, f"{variant}: {problem.sentence}", problem.nearest)
+    if table is not None:
+        problems = table.problems
+    if problems:
+        raise InputError(problems[:MAX_REPORTED_PROBLEMS])

@@ -1,0 +1,327 @@
+"""Simulate the worlds of a sweep in units of work, in this process, in a process pool or on a cluster."""
+
+from __future__ import annotations
+
+from collections import deque
+from collections.abc import Callable, Collection, Generator, Iterator, Mapping, Sequence
+from concurrent.futures import FIRST_COMPLETED, wait
+from contextlib import closing
+from dataclasses import dataclass, replace
+from functools import cached_property
+from io import BytesIO
+from pathlib import Path
+
+import numpy as np
+import pyarrow as pa
+import pyarrow.parquet as pq
+from numpy.typing import NDArray
+
+from sim.common.parsing.files import display_path
+from sim.common.schema.measurement import YearlyTableArrays, measure_outcome
+from sim.common.schema.outcome_catalogue import build_outcome_catalogue
+from sim.common.utils.parallel import can_start_processes, count_usable_cores, process_pool
+from sim.errors import InputError, RunFailed
+from sim.evidence.loader import Evidence, load_evidence
+from sim.evidence.records import ALL_COUNTRIES
+from sim.model.inputs import ScenarioArrays
+from sim.policy.base import path_to_parameter_name
+from sim.policy.plugins import get_loaded_plugins, load_plugins
+from sim.scenario.models import Scenario
+from sim.studies.simulation.batches import BATCH_SIZE, simulate_world_batch
+from sim.studies.simulation.factory import ModelFactory, PerWorldOverrides
+from sim.studies.simulation.interrupts import DeferredInterrupt
+from sim.studies.simulation.output import get_result_tables_of_scenario
+from sim.studies.simulation.workers import MIN_PARALLEL_WORLDS
+from sim.studies.sweeps.checkpoint import ERROR_COLUMN, ErrorMessages, SweepCheckpoint
+from sim.studies.sweeps.design import DimensionColumn, Floats, SweepDesignPoints
+from sim.studies.sweeps.plan import PreparedSweep, SweepPlan, SweepScenarioVariants
+from sim.studies.sweeps.scenario_builder import ScenarioVariantBuilder
+from sim.studies.sweeps.unit_size import MAX_WORLDS_PER_UNIT
+
+Indices = NDArray[np.int64]
+
+UnitResult = tuple[int, bytes]
+"""The index of a unit and the content of its Parquet file."""
+
+RemoteExecutor = Callable[
+    [PreparedSweep, Evidence, Sequence[int], DeferredInterrupt], Generator[UnitResult, None, None]
+]
+"""A function that runs units on other machines and yields their results as they finish."""
+
+
+@dataclass(frozen=True)
+class SweepUnitRunner:
+    """Simulates single units of one sweep.
+
+    Attributes:
+        plan: The sweep's plan.
+        points: The points of its design.
+        evidence: The edition of the evidence that its scenarios use.
+    """
+
+    plan: SweepPlan
+    points: SweepDesignPoints
+    evidence: Evidence
+
+    @cached_property
+    def variants(self) -> SweepScenarioVariants:
+        """The points of the design, grouped by the scenario that they need."""
+        return SweepScenarioVariants.from_plan(self.plan, self.points)
+
+    @cached_property
+    def columns(self) -> tuple[str, ...]:
+        """Names of the result columns: the regional outcomes, then the outcomes of individual countries."""
+        catalogue = build_outcome_catalogue(self.evidence.postures)
+        columns = list(self.plan.outcomes)
+        for name in self.plan.outcomes:
+            if catalogue[name].table == "countries":
+                columns += [f"{name}.{code}" for code in self.plan.countries]
+        return tuple(columns)
+
+    def run_unit(self, unit: int) -> bytes:
+        """Simulate a unit and return a Parquet file with one row for each world."""
+        bases, points, replicates = self.plan.locate_worlds(unit)
+        values, errors = self._allocate_results(len(points))
+        for base in np.unique(bases).tolist():
+            base_rows = np.flatnonzero(bases == base)
+            factory, variants, variant_errors = self._build_factory(self.plan.scenario_order[base], points[base_rows])
+            errors[base_rows] = variant_errors
+            for batch in _iter_batchable_world_indices(factory, variants):
+                rows = base_rows[batch]
+                values[rows], errors[rows] = self._run_batch(factory, variants[batch], points[rows], replicates[rows])
+        return self._write_parquet(unit, values, errors)
+
+    def _allocate_results(self, n_worlds: int) -> tuple[Floats, ErrorMessages]:
+        """Return outcomes filled with NaN, shape (worlds, columns), and error messages filled with None."""
+        return np.full((n_worlds, len(self.columns)), np.nan), np.full(n_worlds, None, dtype=object)
+
+    def _build_factory(self, base_name: str, points: Indices) -> tuple[ModelFactory, Indices, ErrorMessages]:
+        """Build the variants of a base scenario that some worlds need.
+
+        Args:
+            base_name: Name of the base scenario.
+            points: The design point of each world.
+
+        Returns:
+            A factory for the valid variants, each world's index into its scenarios (-1 if the variant is invalid), and
+            each world's validation error.
+        """
+        codes, variant_of_world = np.unique(self.variants.codes[points], return_inverse=True)
+        builder = ScenarioVariantBuilder(self.plan.bases[base_name], self.evidence)
+        scenarios: list[Scenario] = []
+        scenario_indices = np.full(len(codes), -1)
+        errors = np.full(len(codes), None, dtype=object)
+        for variant, code in enumerate(codes.tolist()):
+            try:
+                scenario = builder.build(self.variants.list_overrides(code, builder.resolved))
+            except InputError as error:
+                errors[variant] = error.problems[0].sentence
+            else:
+                scenario_indices[variant] = len(scenarios)
+                scenarios.append(scenario)
+        factory = ModelFactory(self.evidence, tuple(scenarios))
+        recalibrated = {path_to_parameter_name(path) for path in self._collect_recalibrated_paths(base_name)}
+        arrays = tuple(_unset_parameters(arrays, recalibrated) for arrays in factory.scenario_arrays)
+        factory = replace(factory, prebuilt_arrays=arrays)
+        return factory, scenario_indices[variant_of_world], errors[variant_of_world]
+
+    def _collect_recalibrated_paths(self, base_name: str) -> dict[str, DimensionColumn]:
+        """Return the parameters that recalibrate a scenario's base year, by path, with their values at the points."""
+        paths: dict[str, DimensionColumn] = {}
+        for dimension, column in zip(self.plan.dimensions, self.points.columns, strict=True):
+            if not dimension.recalibrates:
+                continue
+            if dimension.path.startswith(f"countries.{ALL_COUNTRIES}."):
+                parameter = dimension.path.rpartition(".")[2]
+                for code in dimension.list_countries(self.plan.bases[base_name]):
+                    paths[f"countries.{code}.{parameter}"] = column
+            else:
+                paths[dimension.path] = column
+        return paths
+
+    def _run_batch(
+        self, factory: ModelFactory, scenario_indices: Indices, points: Indices, replicates: Indices
+    ) -> tuple[Floats, ErrorMessages]:
+        """Simulate one batch of worlds and return their outcomes and error messages."""
+        recalibrated_paths = self._collect_recalibrated_paths(factory.scenarios[0].name)
+        recalibrated = {path_to_parameter_name(path): column[points] for path, column in recalibrated_paths.items()}
+        what_ifs = {
+            dimension.number: column[points]
+            for dimension, column in zip(self.plan.dimensions, self.points.columns, strict=True)
+            if dimension.number is not None and not dimension.recalibrates
+        }
+        variation = PerWorldOverrides(replicates, scenario_indices, what_ifs)
+        batch, failures = simulate_world_batch(factory, np.arange(len(points)), recalibrated, variation=variation)
+
+        values, errors = self._allocate_results(len(points))
+        for failure in failures:
+            errors[failure.replicate] = failure.error
+        if len(batch):
+            # Variants can differ in their horizon, so measure with the arrays of this batch's variant.
+            batch_factory = replace(factory, prebuilt_arrays=(factory.scenario_arrays[scenario_indices[0]],))
+            values[batch.replicates] = self._measure_outcomes(
+                get_result_tables_of_scenario(batch_factory, batch, 0, self.plan.years)
+            )
+        return values, errors
+
+    def _measure_outcomes(self, tables: Mapping[str, YearlyTableArrays]) -> Floats:
+        """Measure the outcomes of a batch in the order of `columns`, shape (worlds, columns)."""
+        catalogue = build_outcome_catalogue(self.evidence.postures)
+        regional: list[Floats] = []
+        by_country: list[Floats] = []
+        for name in self.plan.outcomes:
+            outcome = catalogue[name]
+            table = tables[outcome.table]
+            measured = measure_outcome(outcome, table)
+            regional.append(measured.total)
+            if outcome.table == "countries":
+                by_country += [measured.by_unit[table.units.index(code)] for code in self.plan.countries]
+        return np.stack([*regional, *by_country], axis=1)
+
+    def _write_parquet(self, unit: int, values: Floats, errors: ErrorMessages) -> bytes:
+        """Serialise a unit's results, with metadata that ties them to the unit and the plan."""
+        columns = {name: pa.array(values[:, index], from_pandas=True) for index, name in enumerate(self.columns)}
+        columns[ERROR_COLUMN] = pa.array(errors, type=pa.string())
+        table = pa.table(columns).replace_schema_metadata({"unit": str(unit), "plan": self.plan.fingerprint})
+        buffer = BytesIO()
+        pq.write_table(
+            table,
+            buffer,
+            compression="zstd",
+            compression_level=1,
+            use_dictionary=[ERROR_COLUMN],
+            write_statistics=False,
+            write_page_checksum=True,
+            data_page_version="1.0",
+        )
+        return buffer.getvalue()
+
+
+def _unset_parameters(arrays: ScenarioArrays, names: Collection[str]) -> ScenarioArrays:
+    """Return a scenario that does not set some parameters, so that each world can have its own base-year value."""
+    if not names:
+        return arrays
+    overrides = {name: value for name, value in arrays.overrides.items() if name not in names}
+    ranges = {name: value for name, value in arrays.override_ranges.items() if name not in names}
+    return replace(arrays, overrides=overrides, override_ranges=ranges)
+
+
+def _iter_batchable_world_indices(factory: ModelFactory, scenario_indices: Indices) -> Iterator[Indices]:
+    """Yield the indices of worlds that can share a batch, because their scenarios have the same `batch_key`."""
+    compatible_scenarios: dict[object, list[int]] = {}
+    for index, arrays in enumerate(factory.scenario_arrays):
+        compatible_scenarios.setdefault(arrays.batch_key, []).append(index)
+    for group in compatible_scenarios.values():
+        worlds = np.flatnonzero(np.isin(scenario_indices, group))
+        for start in range(0, len(worlds), BATCH_SIZE):
+            yield worlds[start : start + BATCH_SIZE]
+
+
+def run_pending_sweep_units(
+    sweep: PreparedSweep,
+    checkpoint: SweepCheckpoint,
+    evidence: Evidence,
+    workers: int | None,
+    progress: Callable[[int], None] = lambda worlds: None,
+    remote_executor: RemoteExecutor | None = None,
+) -> bool:
+    """Simulate the units that a checkpoint lacks, saving each as it finishes.
+
+    Args:
+        sweep: The sweep to run.
+        checkpoint: Where finished units are saved.
+        evidence: The evidence.
+        workers: Number of local processes; None chooses by the amount of work.
+        progress: Called with the number of newly finished worlds.
+        remote_executor: Runs the units instead of local processes.
+
+    Returns:
+        False if the user interrupted the sweep.
+    """
+    plan = sweep.plan
+    finished = checkpoint.find_finished_units()
+    if finished:
+        progress(plan.count_worlds(finished))
+    missing = [unit for unit in range(plan.units) if unit not in finished]
+    evidence = evidence.for_scenarios(*plan.bases.values())
+
+    with DeferredInterrupt() as interrupt:
+        if remote_executor is None:
+            results = _run_sweep_units_locally(sweep, evidence, missing, workers, interrupt)
+        else:
+            results = remote_executor(sweep, evidence, missing, interrupt)
+        interrupt.start_deferring()
+        with closing(_add_resume_hint_on_failure(results, checkpoint)) as finished_units:
+            for unit, content in finished_units:
+                checkpoint.write_unit(unit, content)
+                progress(plan.count_worlds([unit]))
+        return not interrupt.requested
+
+
+def _add_resume_hint_on_failure(
+    results: Generator[UnitResult, None, None], checkpoint: SweepCheckpoint
+) -> Generator[UnitResult, None, None]:
+    """Pass results through, adding instructions for resuming to the error if a process or the cluster is lost."""
+    try:
+        yield from results
+    except RunFailed as error:
+        folder = display_path(checkpoint.folder)
+        raise RunFailed(f"{folder}: {error}; completed work units are saved: {checkpoint.resume_hint}") from error
+
+
+def _run_sweep_units_locally(
+    sweep: PreparedSweep, evidence: Evidence, units: Sequence[int], workers: int | None, interrupt: DeferredInterrupt
+) -> Generator[UnitResult, None, None]:
+    """Yield the results of units as they finish on this machine. After an interrupt, no new unit is started."""
+    # A unit of few worlds takes as long as a full one, because it has more batches.
+    work = sweep.plan.count_worlds(units) * MAX_WORLDS_PER_UNIT // sweep.plan.unit
+    if workers is None and work < MIN_PARALLEL_WORLDS:
+        workers = 1
+    workers = min(workers or count_usable_cores(), len(units))
+    if workers > 1 and can_start_processes():
+        yield from _run_sweep_units_in_pool(sweep, evidence, units, workers, interrupt)
+        return
+    runner = SweepUnitRunner(sweep.plan, sweep.points, evidence)
+    for unit in units:
+        if interrupt.requested:
+            return
+        yield unit, runner.run_unit(unit)
+
+
+def _run_sweep_units_in_pool(
+    sweep: PreparedSweep, evidence: Evidence, units: Sequence[int], workers: int, interrupt: DeferredInterrupt
+) -> Generator[UnitResult, None, None]:
+    """Yield the results of units as they finish in a process pool."""
+    waiting = deque(units)
+    plugin_files = [plugin.file for plugin in get_loaded_plugins()]
+    worker_arguments = (evidence.root, evidence.year, plugin_files, sweep.plan, sweep.points)
+    with process_pool(workers, _initialise_worker, *worker_arguments) as pool:
+        # Queue only one unit beyond those that are running, so that little is lost in a crash.
+        n_submitted = min(workers + 1, len(waiting))
+        running = {pool.submit(_run_sweep_unit_in_worker, waiting.popleft()) for _ in range(n_submitted)}
+        while running:
+            done, running = wait(running, return_when=FIRST_COMPLETED)
+            if interrupt.requested:
+                running = {future for future in running if not future.cancel()}
+            for future in done:
+                if waiting and not interrupt.requested:
+                    running.add(pool.submit(_run_sweep_unit_in_worker, waiting.popleft()))
+                yield future.result()
+
+
+_worker_runner: SweepUnitRunner | None = None
+
+
+def _initialise_worker(
+    evidence_root: Path, edition: int | None, plugin_files: Sequence[str], plan: SweepPlan, points: SweepDesignPoints
+) -> None:
+    """Load the custom policies and the evidence in a new worker process."""
+    global _worker_runner
+    load_plugins(plugin_files)
+    _worker_runner = SweepUnitRunner(plan, points, load_evidence(evidence_root, edition))
+
+
+def _run_sweep_unit_in_worker(unit: int) -> UnitResult:
+    if _worker_runner is None:
+        raise RuntimeError("the worker process was not initialised")
+    return unit, _worker_runner.run_unit(unit)

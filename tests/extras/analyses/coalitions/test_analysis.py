@@ -1,0 +1,47 @@
+"""Tests of the analysis over several worlds."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+
+import pytest
+
+from sim.errors import RunFailed
+from sim.extras.analyses.coalitions.analysis import analyse_coalitions
+from sim.extras.analyses.coalitions.context import PactNegotiationContext
+
+ContextFactory = Callable[..., PactNegotiationContext]
+FOUR = ("AUS", "JPN", "KOR", "PHL")
+
+
+@pytest.mark.parametrize("in_force", [False, True])
+@pytest.mark.parametrize("members", [("AUS", "JPN", "PHL"), ("AUS", "JPN"), FOUR])
+def test_deviation_terms_add_up_to_the_deviation_gain(
+    in_force: bool, members: tuple[str, ...], make_context: ContextFactory
+) -> None:
+    context = make_context(among=FOUR, in_force=in_force)
+    focus = context.encode_membership(members)
+    result = analyse_coalitions(context, [0], focus)
+    assert result.means.deviation_terms.sum(axis=1) == pytest.approx(result.means.deviation_gains[focus], abs=1e-9)
+    assert result.shapley.sum() == pytest.approx(result.means.total_gain[-1])
+
+
+def test_results_are_means_over_worlds(make_context: ContextFactory) -> None:
+    context = make_context(among=FOUR, stochastic=True)
+    first, second, both = (analyse_coalitions(context, ids, 15) for ids in ([4], [9], [4, 9]))
+    for name, mean in vars(both.means).items():
+        assert mean == pytest.approx((getattr(first.means, name) + getattr(second.means, name)) / 2)
+    for name, share in both.stability.items():
+        assert share == pytest.approx((first.stability[name] + second.stability[name]) / 2)
+    assert both.commitment_ranges == first.commitment_ranges + second.commitment_ranges
+
+
+def test_worlds_with_a_conquered_candidate_are_excluded(make_context: ContextFactory) -> None:
+    context = make_context(
+        "flashpoints.taiwan_strait.hazard=0.4", among=("JPN", "PHL", "TWN"), stochastic=True, year=2044
+    )
+    result = analyse_coalitions(context, range(40), 7)
+    assert result.conquered_ids
+    assert sorted((*result.conquered_ids, *result.world_ids)) == list(range(40))
+    with pytest.raises(RunFailed, match="conquered"):
+        analyse_coalitions(context, result.conquered_ids, 7)

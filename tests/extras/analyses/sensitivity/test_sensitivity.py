@@ -1,0 +1,324 @@
+"""Tests of sensitivity indices against published values, and of `pactsim sensitivity` on real sweeps."""
+
+from __future__ import annotations
+
+import hashlib
+import json
+import re
+from collections.abc import Callable, Sequence
+from pathlib import Path
+from typing import Any
+
+import numpy as np
+import pandas as pd
+import pyarrow as pa
+import pytest
+from hypothesis import given, settings
+from hypothesis import strategies as st
+from SALib.analyze import pawn as salib
+
+from sim.cli import main
+from sim.common.schema.manifest import Manifest
+from sim.common.storage.publishing import write_study
+from sim.common.storage.studies import StoredStudy, open_study
+from sim.errors import InputError
+from sim.extras.analyses.sensitivity.analysis import compute_sensitivity_tables, read_sweep_design_and_inputs
+from sim.extras.analyses.sensitivity.findings import collect_outcome_sensitivities, find_non_influential_dimensions
+from sim.extras.analyses.sensitivity.indices import PawnSensitivityEstimator, estimate_monte_carlo_noise_share
+from sim.extras.analyses.sensitivity.report import format_sensitivity_markdown
+from sim.studies.analysis.results import StudyResults
+from sim.studies.sweeps.design import SweepDesign, SweepDimension, generate_design_points
+
+OUTCOME = "hazard.mean"
+
+
+def uniform(path: str, low: float, high: float) -> SweepDimension:
+    return SweepDimension(path=path, role="uncertainty", distribution="uniform", low=low, high=high)
+
+
+def words(path: str, *values: str) -> SweepDimension:
+    return SweepDimension(path=path, role="lever", distribution="listed", values=values)
+
+
+@pytest.fixture
+def made(tmp_path: Path) -> Callable[..., StoredStudy]:
+    """Build a study whose outcome is a function of its dimensions, plus independent and shared noise."""
+
+    def make(
+        design: SweepDesign, dimensions: Sequence[SweepDimension], of: Callable[..., Any], *, replicates: int = 1,
+        noise: float = 0.0, shared: float = 0.0, lost: Sequence[int] = (),
+    ) -> StoredStudy:  # fmt: skip
+        sampled, rng = generate_design_points(design, dimensions, 7), np.random.default_rng(3)
+        cells = np.asarray(of(*sampled.columns), dtype=np.float64)[:, None]
+        cells = cells + noise * rng.normal(size=(len(sampled), replicates)) + shared * rng.normal(size=replicates)
+        cells[list(lost)] = np.nan
+        options = {
+            "title": "Made up", "outcomes": [OUTCOME], "design": design.model_dump(mode="json", exclude_none=True),
+            "dimensions": [one.path for one in dimensions], "points": len(sampled),
+        }  # fmt: skip
+        manifest = Manifest(
+            study="sweep-made-12345678", kind="sweep", version="1", python="3", created="2026", wall_seconds=0,
+            scenarios={"s": {"title": "S"}}, seed=1, replicates=replicates, seeds_fingerprint="",
+            inputs_fingerprint="0" * 64, options=options,
+        )  # fmt: skip
+        worlds = {
+            "scenario": ["s"] * cells.size,
+            "point": np.repeat(np.arange(len(sampled)), replicates),
+            "replicate": np.tile(np.arange(replicates), len(sampled)),
+            OUTCOME: pa.array(cells.ravel(), from_pandas=True),
+        }
+        tables = {"points": sampled.to_table(dimensions), "worlds": pa.table(worlds)}
+        return open_study(write_study(tmp_path, manifest.study, manifest, tables))
+
+    return make
+
+
+def analysed(study: StoredStudy) -> StudyResults:
+    tables = compute_sensitivity_tables(study, read_sweep_design_and_inputs(study))
+    return StudyResults(study.manifest, {name: table.to_pandas() for name, table in tables.items()})
+
+
+def index(material: StudyResults, method: str, name: str) -> dict[str, tuple[float, float, float]]:
+    own = material.tables["indices"].query("method == @method and index == @name", local_dict=locals())
+    return {row.dimension + row.other: (row.value, row.low, row.high) for row in own.itertuples()}
+
+
+def sufficiency(material: StudyResults, method: str = "sobol") -> pd.Series:
+    frame = material.tables["sufficiency"]
+    return frame[frame["method"] == method].iloc[0]
+
+
+# --- against the literature -------------------------------------------------------------------------------------------
+ISHIGAMI = [uniform(name, -np.pi, np.pi) for name in ("x1", "x2", "x3")]
+FIRST, TOTAL = (0.3139, 0.4424, 0.0), (0.5576, 0.4424, 0.2437)
+"""Of the Ishigami function with a = 7 and b = 0.1: Saltelli et al. (2008), Global Sensitivity Analysis: The Primer."""
+
+
+def ishigami(x1: Any, x2: Any, x3: Any) -> Any:
+    return np.sin(x1) + 7 * np.sin(x2) ** 2 + 0.1 * x3**4 * np.sin(x1)
+
+
+@pytest.mark.slow
+def test_ishigami(made: Callable[..., StoredStudy]) -> None:
+    """The indices also hold if three points fail, two of which belong to the same one of eight base points."""
+    material = analysed(made(SweepDesign(type="sobol", points=2048), ISHIGAMI, ishigami, lost=[0, 3, 8]))
+    assert sufficiency(material)[["samples", "dropped"]].tolist() == [2046, 2]
+    first, total = index(material, "sobol", "first"), index(material, "sobol", "total")
+    for d, path in enumerate(("x1", "x2", "x3")):
+        assert first[path][0] == pytest.approx(FIRST[d], abs=0.02)
+        assert total[path][0] == pytest.approx(TOTAL[d], abs=0.02)
+        assert total[path][1] <= TOTAL[d] <= total[path][2]
+    assert index(material, "sobol", "second")["x1x3"][0] == pytest.approx(TOTAL[2], abs=0.03)  # x1 acts with x3 alone
+    (finding,) = collect_outcome_sensitivities(material)
+    assert [row["dimension"] for row in finding.influential_rows] == ["x1", "x2", "x3"]
+    assert finding.sufficiency in ("yes", "order")
+    parts = material.tables["convergence"].query("method == 'sobol' and dimension == 'x1'").sort_values("samples")
+    assert parts["samples"].tolist() == [511, 1023, 2046]
+    wide = (parts["high"] - parts["low"]).tolist()
+    assert wide[0] / wide[2] == pytest.approx(2, rel=0.35)  # intervals narrow with the root of the sample
+
+
+def test_small_sample_suggests_a_sufficient_size(made: Callable[..., StoredStudy]) -> None:
+    material = analysed(made(SweepDesign(type="sobol", points=64, second_order=False), ISHIGAMI, ishigami))
+    row = sufficiency(material)
+    assert row["needed"] == 2 ** np.ceil(np.log2(64 * (row["half"] / 0.05) ** 2)) > 64
+    assert f"{row['needed']:,.0f}" in collect_outcome_sensitivities(material)[0].sentence
+    assert index(material, "sobol", "second") == {}
+
+
+def test_elementary_effects_of_a_plane_are_its_slopes(made: Callable[..., StoredStudy]) -> None:
+    """A slope of 3 over a range of 2 gives 6, the categorical input gives 1, and a product gives varying effects."""
+    dimensions = [uniform("slope", 0, 2), words("kind", "no", "yes"), uniform("nothing", 0, 1), uniform("bent", 0, 1)]
+
+    def plane(slope: Any, kind: Any, nothing: Any, bent: Any) -> Any:
+        return 3 * slope - 1.0 * (kind == "yes") + bent * slope
+
+    study = made(SweepDesign(type="morris", trajectories=64), dimensions, plane)
+    material = analysed(study)
+    size, mean, spread = (index(material, "morris", name) for name in ("mu_star", "mu", "sigma"))
+    assert 6 < size["slope"][0] == mean["slope"][0] < 8
+    assert size["kind"][0] == -mean["kind"][0] == pytest.approx(1.5)  # a step is two thirds of a range, a word a whole
+    assert spread["kind"][0] == pytest.approx(0, abs=1e-12)
+    assert spread["bent"][0] > 0.3
+    assert find_non_influential_dimensions(collect_outcome_sensitivities(material)) == ["nothing"]
+    text = format_sensitivity_markdown(material, read_sweep_design_and_inputs(study).categories)
+    assert "No outcome depends on `nothing`." in text
+    assert "`kind`: no, yes" in text
+
+
+def test_other_designs_use_distribution_distances(made: Callable[..., StoredStudy]) -> None:
+    dimensions = [*ISHIGAMI, words("kind", "a", "b", "c"), uniform("nothing", 0, 1)]
+
+    def with_words(x1: Any, x2: Any, x3: Any, kind: Any, nothing: Any) -> Any:
+        return ishigami(x1, x2, x3) + 4 * (kind == "c")
+
+    (finding,) = collect_outcome_sensitivities(
+        analysed(made(SweepDesign(type="latin_hypercube", points=800), dimensions, with_words))
+    )
+    assert {row["dimension"] for row in finding.influential_rows} == {"x1", "x2", "kind", "x3"}
+    assert find_non_influential_dimensions([finding]) == ["nothing"]
+
+
+@pytest.mark.parametrize("several", [60, 100])
+def test_small_sample_does_not_rule_out_weak_effects(made: Callable[..., StoredStudy], several: int) -> None:
+    """A slope of 1/3 next to a slope of 1 explains a tenth of the variance, which must not be reported as no effect."""
+    design = SweepDesign(type="latin_hypercube", points=several)
+    assert (
+        find_non_influential_dimensions(
+            collect_outcome_sensitivities(analysed(made(design, ISHIGAMI[:2], lambda a, b: a + b / 3)))
+        )
+        == []
+    )
+
+
+@pytest.mark.slow
+def test_constant_and_pure_noise_outcomes(made: Callable[..., StoredStudy]) -> None:
+    (still,) = collect_outcome_sensitivities(
+        analysed(made(SweepDesign(type="sobol", points=8), ISHIGAMI, lambda a, b, c: 0 * a + 2))
+    )
+    assert "does not vary" in still.sentence
+    assert find_non_influential_dimensions([still]) == []
+    design = SweepDesign(type="latin_hypercube", points=100)
+    (noisy,) = collect_outcome_sensitivities(
+        analysed(made(design, ISHIGAMI, lambda a, b, c: 0 * a, replicates=4, noise=1.0))
+    )
+    assert "are unreliable" in noisy.sentence
+
+
+# --- chance and distances ---------------------------------------------------------------------------------------------
+def test_noise_share_matches_a_manual_calculation(made: Callable[..., StoredStudy]) -> None:
+    """Means 2 and 4: variance 2. Residuals of 1: four squares over one degree of freedom, over two worlds: 2."""
+    assert estimate_monte_carlo_noise_share(np.array([[1.0, 3.0], [5.0, 3.0]])) == pytest.approx(1.0)
+    assert estimate_monte_carlo_noise_share(np.array([[0.0, 2.0], [9.0, 13.0]])) == pytest.approx((1.0 / 2) / 50)
+    assert (
+        estimate_monte_carlo_noise_share(np.array([[0.0, 5.0], [9.0, 14.0]])) == 0
+    )  # what a world adds everywhere is no chance
+    assert np.isnan(estimate_monte_carlo_noise_share(np.array([[1.0], [2.0]])))
+    # a slope over a unit range has variance 1/12; noise of that variance over ten worlds makes one part in eleven
+    how = {"replicates": 10, "noise": (1 / 12) ** 0.5, "shared": 3.0}
+    study = made(SweepDesign(type="latin_hypercube", points=1000), [uniform("a", 0, 1)], lambda a: a, **how)
+    assert sufficiency(analysed(study), "pawn")["chance"] == pytest.approx(1 / 11, rel=0.1)
+
+
+def test_distances_match_salib_and_a_manual_calculation() -> None:
+    """If the outcome equals the input, the distance is 1/2 for an input with two values and 2/3 for one with three."""
+    rng = np.random.default_rng(5)
+    inputs = rng.uniform(size=(2000, 3))
+    values = inputs[:, 0] ** 2 + 0.3 * inputs[:, 1] + 0.1 * rng.normal(size=2000)
+    theirs = salib.analyze({"num_vars": 3, "names": ["a", "b", "c"], "bounds": [[0, 1]] * 3}, inputs, values, S=10)
+    median, maximum = PawnSensitivityEstimator(inputs, values).compute_distances()
+    assert median == pytest.approx(theirs["median"], abs=0.01)
+    assert maximum == pytest.approx(theirs["maximum"], abs=0.01)
+    two, three = np.tile([0.0, 1.0], 30), np.repeat([0.0, np.nan, 1.0], 20)
+    assert PawnSensitivityEstimator(two[:, None], two).compute_distances()[0] == pytest.approx([0.5])
+    cut = PawnSensitivityEstimator(
+        np.stack([three, np.ones(60)], axis=1), np.nan_to_num(three, nan=5.0)
+    ).compute_distances()
+    assert cut[1] == pytest.approx([2 / 3, 0.0])
+
+
+@settings(max_examples=30, deadline=None)
+@given(st.integers(0, 2**31), st.integers(20, 200))
+def test_distances_are_scale_invariant(seed: int, several: int) -> None:
+    rng = np.random.default_rng(seed)
+    inputs, values = rng.integers(0, 30, size=(several, 3)) * 1.0, rng.integers(0, 9, size=several) * 1.0
+    first = PawnSensitivityEstimator(inputs, values).compute_distances()
+    assert first == pytest.approx(PawnSensitivityEstimator(inputs * 3 - 1, np.exp(values)).compute_distances())
+    assert ((first >= 0) & (first <= 1)).all()
+
+
+@pytest.mark.slow
+def test_false_positive_rate_is_low() -> None:
+    called = 0
+    for seed in range(60):
+        rng = np.random.default_rng(seed)
+        cut = PawnSensitivityEstimator(rng.uniform(size=(200, 4)), rng.normal(size=200))
+        called += bool((cut.compute_distances()[0] > cut.simulate_null_distances(rng)[1][0]).any())
+    assert called <= 9  # one in twenty is three; nine or fewer in 997 of 1,000
+
+
+# --- the command ------------------------------------------------------------------------------------------------------
+FILE = """
+title: Trust under tariffs
+base:
+  - {extends: tariffs_rise, name: duties, horizon: {end: 2028}}
+%suncertainties:
+  parameters.tariff_trust: evidence
+  parameters.trust_loss: {low: 0.3, high: 1}
+  parameters.appetite: evidence
+design: %s
+replicates: 6
+outcomes: [trust.mean, hazard.mean]
+at: [2026, 2027]
+countries: [JPN]
+"""
+PACT = "  - {extends: asian_nato, name: pact, horizon: {end: 2028}}\n"
+
+
+def digests(folder: Path) -> dict[str, str]:
+    return {path.name: hashlib.sha256(path.read_bytes()).hexdigest() for path in sorted(folder.iterdir())}
+
+
+@pytest.mark.parametrize(
+    ("design", "measure"),
+    [
+        pytest.param("{type: sobol, points: 32}", "Total Sobol' index", marks=pytest.mark.slow),
+        pytest.param("{type: morris, trajectories: 12}", "Mean change", marks=pytest.mark.slow),
+        ("{type: one_at_a_time}", "Difference"),
+    ],
+)
+def test_every_design_identifies_the_influential_dimension(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str], design: str, measure: str
+) -> None:
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.delenv("COLUMNS", raising=False)
+
+    def run_command(*words: str) -> tuple[str, str]:
+        monkeypatch.setattr("sys.argv", ["pactsim", *words])
+        assert main(words) == 0
+        return capsys.readouterr()
+
+    (tmp_path / "own.yaml").write_text(FILE % (PACT if "sobol" in design else "", design), encoding="utf-8")
+    run_command("sweep", "own.yaml", "--no-figures", "--workers", "1")
+    (folder,) = (tmp_path / "results").iterdir()
+    before = digests(folder / "tables")
+    output, errors = run_command("sensitivity", folder.name)
+    assert errors == ""
+    assert max(map(len, output.splitlines())) <= 80
+    assert f"\n{measure}: " in output
+    names = {name.rstrip(",.") for name in re.findall(r"\b\S*(?:tariff_trust|trust_loss)\S*", output)}
+    assert names <= {"parameters.tariff_trust", "parameters.trust_loss"}  # as they are typed after --set
+    after = digests(folder / "tables")
+    assert {name: after[name] for name in before} == before  # nothing of the sweep is touched
+    assert {*after} - {*before} == {f"{name}.parquet" for name in ("indices", "convergence", "sufficiency")}
+    text = (folder / "sensitivity.md").read_text(encoding="utf-8")
+    assert "Trust in the US depends on parameters.tariff_trust" in text
+    assert "| dimension | to 2026 | to 2027 | all years |" in text
+    assert "- `tornado" in text.partition("## Figures")[2]
+    charts = ("tornado",) if "one" in design else ("indices", "indices_by_year", "tornado")
+    bases = ("-duties", "-pact") if "sobol" in design else ("",)
+    drawn = digests(folder / "figures")
+    assert {*drawn} == {f"{name}{base}.{end}" for name in charts for base in bases for end in ("png", "svg")}
+    run_command("plot", str(folder))  # with the figures of the sweep itself
+    assert drawn.items() <= digests(folder / "figures").items()
+
+    output, _ = run_command("sensitivity", str(folder), "--outcome", "trust.mean.JPN", "--json", "--no-figures")
+    told = json.loads(output)
+    assert {(one["outcome"], one["scope"]) for one in told["outcomes"]} == {("trust.mean", "JPN")}
+    if "one" in design:  # a swing is the effect that the sweep has found
+        study = open_study(folder)
+        effects = study.table("effects").merge(study.table("dimensions")[["number", "path"]], on="number")
+        own = effects[(effects["outcome"] == "trust.mean") & (effects["scope"] == "JPN")].set_index("path")
+        assert {row["dimension"]: row["value"] for row in told["indices"]} == pytest.approx(own["difference"].to_dict())
+
+
+def test_unsuitable_study_is_rejected(
+    made: Callable[..., StoredStudy], monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+) -> None:
+    study = made(SweepDesign(type="sobol", points=8), ISHIGAMI, ishigami)
+    for words, name in (("--base", "t"), "'t'"), (("--outcome", "hazard.men"), "'hazard.mean'"):
+        assert main(["sensitivity", str(study.path), *words]) == 2
+        assert name in capsys.readouterr().err
+    for change in ({"kind": "run"}, {"options": {**study.manifest.options, "dimensions": []}}):
+        with pytest.raises(InputError, match=r"kind run|varies nothing"):
+            read_sweep_design_and_inputs(StoredStudy(study.path, study.manifest.model_copy(update=change)))

@@ -1,0 +1,160 @@
+"""The archive of the model that is embedded in the explorer."""
+
+from __future__ import annotations
+
+import csv
+import io
+import json
+import lzma
+import pickle
+import shutil
+import subprocess
+import sys
+from hashlib import sha256
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+import sim
+from sim.common.parsing.country_names import to_country_code
+from sim.evidence.loader import EVIDENCE_PICKLE, load_evidence
+from sim.evidence.paths import find_evidence_folder
+from sim.extras.web.explorer.bundle import _build_archive_in_subprocess, build_browser_model_archive
+from sim.extras.web.explorer.translations import TRANSLATIONS_FILE
+from sim.scenario.catalogue import list_scenarios
+from sim.scenario.loader import load_scenario
+
+QUESTIONS = [
+    {"scenario": "us_retreat", "worlds": 40},
+    {"scenario": {"extends": ["asian_nato", "us_retreat"]}, "worlds": 40},
+    {"scenario": {"extends": "asian_nato", "countries": {"South Korea": {"hub_trust": 0.7}}}, "worlds": 40},
+    {"scenario": {"extends": "asian_nato", "countries": {"Atlantis": {"hub_trust": 0.7}}}},
+    {"scenario": "taiwan_attacked", "worlds": 40},
+    {
+        "scenario": {"extends": "asian_nato", "countries": {"Sri Lanka": {"like": "Philippines", "near": "India"}}},
+        "worlds": 40,
+    },
+]
+PAST = [{"scenario": "history_1951_pacific_pact", "worlds": 40}]
+
+
+def unpack_archive(archive: bytes, folder: Path) -> None:
+    for name, content in pickle.loads(lzma.decompress(archive)).items():
+        (folder / name).parent.mkdir(parents=True, exist_ok=True)
+        (folder / name).write_bytes(content)
+
+
+@pytest.mark.end_to_end
+def test_countries_are_known_by_their_names_on_the_page(tmp_path: Path) -> None:
+    evidence = load_evidence()
+    codes = {actor.name: code for code, actor in {**evidence.countries, **evidence.powers}.items()}
+    with TRANSLATIONS_FILE.open(newline="", encoding="utf-8") as file:
+        rows = [row for row in csv.DictReader(file) if row["en"] in codes]
+    expected = {row[language]: codes[row["en"]] for row in rows for language in ("ja", "ko", "zh")}
+    assert set(expected.values()) == set(codes.values())
+    assert {name: to_country_code(name) for name in expected} == expected
+
+    unpack_archive(build_browser_model_archive(), tmp_path)
+    program = """
+import json, sys
+from sim.common.parsing.country_names import to_country_code
+print(json.dumps({name: to_country_code(name) for name in json.loads(sys.argv[1])}))
+"""
+    command = [sys.executable, "-c", program, json.dumps(expected)]
+    assert json.loads(subprocess.check_output(command, cwd=tmp_path, env={})) == expected
+
+
+@pytest.mark.end_to_end
+@pytest.mark.parametrize(("first", "questions"), [("status_quo", QUESTIONS), ("history_1951", PAST)])
+def test_archive_runs_without_the_installed_package(
+    tmp_path: Path, first: str, questions: list[dict[str, Any]]
+) -> None:
+    """The archive is unpacked outside the checkout, and packages that a browser lacks cannot be imported."""
+    unpack_archive(build_browser_model_archive(None, load_scenario(first).resolved()), tmp_path)
+    program = """
+import json, sys
+class BlockImports:
+    def find_spec(self, name, path=None, target=None):
+        if name.split(".")[0] in "mesa pandas pyarrow scipy matplotlib networkx typer rich jinja2 tqdm".split():
+            raise ImportError(name)
+sys.meta_path.insert(0, BlockImports())
+sys.path.insert(0, ".")
+import sim
+assert sim.__file__.startswith(sys.argv[1])
+print(json.dumps([sim.answer(question) for question in json.loads(sys.argv[2])]))
+"""
+    command = [sys.executable, "-c", program, str(tmp_path), json.dumps(questions)]
+    done = subprocess.run(command, cwd=tmp_path, env={}, capture_output=True, text=True, check=False)
+    assert done.returncode == 0, done.stderr
+    assert json.loads(done.stdout) == json.loads(json.dumps([sim.answer(question) for question in questions]))
+
+
+@pytest.mark.end_to_end
+def test_archive_includes_comparable_scenarios_and_their_parents() -> None:
+    """nato_1952 extends nato_1949, which is needed although the two cannot be compared."""
+    files = pickle.loads(lzma.decompress(build_browser_model_archive(None, load_scenario("nato_1952").resolved())))
+    assert {f"sim/_data/scenarios/{name}.yaml" for name in ("nato_1949", "nato_1952", "status_quo")} < {*files}
+
+
+@pytest.mark.slow
+def test_archive_omits_other_scenarios_and_docstrings() -> None:
+    files = pickle.loads(lzma.decompress(build_browser_model_archive()))
+    scenarios = {Path(name).stem for name in files if "/scenarios/" in name}
+    assert {"status_quo", "whole_theatre"} < scenarios
+    assert not scenarios & {"history_1951", "history_1951_pacific_pact", "nato_1949", "eastern_flank_treaty"}
+    assert list_scenarios.__doc__
+    assert list_scenarios.__doc__.splitlines()[0].encode() not in files["sim/scenario/files.py"]
+    assert "Copyright (c) 2006-2016 Kirill Simonov" in files["yaml/LICENSE"].decode()
+
+
+@pytest.mark.slow
+def test_archive_holds_the_projections_but_not_the_notes_on_parameters() -> None:
+    files = pickle.loads(lzma.decompress(build_browser_model_archive()))
+    bundled = pickle.loads(files[f"sim/_data/seeds/{EVIDENCE_PICKLE}"])
+    evidence = load_evidence()
+    assert bundled.projections.median_age["JPN"] == evidence.projections.median_age["JPN"]
+    trust = evidence.countries["JPN"].parameters["hub_trust"]
+    assert trust.note
+    assert bundled.countries["JPN"].parameters["hub_trust"].note == ""
+
+
+@pytest.mark.end_to_end
+def test_archive_is_small_and_reproducible(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setenv("PYTHONHASHSEED", "7")
+    before = build_browser_model_archive()
+    _build_archive_in_subprocess.cache_clear()
+    (tmp_path / "sim.py").touch()  # A file in the working directory must not shadow the package.
+    monkeypatch.chdir(tmp_path)
+    assert (
+        sha256(build_browser_model_archive()).digest() == sha256(before).digest()
+    )  # long bytes that differ take minutes to compare
+    assert len(before) < 265_000
+
+
+class RecordingUnpickler(pickle.Unpickler):
+    """Records the top-level packages that a pickle imports."""
+
+    def __init__(self, content: bytes) -> None:
+        super().__init__(io.BytesIO(content))
+        self.packages: set[str] = set()
+
+    def find_class(self, module: str, name: str) -> Any:
+        self.packages.add(module.partition(".")[0])
+        return super().find_class(module, name)
+
+
+@pytest.mark.end_to_end
+def test_evidence_pickle_holds_no_system_specific_class(tmp_path: Path) -> None:
+    """A `WindowsPath` cannot be loaded in the browser. Evidence with an added country holds a second folder."""
+    seeds = shutil.copytree(find_evidence_folder(), tmp_path / "my_seeds")
+    (seeds / "countries" / "LKA.yaml").write_text("like: Philippines\nnear: India\n", encoding="utf-8")
+    files = pickle.loads(lzma.decompress(build_browser_model_archive(seeds, load_scenario("history_1951").resolved())))
+    pickles = [content for name, content in files.items() if name.endswith(EVIDENCE_PICKLE)]
+    assert len(pickles) == 2
+    for content in pickles:
+        unpickler = RecordingUnpickler(content)
+        unpickler.load()
+        assert unpickler.packages == {"sim"}
+        assert tmp_path.name.encode() not in content
+    assert "LKA" in pickle.loads(pickles[0]).countries

@@ -1,0 +1,82 @@
+"""Assumptions, selected runs, previews and paused work in requests to the model."""
+
+from __future__ import annotations
+
+from collections.abc import Generator
+from typing import Any
+
+import pytest
+
+import sim
+from sim.extras.web import resumable
+from sim.extras.web.endpoint import answer_explorer_request
+
+SHORT = {"horizon": {"end": 2029}}
+REQUEST = {"scenario": {"extends": "asian_nato", **SHORT}, "against": {"extends": "status_quo", **SHORT}, "worlds": 6}
+
+
+def test_assumptions_apply_to_both_scenarios() -> None:
+    trust = {"countries": {"JPN": {"hub_trust": 0.2}}}
+    in_files = {**REQUEST, "scenario": REQUEST["scenario"] | trust, "against": REQUEST["against"] | trust}
+    assumed = sim.answer({**REQUEST, "assume": {"countries.JPN.trust_in_us": 0.2}})
+    assert assumed["series"] == sim.answer(in_files)["series"]
+    assert assumed["series"]["scenarios"][0] != sim.answer(REQUEST)["series"]["scenarios"][0]
+
+
+@pytest.mark.parametrize(
+    "invalid",
+    [
+        {"assume": {"countries_file": 1}},
+        {"assume": {"countries.JPN.hub_trust": "low"}},
+        {"assume": ["countries.JPN.hub_trust=0.2"]},
+        {"worlds": []},
+        {"worlds": [1, 0]},
+        {"explain": "no"},
+    ],
+)
+def test_invalid_value_is_reported_with_its_key(invalid: dict[str, Any]) -> None:
+    (problem,) = sim.answer({**REQUEST, **invalid})["problems"]
+    assert problem.startswith(next(iter(invalid)))
+
+
+def test_answer_without_explanations_has_the_same_numbers() -> None:
+    quick = sim.answer({**REQUEST, "worlds": [1, 2, 3, 4, 5, 6], "explain": False})
+    full = sim.answer(REQUEST)
+    assert quick["why"] == [[], []]
+    for key in ("scenarios", "series", "levels"):
+        assert quick[key] == full[key]
+    assert [vote["signs"] for vote in quick["votes"]] == [vote["signs"] for vote in full["votes"]]
+
+
+def test_scenario_equal_to_its_baseline_is_answered() -> None:
+    """Without any large effect, the headline has to read every outcome."""
+    answer = sim.answer({"scenario": "status_quo", "worlds": 5, "explain": False})
+    baseline, scenario = answer["series"]["scenarios"]
+    assert baseline == scenario
+    assert answer["say"]["lines"]
+
+
+def test_paused_answer_equals_an_uninterrupted_one(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(resumable, "SLICE_SECONDS", 0)
+    assert answer_explorer_request({**REQUEST, "worlds": 7, "client": "tab"}) == {"pending": True}
+    while (response := answer_explorer_request({**REQUEST, "client": "tab"})).get("pending"):
+        pass
+    assert response == answer_explorer_request(REQUEST)
+
+
+def test_client_abandons_only_its_own_task(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(resumable, "SLICE_SECONDS", 0)
+    ended = []
+
+    def compute(name: str) -> Generator[None, None, str]:
+        try:
+            yield
+            return name
+        finally:
+            ended.append(name)
+
+    tasks: resumable.ResumableTasks[str] = resumable.ResumableTasks()
+    for client, name in (("first", "old"), ("second", "other"), ("first", "new")):
+        assert tasks.advance(client, name, compute(name)) is None
+    assert ended == ["old"]
+    assert tasks.advance("second", "other", compute("restarted")) == "other"

@@ -1,0 +1,92 @@
+"""The yearly series of the explorer's charts equal the tables that the command line writes."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import numpy as np
+import pytest
+
+import sim
+from sim.common.schema.outcomes import UNIT_COLUMNS
+from sim.extras.web.series import REGIONAL_SERIES, SERIES_TABLES, build_yearly_series
+from sim.studies.analysis.panel import YearlyStudyTableArrays
+
+RUNS = 30
+ROUNDING = 1e-4
+
+
+@pytest.fixture(scope="module")
+def study() -> sim.Comparison:
+    return sim.compare("status_quo", "asian_nato", replicates=RUNS)
+
+
+def build_panels(study: sim.Comparison, **empty_columns: float) -> dict[str, YearlyStudyTableArrays]:
+    return {
+        table: YearlyStudyTableArrays.from_frame(
+            study.table(table).assign(**empty_columns), study.scenarios, UNIT_COLUMNS[table], table
+        )
+        for table in SERIES_TABLES
+    }
+
+
+@pytest.fixture(scope="module")
+def series(study: sim.Comparison) -> dict[str, Any]:
+    return build_yearly_series(build_panels(study))
+
+
+def assert_same_series(actual: dict[str, Any], expected: dict[str, Any]) -> None:
+    assert (actual["runs"], actual["years"]) == (expected["runs"], expected["years"])
+    for actual_values, expected_values in zip(actual["scenarios"], expected["scenarios"], strict=True):
+        assert actual_values.keys() == expected_values.keys()
+        for name, values in expected_values.items():
+            assert actual_values[name] == pytest.approx(values, abs=1.01 * ROUNDING), name
+
+
+@pytest.mark.parametrize(("name", "outcome"), REGIONAL_SERIES.items())
+def test_regional_series_agree_with_the_levels_table(
+    study: sim.Comparison, series: dict[str, Any], name: str, outcome: str
+) -> None:
+    levels = study.table("levels").query("outcome == @outcome and kind == 'all'").set_index("scenario")["mean"]
+    for scenario, values in zip(study.scenarios, series["scenarios"], strict=True):
+        actual = np.mean(values[name]) if outcome.endswith(".mean") else values[name][-1]
+        assert actual == pytest.approx(levels[scenario], abs=ROUNDING)
+
+
+def test_every_year_equals_the_paths_table(study: sim.Comparison, series: dict[str, Any]) -> None:
+    paths = study.table("paths").sort_values("year")
+    for scenario, values in zip(study.scenarios, series["scenarios"], strict=True):
+        rows = paths[paths["scenario"] == scenario]
+        expected = {
+            f"alignment.{country}": country_rows["mean"]
+            for country, country_rows in rows[rows["quantity"] == "countries.alignment"].groupby("scope", observed=True)
+        }
+        assert set(expected) == set(values) - set(REGIONAL_SERIES)
+        for name, quantity in [
+            ("pact_in_force", "theatre.pact_in_force"),
+            ("defenders_prevail", "flashpoints.deterrence"),
+            ("trust", "countries.trust"),
+        ]:
+            expected[name] = rows[rows["quantity"] == quantity].groupby("year")["mean"].mean()
+        for name, means in expected.items():
+            assert values[name] == pytest.approx(means.tolist(), abs=ROUNDING), name
+    assert series["years"] == sorted(set(paths["year"]))
+    assert max(series["scenarios"][1]["pact_in_force"]) > 0
+
+
+def test_live_answer_equals_the_stored_study(series: dict[str, Any]) -> None:
+    live = sim.answer({"scenario": "asian_nato", "worlds": RUNS})["series"]
+    assert live["runs"] == RUNS
+    assert_same_series(live, series)
+
+
+def test_series_without_values_are_left_out(study: sim.Comparison) -> None:
+    panels = build_panels(study, alignment=np.nan, gdp=np.nan)
+    del panels["theatre"]
+    baseline, _ = build_yearly_series(panels)["scenarios"]
+    assert set(baseline) == {"crises", "defenders_prevail", "trust"}
+
+
+def test_alignment_can_be_left_out(study: sim.Comparison) -> None:
+    baseline, _ = build_yearly_series(build_panels(study), include_alignment=False)["scenarios"]
+    assert set(baseline) == set(REGIONAL_SERIES)

@@ -1,0 +1,77 @@
+"""Deterrence by reputation and cooperation, and the effect of disputes on crises."""
+
+from __future__ import annotations
+
+import math
+
+import numpy as np
+import pytest
+from model_runs import IMPOSED_PACT, build_model, get_column, get_hazard, get_parameter, get_row, run_model, run_until
+
+from sim.model.mechanisms.armament import update_nuclear_status
+from sim.model.mechanisms.crises import draw_crises
+from sim.model.mechanisms.deterrence import assess_security, compute_crisis_rates
+
+
+def test_deterrence_of_an_ally():
+    model = run_until(build_model(countries={"JPN": {"hub_trust": 0.05}}), 2029, draw_crises)
+    japan = get_row(model, "JPN"), 0
+    conditions = model.conditions
+    coef = {name: values[0] for name, values in vars(model.coefficients).items()}
+
+    odds = 4 * math.exp(model.state.drift[japan])
+    forces = coef["presence_floor"] + (1 - coef["presence_floor"]) * odds / (1 + odds) / 0.8
+    hub_help = coef["readiness"] * (1 - (1 - conditions.help_success[japan]) ** forces)
+    partners = conditions.partner_forces[japan]
+    partner_help = (
+        coef["readiness"] * partners / (partners + coef["offence_share"] * conditions.challenger_forces[japan])
+    )
+    intervention = (0.9 + 0.1 * conditions.guarantee[japan]) / (1 + math.exp(-model.state.reputation[japan]))
+    no_help = 1 - intervention + intervention * (1 - hub_help) * (1 - partner_help)
+    assert model.deterrence[japan] == pytest.approx(1 - (1 - conditions.self_defence[japan]) * no_help)
+
+
+def test_own_trust_does_not_deter_but_reputation_does():
+    baseline = get_column(run_model(end=2027), "deterrence", "JPN")
+    doubting = get_column(run_model(end=2027, countries={"JPN": {"hub_trust": 0.05}}), "deterrence", "JPN")
+    shaken = get_column(run_model({"type": "hub_exit", "start": 2027, "share": 0.3}, end=2027), "deterrence", "JPN")
+    assert np.array_equal(doubting[0], baseline[0])
+    assert (shaken[1] < baseline[1]).all()
+
+
+def test_assessment_after_the_crises_uses_the_reputation_from_before_them():
+    attack = {"type": "war", "start": 2027, "flashpoints": ["korea"]}
+    model = run_until(build_model(attack), 2027, update_nuclear_status)
+    assert model.state.gap_estimate.all()
+    security = assess_security(model, model.conditions, model.state.posture)
+    rates = compute_crisis_rates(model, security.flashpoint_deterrence, security.provocation, model.is_member)
+    assert np.array_equal(rates, model.state.rate)
+
+
+def test_several_sets_of_postures_can_be_assessed_at_once():
+    model = run_until(build_model(IMPOSED_PACT), 2028, draw_crises)
+    postures = np.stack([model.state.posture, np.ones_like(model.state.posture)])
+    together = assess_security(model, model.conditions, postures)
+    for index, posture in enumerate(postures):
+        for stacked, single in zip(together, assess_security(model, model.conditions, posture), strict=True):
+            assert stacked[index] == pytest.approx(single)
+
+
+@pytest.mark.parametrize("escalation", [0, 1.5])
+def test_crisis_rate_scales_with_the_claimants_stake(escalation):
+    """In the base year nobody has reacted yet. Japan has 0.95 of the claims in the East China Sea."""
+    parameters = {"dispute_escalation": escalation, "order": 1, "stake": 11}
+    baseline = run_model(end=2027, parameters=parameters)
+    disputed = run_model(end=2027, parameters=parameters, countries={"JPN": {"dispute": 0.6}})
+    relative_stake = (1 + 10 * 0.6) / (1 + 10 * get_parameter(baseline, "dispute", "JPN"))
+    ratio = get_hazard(disputed, "east_china_sea")[0] / get_hazard(baseline, "east_china_sea")[0]
+    assert ratio == pytest.approx((0.05 + 0.95 * relative_stake) ** escalation)
+
+
+@pytest.mark.parametrize(
+    ("code", "flashpoint"), [("JPN", "east_china_sea"), ("PHL", "south_china_sea"), ("TWN", "taiwan_strait")]
+)
+def test_bigger_dispute_gives_more_crises(code, flashpoint):
+    models = [run_model(end=2036, countries={code: {"dispute": dispute}}) for dispute in (0.1, 0.5, 0.85, 1)]
+    crises = [get_hazard(model, flashpoint).sum() for model in models]
+    assert (np.diff(crises) > 0).all(), crises

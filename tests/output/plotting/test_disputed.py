@@ -1,0 +1,129 @@
+"""The figure and the table of disputed parameters show only parameters with a significant trend in what they show."""
+
+from __future__ import annotations
+
+import shutil
+from dataclasses import replace
+from pathlib import Path
+
+import pytest
+from legible import RenderedFigure
+
+import sim
+from sim.cli.app import run_cli_app
+from sim.common.schema.registry import get_figure_spec
+from sim.common.storage.studies import open_study
+from sim.common.utils.text_table import TextTable
+from sim.output.plotting.figures.disputed import plot_results_by_disputed_parameter
+from sim.output.plotting.style import use_figure_style
+from sim.output.text.beliefs import BELIEF_QUESTIONS, list_significant_parameters
+from sim.output.text.disputed_table import tabulate_disputed_parameter_effects
+from sim.studies.analysis.loader import load_stored_study_results
+from sim.studies.analysis.results import StudyResults
+
+PACT = "pact_in_force.ten_years"
+RELEASED = Path(__file__).parents[2] / "released" / "format_2.tar.xz"
+
+
+@pytest.fixture(scope="module")
+def results() -> StudyResults:
+    """Compare a pact and a retreat with the status quo, in enough runs to detect their main dependencies."""
+    return sim.compare("status_quo", "asian_nato", "us_retreat", replicates=300, sets={"horizon.end": 2036}).material
+
+
+def keep_significant(results: StudyResults, *parameters: str) -> StudyResults:
+    """Return results in which only the given parameters can have a significant trend."""
+    trends = results.frame("trends")
+    significant = trends["significant"] & trends["parameter"].isin(parameters)
+    return replace(results, tables={**results.tables, "trends": trends.assign(significant=significant)})
+
+
+def read_texts(results: StudyResults, scenario: str) -> tuple[str, list[str]]:
+    """Draw a scenario's figure, check that it is legible, and return its title and its labels."""
+    with use_figure_style():
+        figure = plot_results_by_disputed_parameter(results)[f"disputed-{scenario}"]
+        rendered = RenderedFigure(figure)
+    assert rendered.cut_off == rendered.covered == []
+    title, *labels = (text.get_text().replace("\n", " ") for text in (figure.texts[0], *figure.axes[0].texts))
+    return title, labels
+
+
+def list_questions(labels: list[str]) -> list[str]:
+    return [label for label in labels if label.endswith("?")]
+
+
+def test_a_parameter_that_affects_only_another_outcome_is_not_an_axis(results: StudyResults) -> None:
+    assert "law.provocation" in list_significant_parameters(
+        results.trend_rows("hazard.mean", "asian_nato", "difference")
+    )
+    _, labels = read_texts(results, "asian_nato")
+    assert list_questions(labels) == ["Would China punish a pact in trade?"]
+    assert sum(label.startswith("90% CI") for label in labels) == 3
+
+
+def test_title_quotes_the_lowest_and_highest_third_of_the_strongest_parameter(results: StudyResults) -> None:
+    low, _, high = (row["level_b"] for row in results.conditional_rows(PACT, "asian_nato", "law.pact_price"))
+    title, _ = read_texts(results, "asian_nato")
+    assert title.endswith(f"{low:.0%} if the trade cost of pact membership is low, {high:.0%} if it is high")
+
+
+def test_two_significant_parameters_make_a_grid_whose_extremes_are_not_quoted(results: StudyResults) -> None:
+    title, labels = read_texts(results, "us_retreat")
+    names = ("law.deterrence", "law.provocation")
+    assert set(list_questions(labels)) == {BELIEF_QUESTIONS[name].text for name in names}
+    assert sum(" instead of " in label or " and " in label for label in labels) == 9
+
+    strongest = results.trend_rows("crises.sum", "us_retreat", "difference")[0]["parameter"]
+    low, _, high = (abs(row["difference"]) for row in results.conditional_rows("crises.sum", "us_retreat", strongest))
+    assert f"; {low:.1f} " in title
+    assert f"is low, {high:.1f} " in title
+
+
+def test_cells_with_too_few_runs_leave_one_parameter(results: StudyResults) -> None:
+    sparse = replace(results, tables={**results.tables, "beliefs": results.frame("beliefs").assign(worlds=9)})
+    _, labels = read_texts(sparse, "us_retreat")
+    assert len(list_questions(labels)) == 1
+
+
+def test_without_a_significant_trend_there_is_a_reason_instead(results: StudyResults) -> None:
+    noise = keep_significant(results)
+    assert plot_results_by_disputed_parameter(noise) == {}
+    reason = "none of 8 disputed parameters has a significant effect on the main result of any scenario in 300 runs"
+    assert get_figure_spec("disputed").explain_absence(noise) == reason
+    assert tabulate_disputed_parameter_effects(noise, "asian_nato") == [
+        "Asian NATO: none of 8 disputed parameters has a significant effect on the main outcomes in 300 runs.",
+        "",
+    ]
+
+
+def test_asking_for_the_figure_of_noise_succeeds_and_says_why(
+    tmp_path: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
+    study = sim.compare("status_quo", "asian_nato", replicates=10, until=2028)
+    reason = "of 8 disputed parameters has a significant effect on the chance of a pact by 2028 in 10 runs"
+    note = study.figure("disputed")
+    assert not note.axes
+    assert reason in " ".join(note.texts[1].get_text().split())
+
+    folder = study.to_folder(tmp_path, figures=False)
+    capsys.readouterr()
+    assert run_cli_app(["plot", str(folder), "--figure", "disputed"]) == 0
+    assert reason in " ".join(capsys.readouterr().err.split())
+    assert not list(folder.rglob("disputed*"))
+
+
+def test_summary_gives_numbers_only_where_there_is_a_trend(results: StudyResults) -> None:
+    table = tabulate_disputed_parameter_effects(
+        keep_significant(results, "law.provocation", "law.pact_price"), "asian_nato"
+    )
+    assert isinstance(table, TextTable)
+    pact_shares = [row[table.headers.index("Pact in force, end")] for row in table.rows]
+    assert pact_shares[:3] == ["no clear trend"] * 3
+    assert [share[-1] for share in pact_shares[3:]] == ["%"] * 3
+
+
+def test_trends_of_a_released_study_are_computed_when_it_is_opened(tmp_path: Path) -> None:
+    shutil.unpack_archive(RELEASED, tmp_path, filter="data")
+    study = open_study(next(tmp_path.rglob("conditional.*")).parents[1])
+    assert not study.has_table("trends")
+    assert load_stored_study_results(study).trend_rows("crises.sum", study.scenarios[1], "difference")

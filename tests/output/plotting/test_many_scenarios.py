@@ -1,0 +1,61 @@
+"""The lines of many scenarios can be told apart in every chart that has one for each."""
+
+from __future__ import annotations
+
+import re
+
+import pytest
+from legible import RenderedFigure
+from matplotlib.figure import Figure
+
+import sim
+from sim.extras.reports.alignment_chart import render_alignment_chart
+from sim.output.plotting.figures.alignment import read_yearly_paths
+from sim.output.plotting.quantities import ALIGNMENT
+from sim.output.plotting.style import scenario_style, use_figure_style
+
+COUNT = 10
+SCENARIOS = [
+    {"name": f"pact_{index}", "title": f"Pact {index}", "extends": "asian_nato", "horizon": {"end": 2028},
+     "policies": [{"id": "pact", "in_force": True, "preparedness": index / COUNT}]}
+    for index in range(COUNT)
+]  # fmt: skip
+
+
+@pytest.fixture(scope="module")
+def study() -> sim.Comparison:
+    return sim.compare(*SCENARIOS, replicates=2)
+
+
+def assert_lines_differ(figure: Figure) -> None:
+    """Check that the first panel and the legend each have a different line for every scenario."""
+    drawn = [line for line in figure.axes[0].lines if len(line.get_xdata()) > 1]
+    for lines in (drawn, figure.legends[0].get_lines()):
+        assert len({(line.get_color(), line.get_linestyle()) for line in lines}) == COUNT
+    with use_figure_style():
+        rendered = RenderedFigure(figure)
+    assert rendered.cut_off == rendered.covered == []
+
+
+def test_no_two_positions_have_the_same_style() -> None:
+    styles = [scenario_style(position) for position in range(70)]
+    for pattern in ("dashes", "marker", "hatch"):
+        assert len({(style.colour, getattr(style, pattern)) for style in styles}) == len(styles)
+    assert [style.colour for style in styles].count(styles[0].colour) == 1
+
+
+def test_figures_of_a_comparison(study: sim.Comparison) -> None:
+    assert_lines_differ(study.figure("alignment", countries="Japan", outcome="trust"))
+    assert_lines_differ(study.figure("pact"))
+
+
+def test_chart_of_the_brief_and_the_report(study: sim.Comparison) -> None:
+    html = render_alignment_chart(study.material, read_yearly_paths(study.material, ALIGNMENT))
+    assert len(set(re.findall(r"<polyline (.*?) points", html))) == COUNT
+    assert len(set(re.findall(r"<(?:i|line) (class.*?)(?:>| y1)", html))) == COUNT
+
+
+@pytest.mark.slow
+def test_curves_of_a_sweep() -> None:
+    sweep = sim.sweep(SCENARIOS, vary={"Japan.trust_in_us": [0.2, 0.8]}, replicates=2)
+    assert_lines_differ(sweep.figure("response", outcome="trust"))

@@ -1,0 +1,81 @@
+"""The figure of the alliance network."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+import numpy as np
+import pytest
+from legible import RenderedFigure
+from matplotlib.colors import to_hex
+
+import sim
+from sim.output.plotting.colours import POSTURE_COLOURS
+from sim.output.plotting.renderer import draw_figure_by_name
+from sim.output.plotting.style import LOSS_COLOUR, use_figure_style
+from sim.pipeline.figure_selection import add_missing_pact_postures
+
+FULL_WIDTH = 4.5
+
+
+@pytest.fixture(scope="module")
+def study():
+    return sim.compare("status_quo", "asian_nato", replicates=40, sets={"horizon.end": 2033}, workers=1)
+
+
+def read_edges(axes, colour: str) -> dict[frozenset[str], float]:
+    """Return the width of each line of one colour as a share of the full width, by the codes at its ends."""
+    nodes = {text.get_text(): np.array(text.xy) for text in axes.texts if text.get_text().isupper()}
+    (lines,) = axes.collections
+    edges = {}
+    for points, line_colour, width in zip(
+        lines.get_segments(), lines.get_colors(), lines.get_linewidths(), strict=True
+    ):
+        if to_hex(line_colour) == colour:
+            ends = [min(nodes, key=lambda code: np.hypot(*(nodes[code] - end))) for end in points[[0, -1]]]
+            edges[frozenset(ends)] = width / FULL_WIDTH
+    return edges
+
+
+def test_widths_are_the_shares_of_each_panels_runs(study) -> None:
+    final = study.table("countries").query("year == 2033")
+    baseline, offered = (
+        final[final["scenario"] == name].pivot(index="replicate", columns="country", values="posture")
+        for name in study.scenarios
+    )
+    with_pact = offered[(offered == "pact").any(axis=1)]
+    assert 0 < len(with_pact) < len(offered)
+
+    figure = study.figure("network")
+    for axes, runs in zip(figure.axes, (baseline, offered, with_pact), strict=True):
+        treaties = read_edges(axes, POSTURE_COLOURS["ally"])
+        assert treaties[frozenset({"USA", "KOR"})] == pytest.approx((runs["KOR"] == "ally").mean())
+        pact = read_edges(axes, LOSS_COLOUR)
+        is_member = runs == "pact"
+        assert pact.get(frozenset({"USA", "JPN"}), 0) == pytest.approx(is_member["JPN"].mean())
+        assert pact.get(frozenset({"PHL", "JPN"}), 0) == pytest.approx((is_member["JPN"] & is_member["PHL"]).mean())
+    assert any(text.get_text().endswith("of runs with a pact") for text in figure.axes[2].texts)
+    with use_figure_style():
+        rendered = RenderedFigure(figure)
+    assert rendered.cut_off == rendered.covered == []
+
+
+def test_pact_without_the_hub_has_no_spokes(study) -> None:
+    scenario = study.manifest.scenarios["asian_nato"]
+    unled = {**scenario, "policies": [{**scenario["policies"][0], "led": False}]}
+    manifest = study.manifest.model_copy(update={"scenarios": {**study.manifest.scenarios, "asian_nato": unled}})
+    figure = draw_figure_by_name("network", replace(study.material, manifest=manifest))["network"]
+    assert set().union(*read_edges(figure.axes[2], LOSS_COLOUR)) == {"AUS", "JPN", "PHL"}
+
+
+@pytest.mark.parametrize("countries", [["JPN"], ["JPN", "AUS"], ["JPN", "AUS", "PHL"]])
+def test_only_selected_countries_are_drawn(study, countries: list[str]) -> None:
+    axes = study.figure("network", countries=countries).axes[0]
+    assert {text.get_text() for text in axes.texts if text.get_text().isupper()} == {"USA", *countries}
+
+
+def test_postures_with_a_pact_are_computed_for_studies_saved_without_them(study) -> None:
+    tables = dict(study.material.tables)
+    stored = tables.pop("pact_postures").set_index(["country", "posture"])["share"]
+    computed = add_missing_pact_postures(study.store, replace(study.material, tables=tables)).frame("pact_postures")
+    assert computed.set_index(["country", "posture"])["share"].to_dict() == pytest.approx(stored.to_dict())

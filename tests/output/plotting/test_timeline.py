@@ -1,0 +1,71 @@
+"""A timeline shows a scenario's events and only the quantities that change."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+from legible import RenderedFigure
+from matplotlib.figure import Figure
+
+from sim.output.plotting.figures.timeline import plot_scenario_timelines
+from sim.output.plotting.style import use_figure_style
+from sim.studies.analysis.loader import load_and_analyse_study
+from sim.studies.analysis.results import StudyResults
+
+TARIFF = {"type": "tariff", "change": 10.0, "start": 2028}
+
+
+@pytest.fixture(scope="module")
+def results(worlds: Any, tmp_path_factory: pytest.TempPathFactory) -> StudyResults:
+    return load_and_analyse_study(worlds.write_random_study(tmp_path_factory.mktemp("timeline")).path)
+
+
+def draw_and_check(results: StudyResults, scenario: dict[str, Any]) -> Figure:
+    """Draw the second scenario's timeline and check that all its text is legible."""
+    scenarios = dict.fromkeys(results.scenarios, scenario)
+    with use_figure_style():
+        figure = plot_scenario_timelines(
+            StudyResults(results.manifest.model_copy(update={"scenarios": scenarios}), results.tables)
+        )[f"timeline-{results.scenarios[1]}"]
+        rendered = RenderedFigure(figure)
+    assert rendered.cut_off == rendered.covered == []
+    return figure
+
+
+def test_each_event_is_labelled_at_its_year(results: StudyResults) -> None:
+    events = {2028: "tariffs rise", 2031: "tariffs fall again"}
+    texts = draw_and_check(results, {"policies": [TARIFF], "events": events}).axes[0].texts
+    assert {text.get_text(): text.xy[0] for text in texts} == {
+        "2028  Tariffs rise": 2028,
+        "2031  Tariffs fall again": 2031,
+    }
+
+
+@pytest.mark.parametrize("start", [2020, 2029, 2032])
+def test_very_long_event_is_truncated(results: StudyResults, start: int) -> None:
+    first, *others = draw_and_check(results, {"events": {start: "a tariff is raised once more, " * 9}}).axes[0].texts
+    assert first.get_text().startswith(f"{start}  A tariff")
+    assert others[-1].get_text().endswith("\N{HORIZONTAL ELLIPSIS}")
+
+
+def test_long_event_is_wrapped(results: StudyResults) -> None:
+    description = "the United States offers Australia, Japan and the Philippines a pact of mutual defence"
+    texts = draw_and_check(results, {"events": {2029: description}}).axes[0].texts
+    assert len(texts) > 1
+    assert " ".join(text.get_text() for text in texts).endswith(description[5:])
+
+
+def test_only_changed_quantities_get_a_panel(results: StudyResults) -> None:
+    labels = {
+        text.get_text().replace("\n", " ") for axes in draw_and_check(results, {}).axes[1:] for text in axes.texts
+    }
+    assert "Pact in force,\N{NO-BREAK SPACE}% of runs" in labels
+    assert not any("Defence" in label for label in labels)  # equal in both scenarios
+
+
+def test_scenario_without_effects_has_only_the_events_panel(results: StudyResults) -> None:
+    tables = {**results.tables, "comparison": results.tables["comparison"].assign(ci_low=-1.0, ci_high=1.0)}
+    figure = draw_and_check(StudyResults(results.manifest, tables), {})
+    assert len(figure.axes) == 1
+    assert "what happens from 2026" in figure.texts[0].get_text().replace("\n", " ")

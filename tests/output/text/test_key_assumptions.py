@@ -1,0 +1,120 @@
+"""A study names its key assumptions in every output, and shows a loss of alignment."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from pathlib import Path
+
+import numpy as np
+import pytest
+
+import sim
+from sim.extras.reports.brief import MAX_WORDS, build_brief
+from sim.output.plotting.figures.assumptions import plot_key_assumptions
+from sim.output.text.assumptions import describe_key_assumptions
+from sim.output.text.country_tables import tabulate_final_country_alignment, tabulate_final_country_postures
+from sim.output.text.headlines import build_scenario_summary_sentences
+from sim.output.text.summary import format_study_summary_markdown
+from sim.output.text.summary_tables import tabulate_headline_differences
+from sim.output.text.terminal import study_to_dict
+from sim.pipeline.save import redraw_study_figures
+from sim.studies.analysis.results import StudyResults
+
+RUNS = 300
+
+
+@pytest.fixture(scope="module")
+def pact() -> sim.Comparison:
+    return sim.compare("status_quo", "asian_nato", replicates=RUNS, sets=["horizon.end=2035"], workers=1)
+
+
+@pytest.fixture(scope="module")
+def withdrawal() -> sim.Comparison:
+    return sim.compare("status_quo", "us_retreat", "hub_exit", replicates=30, workers=1)
+
+
+def keep_significant(results: StudyResults, count: int) -> StudyResults:
+    """Return results in which exactly the first `count` assumptions are significant."""
+    table = results.frame("assumptions")
+    return replace(results, tables={**results.tables, "assumptions": table.assign(significant=table["rank"] <= count)})
+
+
+def test_ends_match_the_stored_draws_and_runs(pact: sim.Comparison) -> None:
+    row = pact.table("assumptions").set_index("parameter").loc["parameters.readiness"]
+    draws = pact.table("draws")
+    readiness = draws[draws["parameter"] == "law.readiness"].set_index("replicate")["value"].sort_values()
+    theatre = pact.table("theatre")
+    formed = theatre[theatre["scenario"] == "asian_nato"].groupby("replicate")["pact_in_force"].any()
+    assert row["significant"]
+    assert row["candidates"] == draws["parameter"].nunique()
+    assert row["result"] == pytest.approx(formed.mean())
+    for end, values in (("low", readiness.head(RUNS // 5)), ("high", readiness.tail(RUNS // 5))):
+        assert (row[f"{end}_from"], row[f"{end}_to"]) == (values.min(), values.max())
+        assert row[f"{end}_result"] == pytest.approx(formed[values.index].mean())
+
+
+def test_assumptions_appear_in_every_output(pact: sim.Comparison) -> None:
+    results = pact.material
+    brief = build_brief(results)
+    assert brief.words < MAX_WORDS
+    changes = " ".join(brief.parts["What would change the answer"])
+    for text in (str(pact), format_study_summary_markdown(results), changes, str(study_to_dict(results))):
+        assert "parameters.readiness" in text
+
+
+def test_plot_redraws_the_chart(pact: sim.Comparison, tmp_path: Path) -> None:
+    files = redraw_study_figures(pact.to_folder(tmp_path, figures=False), names=["assumptions"], workers=1)
+    assert {path.name for path in files["assumptions"]} == {"assumptions.png", "assumptions.svg"}
+
+
+@pytest.mark.parametrize(("count", "phrase"), [(0, "none of"), (1, "no other is significant"), (3, "these 3")])
+def test_only_significant_assumptions_are_named(pact: sim.Comparison, count: int, phrase: str) -> None:
+    results = keep_significant(pact.material, count)
+    finding, *details = describe_key_assumptions(results, "asian_nato")
+    assert phrase in finding
+    assert len(details) == count
+    assert bool(plot_key_assumptions(results)) == bool(count)
+
+
+def test_study_without_the_table_has_no_section_or_chart(pact: sim.Comparison) -> None:
+    tables = {name: table for name, table in pact.material.tables.items() if name != "assumptions"}
+    results = replace(pact.material, tables=tables)
+    assert "Key assumptions" not in format_study_summary_markdown(results)
+    assert not plot_key_assumptions(results)
+    assert build_brief(results).answer
+
+
+def test_run_uses_the_runs_that_are_not_kept() -> None:
+    full, partial = (
+        sim.run("asian_nato", replicates=40, keep=keep, sets=["horizon.end=2032"], workers=1).table("assumptions")
+        for keep in (40, 5)
+    )
+    assert partial["worlds"].tolist() == [40] * 3
+    assert partial["parameter"].tolist() == full["parameter"].tolist()
+    np.testing.assert_allclose(partial["high_result"], full["high_result"])
+
+
+def test_result_without_a_pact_is_the_paired_difference(withdrawal: sim.Comparison) -> None:
+    results = withdrawal.material
+    assert {row["scenario"] for row in results.rows("assumptions")} == {"us_retreat", "hub_exit"}
+    for row in results.rows("assumptions"):
+        kind = "all" if row["scope"] == "all" else "country"
+        compared = results.comparison_rows(row["outcome"], row["scenario"], kind)[row["scope"]]
+        assert row["result"] == pytest.approx(compared["difference"])
+
+
+def test_retreat_shows_the_loss_of_alignment(withdrawal: sim.Comparison) -> None:
+    results = withdrawal.material
+    assert any(line.startswith("The alignment of") for line in build_scenario_summary_sentences(results, "us_retreat"))
+    assert "Alignment, end" in [row[0] for row in tabulate_headline_differences(results, "us_retreat").rows]
+    japan = tabulate_final_country_alignment(results, "us_retreat", "JPN")
+    assert japan.rows[0][japan.headers.index("Difference [90% CI]")].startswith("\N{MINUS SIGN}0.")
+
+
+def test_former_allies_do_not_work_with_the_us_after_its_exit(withdrawal: sim.Comparison) -> None:
+    results = withdrawal.material
+    table = tabulate_final_country_postures(results, "hub_exit", "JPN", "KOR")
+    for _, *cells in table.rows:
+        shares = [float(cell.split()[-1].lstrip("<>")) for cell in cells]
+        assert table.headers[1 + shares.index(max(shares))] == "Hedging"
+    assert "is a US partner" not in " ".join(build_scenario_summary_sentences(results, "hub_exit"))
