@@ -57,7 +57,7 @@ class Country(Agent):  # type: ignore[misc]
 
     Write a rule as for a single world. A rule that uses only element-wise NumPy operations is evaluated for many worlds
     at once, which is faster and gives the same results. Assigning a parameter such as `hub_trust`, or a state variable
-    such as `treaty`, takes effect in the next step. `sim/model/RULES.md` has the details and examples.
+    such as `treaty`, takes effect in the next step. `sim/docs/rules.md` has the details and examples.
 
     Attributes:
         index: the country's position in the model's arrays.

@@ -123,7 +123,7 @@ def run_parameter_sweep(
 
     --executor dask runs the sweep on the Dask cluster at --scheduler, or on a
     local one. Workers need only the same version of Pactsim. If a worker is
-    lost, its task is tried up to three times in total. See scenarios/CLUSTER.md
+    lost, its task is tried up to three times in total. See sim/docs/cluster.md
     for how to use a cluster and what 10^9 runs cost.
     """  # noqa: D301  the backspace character stops Click from rewrapping the paragraph
     from sim.studies.sweeps.job import create_or_reuse_sweep_job, execute_sweep, resume_sweep

@@ -1,6 +1,6 @@
 """Classify the changes in a study as what-ifs or as changes that recalibrate the base year.
 
-`scenarios/PARAMETERS.md` explains the difference under "What-if or recalibration".
+`sim/docs/parameters.md` explains the difference under "What-if or recalibration".
 """
 
 from __future__ import annotations

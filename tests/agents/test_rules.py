@@ -1,4 +1,4 @@
-"""Custom rules: the examples in RULES.md, random numbers, observables and available postures."""
+"""Custom rules: the examples in rules.md, random numbers, observables and available postures."""
 
 from __future__ import annotations
 
@@ -19,14 +19,14 @@ from sim.errors import PactsimError
 from sim.studies.simulation.batches import simulate_world_batch
 from sim.studies.simulation.factory import ModelFactory
 
-RULES_MD = (Path(sim.__file__).parent / "model" / "RULES.md").read_text(encoding="utf-8")
+RULES_MD = (Path(sim.__file__).parent / "docs" / "rules.md").read_text(encoding="utf-8")
 SHORT = {"horizon.end": 2031}
 MakeFactory = Callable[..., ModelFactory]
 
 
 @pytest.fixture(scope="module")
 def examples() -> dict[str, Any]:
-    """Run the examples of RULES.md with fewer worlds, and return the names that they define."""
+    """Run the examples of rules.md with fewer worlds, and return the names that they define."""
     namespace: dict[str, Any] = {"__name__": "rules"}
     for text in re.findall(r"^```python\n(.*?)^```$", RULES_MD, re.MULTILINE | re.DOTALL):
         exec(re.sub(r"replicates=\d+", "replicates=2", text), namespace)

@@ -69,12 +69,12 @@ def test_credits_are_detected(text: str) -> None:
     assert len(find_credits(text)) == 1
 
 
-@pytest.mark.parametrize("name", ["README.md", "sim/model/ODD.md", "seeds/README.md", "results/SCORECARD.md"])
+@pytest.mark.parametrize("name", ["README.md", "sim/model/ODD.md", "sim/docs/evidence.md", "sim/docs/scorecard.md"])
 def test_pages_carry_the_attribution(name: str) -> None:
     assert "model-labelled and not reviewed by a subject expert" in read_page(name)
 
 
-@pytest.mark.parametrize("name", ["README.md", "sim/model/ODD.md", "results/SCORECARD.md", "results/validation.md"])
+@pytest.mark.parametrize("name", ["README.md", "sim/model/ODD.md", "sim/docs/scorecard.md", "results/validation.md"])
 def test_pages_qualify_the_nato_backtest(name: str) -> None:
     assert "Two rules were revised after" in read_page(name)
 
@@ -85,10 +85,10 @@ def test_quoted_share_of_estimates_matches_the_evidence(evidence: Evidence) -> N
     assert f"({counts['estimated'] / total:.0%} of present-day country values)" in read_page("README.md")
     for provenance, count in counts.items():
         row = rf"\| `{provenance}` \|[^|]*\| {count} \({count / total:.0%}\) \|"
-        assert re.search(row, read_page("seeds/README.md")), row
+        assert re.search(row, read_page("sim/docs/evidence.md")), row
 
 
-@pytest.mark.parametrize("name", ["README.md", "results/SCORECARD.md"])
+@pytest.mark.parametrize("name", ["README.md", "sim/docs/scorecard.md"])
 def test_quoted_scorecard_matches_the_results(name: str) -> None:
     score = load_validation_scores()
     expected = (

@@ -37,7 +37,12 @@ def test_link_targets_exist(name: str) -> None:
 def test_readme_links_to_every_page() -> None:
     linked = {target for target, _ in list_relative_links("README.md")}
     unlinked = {name for name in PAGES if (ROOT / name).resolve() not in linked}
-    assert unlinked == {"sim/extras/web/explorer/data/README.md"}
+    assert unlinked == {"scenarios/README.md", "seeds/README.md", "sim/extras/web/explorer/data/README.md"}
+
+
+def test_index_links_to_every_page_of_the_manual() -> None:
+    linked = {target for target, _ in list_relative_links("sim/docs/index.md")}
+    assert {page.name for page in (ROOT / "sim" / "docs").resolve().iterdir() if page not in linked} == {"index.md"}
 
 
 def test_readme_is_under_200_lines() -> None:

@@ -8,7 +8,7 @@ from contextlib import chdir
 
 from manual import ROOT, insert_outputs, read_page, run_examples
 
-PAGE = "scenarios/TUTORIAL.md"
+PAGE = "sim/docs/tutorial.md"
 
 
 def main() -> None:

@@ -98,7 +98,7 @@ def test_a_file_is_run_again_only_when_it_has_changed(write: Write) -> None:
 
 
 def test_the_files_that_the_guide_and_the_help_show_work(write: Write, capsys: pytest.CaptureFixture[str]) -> None:
-    guide = (ROOT / "scenarios" / "EXTENDING.md").read_text(encoding="utf-8")
+    guide = (ROOT / "sim" / "docs" / "extending.md").read_text(encoding="utf-8")
     main(["levers", "--help"])
     told = capsys.readouterr().out
     shown = textwrap.dedent(told[told.index("    from typing import") : told.index("Arguments:")])

@@ -240,7 +240,7 @@ class ModelFactory:
             warn_once_per_rule(
                 rule,
                 f"{rule.__name__} is evaluated one run at a time, which is slower: {error}; "
-                "RULES.md lists the operations that are fast",
+                "sim/docs/rules.md lists the operations that are fast",
             )
 
     @cached_property
