@@ -133,7 +133,7 @@ def resolve_country_argument(text: str, evidence: Evidence, scenarios: Sequence[
 
     missing_from = [scenario.name for scenario in scenarios if scenario.include and code not in scenario.include]
     if missing_from:
-        message = f"{code} is not included in {', '.join(missing_from)}; add it with --set add=[{code}]"
+        message = f"{code} is not included in {', '.join(missing_from)}; add it with --set add+={code}"
         raise InputError.at("COUNTRY", message)
     return code
 

@@ -172,7 +172,7 @@ def test_non_scenario_file_is_rejected_with_a_location(inside: Call, content: by
         (("check", "a\x1b[31mb"), r"a\x1b[31mb: "),
         (("explain", "status_quo", "Jappan"), "'Japan'"),
         (("explain", "asian_nato", "CHN"), "China is a power"),
-        (("explain", "status_quo", "IND", "--set", "drop=[IND]"), "add=[IND]"),
+        (("explain", "status_quo", "IND", "--set", "drop=[IND]"), "add+=IND"),
         (("compare", "status_quo", "us_retreat", "--set", "policies.pact.in_force=true"), "'pact'"),
         (("--seeds", "gone", "check", "status_quo"), "gone: "),
         (("check", "status_quo", "--seeds", "."), "units.yaml"),

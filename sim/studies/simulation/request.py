@@ -66,7 +66,7 @@ def check_scenarios_comparable(scenarios: tuple[Scenario, ...]) -> None:
         elif unmatched := set(scenario.include) ^ set(baseline.include):
             message = (
                 f"has different countries from '{baseline.name}' ({', '.join(sorted(unmatched))}); compared scenarios "
-                "must have the same countries: use --set add=[...] or --set drop=[...]"
+                "must have the same countries: use --set add+=CODE or --set drop+=CODE"
             )
             problems.append(InputProblem(location, "include", message))
     if problems:
