@@ -19,6 +19,7 @@ from sim.common.storage.output_files import check_output_folder
 from sim.common.storage.staging import StudyNotMovedError
 from sim.common.storage.studies import open_study
 from sim.errors import InputError, InputProblem, Interrupted, RunFailed, SourceLocation, log_warning
+from sim.studies.simulation.run_options import list_run_option_problems
 
 if TYPE_CHECKING:
     from sim.agents.country import Country
@@ -42,6 +43,7 @@ def run_question_from_python(
     workers: int | None = None,
     engine: EngineName | None = None,
     country: type[Country] | None = None,
+    **run_options: Any,
 ) -> Study:
     """Run a question with its own `args` and `options`, and return its study.
 
@@ -53,9 +55,9 @@ def run_question_from_python(
     from sim.pipeline.question import QuestionSession, find_registered_question
     from sim.pipeline.simulate import warn_deprecated_engine
 
-    args, options, until, seed, workers = to_builtin_types((args, options, until, seed, workers))
+    args, options, until, seed, workers = to_builtin_types((args, options | run_options, until, seed, workers))
     warn_deprecated_engine(engine, log_warning)
-    _validate_counts_and_country(country, {"workers": workers, "keep": options.get("keep")})
+    _validate_arguments(workers, options, country)
     if country is not None:
         _validate_country_subclass(country)
     question = find_registered_question(name)
@@ -116,15 +118,14 @@ def _temporary_results_dir() -> Iterator[Path]:
         raise
 
 
-def _validate_counts_and_country(country: Any, counts: Mapping[str, int | None]) -> None:
-    """Raise `InputError` if a count, given by argument name, is not positive or `country` is no `Country` subclass."""
+def _validate_arguments(workers: int | None, options: Mapping[str, Any], country: Any) -> None:
+    """Raise `InputError` if `workers` or a run option is too small, or `country` is no `Country` subclass."""
     from sim.agents.country import Country
 
-    problems = [
-        InputProblem(SourceLocation(name), "", f"must be 1 or more, not {count}")
-        for name, count in counts.items()
-        if count is not None and count < 1
-    ]
+    problems = []
+    if workers is not None and workers < 1:
+        problems.append(InputProblem(SourceLocation("workers"), "", f"must be 1 or more, not {workers}"))
+    problems.extend(list_run_option_problems(options))
     if country is not None and not (isinstance(country, type) and issubclass(country, Country)):
         problems.append(InputProblem(SourceLocation("country"), "", "must be a subclass of sim.Country"))
     if problems:

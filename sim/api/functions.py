@@ -9,7 +9,12 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any, Unpack, cast
 
 from sim.api.execution import run_question_from_python
-from sim.api.options import SharedKeywordArguments, add_shared_keyword_arguments
+from sim.api.options import (
+    RunKeywordArguments,
+    SharedKeywordArguments,
+    add_run_keyword_arguments,
+    add_shared_keyword_arguments,
+)
 from sim.api.studies import Comparison, Explanation, Study, Sweep, get_study_class
 from sim.api.sweep_files import VariedParameters, format_vary_arguments, write_sweep_file
 from sim.common.schema.manifest import EngineName
@@ -23,22 +28,22 @@ if TYPE_CHECKING:
     from sim.agents.country import Country
 
 
-@add_shared_keyword_arguments
+@add_run_keyword_arguments
 def run(
     scenario: ScenarioSource,
     *,
     replicates: int | None = None,
-    keep: int | None = None,
     country: type[Country] | None = None,
     engine: EngineName | None = None,
-    **shared: Unpack[SharedKeywordArguments],
+    **shared: Unpack[RunKeywordArguments],
 ) -> Study:
     """Simulate one scenario.
+
+    Outcomes are based on all runs. The yearly tables contain the first `keep` runs.
 
     Args:
         scenario: A scenario name, a file path, a mapping with the contents of a scenario file, or a `Scenario`.
         replicates: Number of runs. By default, the number in the scenario.
-        keep: Number of runs whose yearly rows are kept; by default the first 1,000. Outcomes use all runs.
         country: A subclass of `sim.Country` with custom decision rules.
         engine: Deprecated; has no effect.
         **shared: The options that all questions share.
@@ -53,26 +58,26 @@ def run(
         >>> study.levels("pact_in_force.end")["worlds"].to_list()
         [20]
     """
-    options = {"replicates": replicates, "keep": keep}
+    options = {"replicates": replicates}
     return run_question_from_python("run", (scenario,), options, country=country, engine=engine, **shared)
 
 
-@add_shared_keyword_arguments
+@add_run_keyword_arguments
 def compare(
     *scenarios: ScenarioSource | Sequence[ScenarioSource],
     replicates: int | None = None,
-    keep: int | None = None,
     country: type[Country] | None = None,
     engine: EngineName | None = None,
-    **shared: Unpack[SharedKeywordArguments],
+    **shared: Unpack[RunKeywordArguments],
 ) -> Comparison:
     """Compare scenarios with the first one, or one scenario before and after the changes in `sets`, using paired runs.
+
+    Outcomes are based on all runs. The yearly tables contain the first `keep` runs.
 
     Args:
         scenarios: Scenarios in any form that `run` accepts, or one list of them. The first sets the seed and the
             number of runs for all.
         replicates: Number of runs. By default, the number in the first scenario.
-        keep: Number of runs whose yearly rows are kept; by default the first 1,000. Outcomes use all runs.
         country: A subclass of `sim.Country` with custom decision rules.
         engine: Deprecated; has no effect.
         **shared: The options that all questions share.
@@ -110,7 +115,7 @@ def compare(
     if not scenarios or (len(scenarios) == 1 and not shared.get("sets") and shared.get("countries") is None):
         message = "needs at least two scenarios, or one with changes in sets=; to simulate one, use sim.run"
         raise InputError.at("compare", message)
-    options = {"replicates": replicates, "keep": keep}
+    options = {"replicates": replicates}
     study = run_question_from_python("compare", (scenarios,), options, country=country, engine=engine, **shared)
     return cast(Comparison, study)
 

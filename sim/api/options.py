@@ -10,11 +10,12 @@ import textwrap
 from collections.abc import Callable, Mapping, Sequence
 from functools import wraps
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, TypeAlias, TypedDict, TypeVar, cast
+from typing import TYPE_CHECKING, Any, NamedTuple, TypeAlias, TypedDict, TypeVar, cast
 
 from sim.common.parsing.scalars import to_builtin_types
 from sim.errors import InputError
 from sim.scenario.table_references import prepend_country_table
+from sim.studies.simulation.run_options import RUN_OPTIONS
 
 if TYPE_CHECKING:
     import pandas as pd
@@ -40,6 +41,12 @@ class SharedKeywordArguments(TypedDict, total=False):
     progress: bool | None
 
 
+class RunKeywordArguments(SharedKeywordArguments, total=False):
+    """The shared arguments and the fields of `RunOptions`, for type checkers, which need them spelt out."""
+
+    keep: int | None
+
+
 _DESCRIPTIONS = {
     "sets": 'Scenario overrides, such as `{"countries.JPN.hub_trust": 0.4}` or `["countries.JPN.hub_trust=0.4"]`. '
     "Write `B:path` or `asian_nato:path` to change only one of several scenarios.",
@@ -62,9 +69,39 @@ _DOCSTRING_PLACEHOLDER = "    **shared: "
 ApiFunction = TypeVar("ApiFunction", bound=Callable[..., Any])
 
 
+class _KeywordArgument(NamedTuple):
+    """An argument that is added to a function's signature and docstring."""
+
+    name: str
+    annotation: str
+    description: str
+
+
+_SHARED_ARGUMENTS = [
+    _KeywordArgument(name, SharedKeywordArguments.__annotations__[name].__forward_arg__, description)
+    for name, description in _DESCRIPTIONS.items()
+]
+_RUN_ARGUMENTS = [
+    _KeywordArgument(
+        option.name, f"{option.value_type.__name__} | None", f"{option.help.description} By default, {option.default}."
+    )
+    for option in RUN_OPTIONS
+]
+
+
 def add_shared_keyword_arguments(function: ApiFunction) -> ApiFunction:
     """Expand `**shared` into the individual shared arguments in a function's signature and docstring."""
-    signature = _add_shared_args_to_signature(inspect.signature(function))
+    return _expand_keyword_arguments(function, _SHARED_ARGUMENTS)
+
+
+def add_run_keyword_arguments(function: ApiFunction) -> ApiFunction:
+    """Expand `**shared` into the fields of `RunOptions` and the shared arguments."""
+    return _expand_keyword_arguments(function, [*_RUN_ARGUMENTS, *_SHARED_ARGUMENTS])
+
+
+def _expand_keyword_arguments(function: ApiFunction, arguments: Sequence[_KeywordArgument]) -> ApiFunction:
+    """Return a function whose signature and docstring have `arguments` in place of `**shared`."""
+    signature = _add_shared_args_to_signature(inspect.signature(function), arguments)
 
     @wraps(function)
     def wrapper(*args: Any, **kwargs: Any) -> Any:
@@ -76,15 +113,16 @@ def add_shared_keyword_arguments(function: ApiFunction) -> ApiFunction:
         return function(*args, **kwargs)
 
     wrapper.__signature__ = signature  # type: ignore[attr-defined]
-    wrapper.__doc__ = _add_shared_args_to_docstring(function.__doc__ or "")
+    wrapper.__doc__ = _add_shared_args_to_docstring(function.__doc__ or "", arguments)
     return cast(ApiFunction, wrapper)
 
 
-def _add_shared_args_to_signature(signature: inspect.Signature) -> inspect.Signature:
+def _add_shared_args_to_signature(
+    signature: inspect.Signature, arguments: Sequence[_KeywordArgument]
+) -> inspect.Signature:
     """Return a signature with the shared arguments as keyword-only parameters."""
     parameters = [parameter for parameter in signature.parameters.values() if parameter.name != "shared"]
-    for name in _DESCRIPTIONS:
-        annotation = SharedKeywordArguments.__annotations__[name].__forward_arg__
+    for name, annotation, _ in arguments:
         parameters.append(
             inspect.Parameter(name, inspect.Parameter.KEYWORD_ONLY, default=_DEFAULTS.get(name), annotation=annotation)
         )
@@ -92,13 +130,13 @@ def _add_shared_args_to_signature(signature: inspect.Signature) -> inspect.Signa
     return signature.replace(parameters=parameters)
 
 
-def _add_shared_args_to_docstring(docstring: str) -> str:
+def _add_shared_args_to_docstring(docstring: str, arguments: Sequence[_KeywordArgument]) -> str:
     """Replace a docstring's `**shared:` line with the descriptions of the shared arguments."""
     before, placeholder, after = inspect.cleandoc(docstring).partition(_DOCSTRING_PLACEHOLDER)
     assert placeholder, "the docstring needs a `**shared:` line"
     entries = [
         textwrap.fill(f"{name}: {description}", 120, initial_indent=" " * 4, subsequent_indent=" " * 8)
-        for name, description in _DESCRIPTIONS.items()
+        for name, _, description in arguments
     ]
     _, _, following_lines = after.partition("\n")
     return before + "\n".join(entries) + "\n" + following_lines

@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Annotated
+from typing import TYPE_CHECKING, Annotated, Any
 
 import typer
 
 from sim.errors import InputError
 from sim.pipeline import completion, options
 from sim.pipeline.question import Answer, QuestionSession, question
+from sim.studies.simulation.run_options import RunOptions
 
 if TYPE_CHECKING:
     from sim.scenario.loader import ScenarioSource
@@ -23,6 +24,7 @@ if TYPE_CHECKING:
     "pactsim compare status_quo asian_nato --set B:tariff=25 --replicates 100",
     has_details=True,
 )
+@options.add_run_options
 def run_scenario_comparison(
     session: QuestionSession,
     scenarios: Annotated[
@@ -35,7 +37,7 @@ def run_scenario_comparison(
         ),
     ],
     replicates: options.ReplicatesOption = None,
-    keep: options.KeepOption = None,
+    **run_options: Any,
 ) -> Answer:
     """Compare scenarios, or one scenario before and after a change.
 
@@ -50,6 +52,7 @@ def run_scenario_comparison(
     contain the first 1,000, or the number given by --keep.
     """
     from sim.pipeline.simulate import simulate_and_build_answer
+    from sim.studies.simulation.request import RunRequest
 
     if len(scenarios) == 1:
         loaded = _load_before_and_after(session, scenarios[0], replicates)
@@ -57,7 +60,7 @@ def run_scenario_comparison(
         loaded = session.load_scenarios(*scenarios, replicates=replicates)
     else:
         raise InputError.at("compare", "needs at least two scenarios, or one with --set")
-    return simulate_and_build_answer(session, "compare", loaded, keep=keep)
+    return simulate_and_build_answer(session, RunRequest("compare", loaded, options=RunOptions(**run_options)))
 
 
 def _load_before_and_after(

@@ -15,6 +15,7 @@ from sim.pipeline.question import Answer, QuestionSession, question
 from sim.scenario.files import find_scenario_files, looks_like_file_path
 from sim.scenario.lookup import resolve_country_argument
 from sim.studies.explanation.utility_breakdown import ALL_COUNTRIES, DEFAULT_EXPLANATION_WORLDS
+from sim.studies.simulation.request import RunRequest
 
 DEFAULT_SCENARIO = "asian_nato"
 
@@ -87,7 +88,8 @@ def explain_country_choice(
     scenarios = session.load_scenarios(scenario, against)
     if country != ALL_COUNTRIES:
         country = resolve_country_argument(country, session.evidence, scenarios)
-    return simulate_and_build_answer(session, "explain", scenarios, country=country, year=year, worlds=worlds)
+    request = RunRequest("explain", scenarios, country=country, year=year, worlds=worlds)
+    return simulate_and_build_answer(session, request)
 
 
 def _identify_scenario_and_country(session: QuestionSession, first: str, second: str | None) -> tuple[str, str]:

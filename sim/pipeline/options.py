@@ -2,20 +2,26 @@
 
 from __future__ import annotations
 
+import inspect
+from collections.abc import Callable
 from enum import StrEnum
+from functools import wraps
 from pathlib import Path
-from typing import Annotated, Any
+from typing import Annotated, Any, TypeVar
 
 import typer
 
 from sim.common.storage.layout import LATEST_STUDY
 from sim.common.utils.parallel import MAX_WORKERS
 from sim.pipeline.completion import complete_scenario_names, complete_study_names
+from sim.studies.simulation import run_options
 
-MAX_WORLDS = 1_000_000
+MAX_WORLDS = run_options.MAX_WORLDS
 MAX_SEED = 2**32 - 1
 DEFAULT_RESULTS_DIR = Path("results")
 DEFAULT_STUDY = Path(LATEST_STUDY)
+
+Result = TypeVar("Result")
 
 
 class TableFormatChoice(StrEnum):
@@ -37,6 +43,46 @@ def make_cli_value_option(
 ) -> Any:
     """Return a Typer option that takes a value, with optional bounds if the value is a number."""
     return typer.Option(name, metavar=metavar, min=minimum, max=maximum, help=description)
+
+
+def add_run_options(function: Callable[..., Result]) -> Callable[..., Result]:
+    """Replace a command's last parameter, `**run_options`, with one option for each field of `RunOptions`.
+
+    The command receives only the options that the user gave, so that `--from` can tell them from the defaults.
+    """
+    *own_parameters, _ = inspect.signature(function, eval_str=True).parameters.values()
+    added_parameters = {option.name: _make_run_option_parameter(option) for option in run_options.RUN_OPTIONS}
+    signature = inspect.Signature([*own_parameters, *added_parameters.values()])
+
+    @wraps(function)
+    def wrapper(*args: Any, **kwargs: Any) -> Result:
+        arguments = signature.bind(*args, **kwargs).arguments
+        given = {name: value for name, value in arguments.items() if value is not None or name not in added_parameters}
+        return function(**given)
+
+    wrapper.__signature__ = signature  # type: ignore[attr-defined]
+    return wrapper
+
+
+def _make_run_option_parameter(option: run_options.RunOptionSpec) -> inspect.Parameter:
+    """Return the parameter from which Typer makes the command-line form of a run option."""
+    name = option.name.replace("_", "-")
+    if option.value_type is bool:
+        # The negative form lets `--from` turn off what the original study had on.
+        flags = f"--{name}/--no-{name}"
+        default = name if option.default else f"no-{name}"
+    else:
+        flags = f"--{name}"
+        default = option.default
+    typer_option = typer.Option(
+        flags,
+        metavar=option.help.metavar,
+        min=option.help.minimum,
+        max=option.help.cli_maximum,
+        help=f"{option.help.description} [default: {default}]",
+    )
+    annotation = Annotated[option.value_type | None, typer_option]  # type: ignore[name-defined]
+    return inspect.Parameter(option.name, inspect.Parameter.POSITIONAL_OR_KEYWORD, default=None, annotation=annotation)
 
 
 ScenarioArgument = Annotated[
@@ -94,10 +140,6 @@ TableFormatOption = Annotated[
 WorkersOption = Annotated[
     int | None,
     make_cli_value_option("--workers", "N", "Number of processes or threads. [default: one per core]", 1, MAX_WORKERS),
-]
-KeepOption = Annotated[
-    int | None,
-    make_cli_value_option("--keep", "N", "Number of runs to save with yearly detail. [default: 1000]", 1, MAX_WORLDS),
 ]
 EngineOption = Annotated[DeprecatedEngineChoice | None, typer.Option("--engine", metavar="NAME", hidden=True)]
 NoFiguresOption = Annotated[

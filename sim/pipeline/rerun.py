@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from dataclasses import replace
 from pathlib import Path
+from typing import Any
 
 from sim.common.schema.manifest import MODEL_VERSION, Manifest, ManifestOverrideEntry
 from sim.common.storage.layout import MANIFEST_FILE
@@ -18,7 +20,8 @@ from sim.scenario.models import Scenario
 from sim.scenario.override_records import restore_override_records
 from sim.scenario.variants import sync_variant_names_with_overrides
 from sim.studies.simulation.provenance import list_changed_plugin_warnings
-from sim.studies.simulation.request import DEFAULT_KEEP, RunKind, RunRequest
+from sim.studies.simulation.request import RunKind, RunRequest
+from sim.studies.simulation.run_options import RunOptions
 from sim.version import program_version
 
 REPEATABLE_KINDS: tuple[RunKind, ...] = ("run", "compare", "explain")
@@ -50,7 +53,7 @@ def build_rerun_request(folder: Path, evidence: Evidence) -> tuple[RunRequest, l
         country=manifest.options.get("country"),
         year=manifest.options.get("year"),
         worlds=manifest.replicates,
-        keep=manifest.options.get("keep", DEFAULT_KEEP),
+        options=RunOptions.from_manifest(manifest.options),
     )
     if manifest.version != program_version():
         warnings.append(f"the study was made by version {manifest.version}; this is version {program_version()}")
@@ -68,14 +71,14 @@ def _restore_scenario_from_manifest(manifest: Manifest, name: str, evidence: Evi
 
 
 def apply_cli_overrides_to_request(
-    session: QuestionSession, request: RunRequest, replicates: int | None, keep: int | None
+    session: QuestionSession, request: RunRequest, replicates: int | None, run_options: Mapping[str, Any]
 ) -> tuple[RunRequest, ChangesByScenario]:
-    """Apply `--set`, `--until`, `--seed`, `--replicates` and `--keep` to the request of a stored study.
+    """Apply `--set`, `--until`, `--seed`, `--replicates` and the given run options to the request of a stored study.
 
     Returns:
         The new request and what changed. If the tables would be the same, the original request and no changes.
     """
-    if not session.sets and all(value is None for value in (session.until, session.seed, replicates, keep)):
+    if not (session.sets or run_options) and all(value is None for value in (session.until, session.seed, replicates)):
         return request, {}
 
     changed_scenarios = session.load_scenarios(*request.scenarios, replicates=replicates)
@@ -83,16 +86,15 @@ def apply_cli_overrides_to_request(
     year = request.year
     if year is not None and year >= scenarios[0].end + 1:
         year = None  # the explained year is past the new horizon, so explain the last year
-    new_request = replace(
-        request, scenarios=scenarios, worlds=replicates or request.worlds, keep=keep or request.keep, year=year
-    )
+    options = replace(request.options, **run_options)
+    new_request = replace(request, scenarios=scenarios, worlds=replicates or request.worlds, options=options, year=year)
     if _request_equality_key(new_request) == _request_equality_key(request):
         return request, {}
 
     study_settings = (
         ("replicates", count_requested_worlds(request), replicates),
         ("seed", request.scenarios[0].seed, session.seed),
-        ("keep", request.keep, keep),
+        *((name, getattr(request.options, name), value) for name, value in run_options.items()),
     )
     study_changes = [
         ManifestOverrideEntry(path=name, before=before, after=after)

@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from contextlib import suppress
 from dataclasses import replace
 from pathlib import Path
-from typing import Annotated
+from typing import Annotated, Any
 
 import typer
 
@@ -16,6 +17,7 @@ from sim.pipeline import options
 from sim.pipeline.completion import complete_scenario_names
 from sim.pipeline.options import make_cli_value_option
 from sim.pipeline.question import Answer, QuestionSession, question
+from sim.studies.simulation.run_options import RunOptions
 
 
 @question(
@@ -27,6 +29,7 @@ from sim.pipeline.question import Answer, QuestionSession, question
     "pactsim run --from colleague/manifest.json --set parameters.pact_anger=0.8",
     has_details=True,
 )
+@options.add_run_options
 def run_or_repeat_scenario(
     session: QuestionSession,
     scenario: Annotated[
@@ -42,7 +45,7 @@ def run_or_repeat_scenario(
         Path | None, make_cli_value_option("--from", "STUDY", "Repeat or vary this study, or its manifest.json.")
     ] = None,
     replicates: options.ReplicatesOption = None,
-    keep: options.KeepOption = None,
+    **run_options: Any,
 ) -> Answer:
     """Simulate one scenario, or repeat a study from its manifest.
 
@@ -59,18 +62,20 @@ def run_or_repeat_scenario(
     scenarios; B:path=value changes only one.
     """
     from sim.pipeline.simulate import simulate_and_build_answer
+    from sim.studies.simulation.request import RunRequest
 
     if source is not None:
         if scenario is not None:
             raise InputError.at("--from", f"repeats a whole study; omit the scenario '{scenario}'")
-        return _repeat_study_from_manifest(session, Path(source), replicates, keep)  # `sim.ask` may pass a string
+        return _repeat_study_from_manifest(session, Path(source), replicates, run_options)  # `sim.ask` may pass a str
     if scenario is None:
         raise InputError.at("run", "needs a scenario, or --from and a manifest")
-    return simulate_and_build_answer(session, "run", session.load_scenarios(scenario, replicates=replicates), keep=keep)
+    scenarios = session.load_scenarios(scenario, replicates=replicates)
+    return simulate_and_build_answer(session, RunRequest("run", scenarios, options=RunOptions(**run_options)))
 
 
 def _repeat_study_from_manifest(
-    session: QuestionSession, source: Path, replicates: int | None, keep: int | None
+    session: QuestionSession, source: Path, replicates: int | None, run_options: Mapping[str, Any]
 ) -> Answer:
     """Repeat the study that `source` names, applying any overrides from the options."""
     from sim.pipeline.rerun import apply_cli_overrides_to_request, build_rerun_request
@@ -80,20 +85,12 @@ def _repeat_study_from_manifest(
     folder, original = study.path, study.manifest
     request, warnings = build_rerun_request(folder, session.evidence)
     session.warn(warnings)
-    request, changes = apply_cli_overrides_to_request(session, request, replicates, keep)
+    request, changes = apply_cli_overrides_to_request(session, request, replicates, run_options)
 
     if not changes:
         session = replace(session, table_format=session.table_format or original.format)
-    answer = simulate_and_build_answer(
-        session,
-        request.kind,
-        request.scenarios,
-        ParentStudyLink(study=original.study, changes=changes) if changes else original.varies,
-        country=request.country,
-        year=request.year,
-        worlds=request.worlds,
-        keep=request.keep,
-    )
+    varies = ParentStudyLink(study=original.study, changes=changes) if changes else original.varies
+    answer = simulate_and_build_answer(session, request, varies)
     if changes:
         return answer
 

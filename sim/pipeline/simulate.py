@@ -29,7 +29,6 @@ from sim.scenario.calibration_mode import (
     group_changes_by_calibration_mode,
     list_replaced_ranges,
 )
-from sim.scenario.models import Scenario
 from sim.scenario.override_records import build_override_records
 from sim.studies.analysis.in_memory import InMemoryOutcomes
 from sim.studies.analysis.results import StudyResults
@@ -46,13 +45,7 @@ from sim.studies.simulation.diagnostics import (
 from sim.studies.simulation.factory import ModelFactory
 from sim.studies.simulation.output import AccumulatedRunResults, BatchResult, get_result_tables_of_scenario
 from sim.studies.simulation.provenance import extract_evidence_for_analysis, list_plugin_dependencies
-from sim.studies.simulation.request import (
-    DEFAULT_KEEP,
-    RunKind,
-    RunRequest,
-    check_same_flashpoints,
-    check_scenarios_comparable,
-)
+from sim.studies.simulation.request import RunRequest, check_same_flashpoints, check_scenarios_comparable
 from sim.studies.simulation.runner import ProgressCallback, run_worlds
 from sim.studies.simulation.tables import build_draws_and_failures_tables, build_yearly_tables
 
@@ -113,25 +106,18 @@ class UnsavedStudy:
 
 
 def simulate_and_build_answer(
-    session: QuestionSession,
-    kind: RunKind,
-    scenarios: tuple[Scenario, ...],
-    varies: ParentStudyLink | None = None,
-    **request_fields: Any,
+    session: QuestionSession, request: RunRequest, varies: ParentStudyLink | None = None
 ) -> Answer:
     """Simulate scenarios, show the headline and return the answer. Its tables are analysed when it is saved.
 
     Args:
-        session: The shared options.
-        kind: Kind of study.
-        scenarios: The scenarios, starting with the baseline.
+        session: The shared options, which give the number of workers and the custom rule.
+        request: What to simulate.
         varies: The study from which this one was derived, if any.
-        **request_fields: Further fields of `RunRequest`. None selects the default.
     """
-    request_fields = {name: value for name, value in request_fields.items() if value is not None}
-    request = RunRequest(kind, scenarios, session.workers, agent=session.agent, **request_fields)
+    request = replace(request, workers=session.workers, agent=session.agent)
     n_requested = count_requested_worlds(request)
-    names = " and ".join(scenario.name for scenario in scenarios)
+    names = " and ".join(scenario.name for scenario in request.scenarios)
     with session.progress_bar(n_requested, f"simulating {names}") as bar:
         study = simulate_study(
             request, session.evidence, session.scratch_dir, bar.advance, session.table_format or "parquet"
@@ -157,7 +143,7 @@ def simulate_and_build_answer(
         basis=AnswerBasis(),
         tables=study.build_tables(),
         deferred_tables=() if output.interrupted else study.deferred_tables,
-        kept_worlds=None if kind == "explain" else study.read_kept_worlds(),
+        kept_worlds=None if request.kind == "explain" else study.read_kept_worlds(),
         sentences=[
             *describe_calibration_modes(modes),
             f"{format_count(output.n_finished, 'run')} simulated in {seconds:.0f} s.",
@@ -165,7 +151,7 @@ def simulate_and_build_answer(
         data={"asked": n_requested, "interrupted": output.interrupted, "seconds": seconds, "modes": modes},
         interrupted=interruption,
         notes=_collect_simulation_warnings(study),
-        kind=kind,
+        kind=request.kind,
         manifest=study.manifest,
     )
 
@@ -226,7 +212,7 @@ def _run_scenarios(
     with ExitStack() as stack:
         writer: OutcomeWriter | None = None
         on_all_kept = None
-        if scratch_dir is not None and n_worlds > request.keep:
+        if scratch_dir is not None and n_worlds > request.options.keep:
             names = [scenario.name for scenario in request.scenarios]
             writer = stack.enter_context(OutcomeWriter(scratch_dir / "outcomes.parquet", names))
             on_all_kept = partial(_write_yearly_tables, factory, scratch_dir, table_format, extra_tables)
@@ -235,7 +221,7 @@ def _run_scenarios(
             range(n_worlds),
             request.workers,
             progress,
-            keep=request.keep,
+            keep=request.options.keep,
             outcome_writer=writer,
             on_all_kept=on_all_kept,
         )
@@ -329,12 +315,11 @@ def count_requested_worlds(request: RunRequest) -> int:
 
 def select_options_for_manifest(request: RunRequest, replicates: int) -> dict[str, Any]:
     """Return the request's options that affect the tables of a study with `replicates` worlds."""
-    options: dict[str, Any] = {}
+    options = request.options.to_manifest(replicates)
     if request.kind == "explain":
+        options.pop("keep", None)  # an explanation keeps all its worlds
         options["country"] = request.country
         options["year"] = request.year
-    elif replicates > min(request.keep, DEFAULT_KEEP):
-        options["keep"] = min(request.keep, replicates)
     if request.agent is not None:
         options["agent"] = describe_rule_for_manifest(request.agent)
     return options

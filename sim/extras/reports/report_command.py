@@ -170,9 +170,7 @@ def _find_or_create_explanation(folder: Path, manifest: Manifest, session: Quest
             print_warnings([f"{failed_runs} of {name} failed and could not be explained; see its table 'failures'"])
         return explanation_dir
 
-    answer = simulate_and_build_answer(
-        session, "explain", request.scenarios, country=ALL_COUNTRIES, year=request.year, worlds=worlds, require_all=True
-    )
+    answer = simulate_and_build_answer(session, replace(request, require_all=True))
     if answer.interrupted:
         raise KeyboardInterrupt
     print_warnings(answer.notes)

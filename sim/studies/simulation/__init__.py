@@ -2,7 +2,7 @@
 
 Read the modules in this order:
 
-- `request`: what the user asked to simulate.
+- `request`: what the user asked to simulate. `run_options` declares the options that `run` and `compare` share.
 - `factory`: builds one model per scenario for a batch of worlds.
 - `runner`: `run_worlds`, the loop over batches. It uses `batches` to run one batch, `workers` to spread batches over
   processes, `interrupts` to handle Ctrl-C and `output` to collect the results.

@@ -2,19 +2,17 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Literal
 
 from sim.errors import InputError, InputProblem, SourceLocation
 from sim.scenario.models import Scenario
+from sim.studies.simulation.run_options import RunOptions
 
 if TYPE_CHECKING:
     from sim.agents.country import Country
 
 RunKind = Literal["run", "compare", "explain"]
-
-DEFAULT_KEEP = 1000
-"""Default number of worlds whose yearly values are stored."""
 
 
 @dataclass(frozen=True)
@@ -29,7 +27,7 @@ class RunRequest:
         country: The country to explain.
         year: The year to explain. By default, the last one.
         worlds: Number of worlds, if it differs from the first scenario's `replicates`.
-        keep: Number of worlds whose yearly values are stored. For the rest, only outcomes are stored.
+        options: The options that `run` and `compare` share.
         agent: The user's `Country` subclass, if any.
         require_all: A partial result is of no use, so Ctrl-C stops the run immediately.
     """
@@ -40,7 +38,7 @@ class RunRequest:
     country: str | None = None
     year: float | None = None
     worlds: int | None = None
-    keep: int = DEFAULT_KEEP
+    options: RunOptions = field(default_factory=RunOptions)
     agent: type[Country] | None = None
     require_all: bool = False
 

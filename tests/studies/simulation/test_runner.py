@@ -29,7 +29,8 @@ from sim.studies.simulation.output import (
     concat_batches,
     make_empty_batch_result,
 )
-from sim.studies.simulation.request import DEFAULT_KEEP, RunRequest, check_scenarios_comparable
+from sim.studies.simulation.request import RunRequest, check_scenarios_comparable
+from sim.studies.simulation.run_options import DEFAULT_KEEP, RunOptions
 from sim.studies.simulation.runner import run_worlds
 
 ScenarioReader = Callable[..., Scenario]
@@ -264,13 +265,13 @@ def test_fingerprint_covers_everything_that_affects_the_tables(
 
     same = fingerprint(plain, pact)
     assert fingerprint(plain, pact) == same
-    with_other_options = fingerprint(plain, pact, workers=2, keep=5)
+    with_other_options = fingerprint(plain, pact, workers=2, options=RunOptions(keep=5))
     assert with_other_options == same  # these options do not affect the tables
     others = [
         fingerprint(pact, plain),
         fingerprint(plain),
         fingerprint(plain, pact, replicates=6),
-        fingerprint(plain, pact, keep=4),
+        fingerprint(plain, pact, options=RunOptions(keep=4)),
         fingerprint(read_scenario("status_quo", "seed=3"), pact),
         fingerprint(plain, read_scenario("asian_nato", "policies.pact.minimum=3")),
         fingerprint(plain, pact, kind="explain", country="JPN", year=2030.0),
@@ -284,7 +285,8 @@ def test_request_determines_world_count_and_options(read_scenario: ScenarioReade
     assert count_requested_worlds(_make_request((plain,))) == 17
     assert count_requested_worlds(_make_request((plain,), worlds=4)) == 4
     explained = _make_request((plain,), kind="explain", country="JPN", year=2030.0)
-    assert select_options_for_manifest(explained, 17) == {"country": "JPN", "year": 2030.0}
+    for n_worlds in (17, 2 * DEFAULT_KEEP):
+        assert select_options_for_manifest(explained, n_worlds) == {"country": "JPN", "year": 2030.0}
 
 
 @pytest.mark.parametrize(
@@ -302,7 +304,8 @@ def test_request_determines_world_count_and_options(read_scenario: ScenarioReade
 def test_keep_is_recorded_only_if_it_affects_the_tables(
     read_scenario: ScenarioReader, keep: int, replicates: int, recorded: dict[str, int]
 ) -> None:
-    assert select_options_for_manifest(_make_request((read_scenario("status_quo"),), keep=keep), replicates) == recorded
+    request = _make_request((read_scenario("status_quo"),), options=RunOptions(keep=keep))
+    assert select_options_for_manifest(request, replicates) == recorded
 
 
 def test_signal_handler_is_not_changed_outside_the_main_thread(model_factory: ModelFactory) -> None:
