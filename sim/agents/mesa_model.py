@@ -122,7 +122,7 @@ class MesaBatchModel(BatchModel, Model):  # type: ignore[misc]
                 self._step_agents()
             self._apply_assignments()
         if self.is_single_world:
-            self.clear_caches()  # users can reach this model's parameters and evidence, and modify them in place
+            self.clear_support_weights()  # users can reach this model's evidence and modify it in place
 
     def record_step(self) -> None:
         """Store the results of a step, including the values that the rule lists in `records`."""

@@ -77,7 +77,6 @@ class WorldBatch:
         base_parameters: the parameters with which the base year is calibrated.
         scenario_parameters: the parameters after the scenario's overrides.
         parameters: the parameters in force, after policies and custom rules have changed them.
-        parameter_cache: the results of the functions marked with `cache_until_parameters_change`.
         policy_settings: for each step, the parameter values that policies set, by full name.
         levers: the effects of the scenario's policies in each step.
         pact: the pact on offer, if any. Read its numeric terms from `pact_terms`, because they can differ by world.
@@ -160,7 +159,6 @@ class WorldBatch:
         self.base_parameters = parameters.replace(evidence, recalibrating)
         self.scenario_parameters = self.base_parameters
         self.parameters = self.base_parameters
-        self.parameter_cache: dict[object, Any] = {}
         self.policy_settings: Sequence[ValuesByName] = ()
 
         self.pact: PactOffer | None = None
@@ -188,7 +186,7 @@ class WorldBatch:
         """Replace the observed situation with the scenario's, once the base year has been calibrated."""
         self.scenario_parameters = parameters
         self.parameters = parameters
-        self.clear_caches()
+        self.clear_support_weights()
         self.levers = policies.levers
         self.pact = self.inputs.pact
         self.pact_terms = policies.pact_terms
@@ -267,9 +265,8 @@ class WorldBatch:
         return self.blend_output(hub) * hub["defence_effort"] * hub["theatre_share"]
 
     # --- Values derived from the parameters -----------------------------------------------------------------------
-    def clear_caches(self) -> None:
-        """Forget the cached values. A new `parameters` object is detected without this, but a modified array is not."""
-        self.parameter_cache = {}
+    def clear_support_weights(self) -> None:
+        """Forget the results of `get_support_weights`, which does not notice an array that was modified in place."""
         self._support_weights: dict[bytes, Floats] = {}
 
     def update_proximity(self) -> None:

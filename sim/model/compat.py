@@ -58,6 +58,15 @@ PARAMETER_VALUES_ALIASES = {"c": "coefficients", "of": "countries", "at": "flash
 SCENARIO_ARRAYS_ALIASES = {"base": "evidence"}
 EVIDENCE_ARRAYS_ALIASES = {"km": "distance_km", "places": "flashpoints"}
 
+DRAWS_ALIASES = {
+    "sanction": ("yearly", "sanction"),
+    "election": ("yearly", "election"),
+    "intervention": ("yearly", "hub"),
+    "crisis": ("yearly", "crisis"),
+    "severity": ("yearly", "level"),
+    "reliability": ("permanent", "reliability"),
+}
+
 UNRESERVED_NAMES = frozenset(
     {
         "added_age",
@@ -92,6 +101,17 @@ def add_attribute_aliases(aliases: Mapping[str, str]) -> Callable[[Class], Class
     return decorate
 
 
+def add_item_aliases(aliases: Mapping[str, tuple[str, str]]) -> Callable[[Class], Class]:
+    """Return a class decorator that makes items of mappings, given by attribute and key, readable as attributes."""
+
+    def decorate(cls: Class) -> Class:
+        for alias, (name, key) in aliases.items():
+            setattr(cls, alias, _make_item_property(name, key))
+        return cls
+
+    return decorate
+
+
 def accept_keyword_aliases(aliases: Mapping[str, str]) -> Callable[[Class], Class]:
     """Return a class decorator that makes the constructor accept aliases as keywords."""
 
@@ -109,6 +129,10 @@ def accept_keyword_aliases(aliases: Mapping[str, str]) -> Callable[[Class], Clas
         return cls
 
     return decorate
+
+
+def _make_item_property(name: str, key: str) -> property:
+    return property(lambda self: getattr(self, name)[key], doc=f"Alias of `{name}[{key!r}]`.")
 
 
 def _make_alias_property(name: str) -> property:

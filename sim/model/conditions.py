@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, NamedTuple
+from typing import TYPE_CHECKING
 
 import numpy as np
 
@@ -20,45 +20,11 @@ from sim.model.mechanisms.partners import PartnerContributions, compute_war_rate
 from sim.model.mechanisms.reliability import compute_promise_credibility
 from sim.model.mechanisms.trade import get_tariff_waiver
 from sim.model.numerics import Flags, Floats, is_zero, positive_part, weighted_sum
-from sim.model.parameter_cache import cache_until_parameters_change
 from sim.model.subset import EVERYTHING, Subset
 from sim.policy.levers import AGEING_THRESHOLD
 
 if TYPE_CHECKING:
     from sim.model.batch import WorldBatch
-
-
-class _StandingValues(NamedTuple):
-    """Values that depend only on parameters and policies. Most are fields of `Conditions`.
-
-    Attributes:
-        challenger_reach: share of the challenger's forces that reaches the country.
-        base_hub_share: share of the hub's forces that was immediately available to the country in the base year.
-    """
-
-    challenger_reach: Floats
-    base_hub_share: Floats
-    stake: Floats
-    guarantee: Floats
-    exports_hub: Floats
-    hub_access: Floats
-
-
-@cache_until_parameters_change
-def _compute_standing_values(batch: WorldBatch, guarantee: Floats, tariff: Floats, access: Floats) -> _StandingValues:
-    """Compute the values that do not depend on the state, given the levers of the same names."""
-    coef = batch.coefficients
-    params = batch.parameters.countries
-    base_troops = batch.base_parameters.countries["hub_troops"]
-    return _StandingValues(
-        challenger_reach=distance_decay(params["distance_challenger"], coef.distance_scale),
-        base_hub_share=available_hub_force_share(base_troops, coef.presence_floor, coef.presence_half),
-        stake=undefended_coercion_loss(coef, params["dispute"]),
-        # A positive guarantee lever widens the promise; a negative one casts doubt on all promises.
-        guarantee=np.clip(params["guarantee"] + np.maximum(guarantee, 0), 0, 1),
-        exports_hub=params["exports_gdp"] * params["export_share_hub"] / 100,
-        hub_access=tariff_export_factor(tariff, coef.tariff_elasticity) * (1 + access),
-    )
 
 
 def compute_country_conditions(batch: WorldBatch) -> Conditions:
@@ -69,14 +35,15 @@ def compute_country_conditions(batch: WorldBatch) -> Conditions:
     params = batch.parameters.countries
     base_params = batch.base_parameters.countries
     levers = batch.levers
-    standing = _compute_standing_values(batch, levers.guarantee[t], levers.tariff[t], levers.access[t])
 
     # Forces. The conquest of a neighbour brings the challenger closer.
     own_forces = state.effort / 100 * state.output * levers.arms[t]
-    challenger_forces = state.forces * standing.challenger_reach * (1 + state.fallen_near)
+    challenger_reach = distance_decay(params["distance_challenger"], coef.distance_scale)
+    challenger_forces = state.forces * challenger_reach * (1 + state.fallen_near)
     conventional_defence = denial_probability(own_forces, challenger_forces, coef.offence_share)
     nuclear_cover = coef.bomb_cover * positive_part(state.armed - base_params["nuclear_armed"])
-    relative_hub_forces = state.strength * compute_available_hub_share(batch) / standing.base_hub_share
+    base_hub_share = available_hub_force_share(base_params["hub_troops"], coef.presence_floor, coef.presence_half)
+    relative_hub_forces = state.strength * compute_available_hub_share(batch) / base_hub_share
 
     # Trade and defence effort.
     exports_challenger = unrestricted_challenger_exports(batch) * (1 + levers.challenger_access[t])
@@ -88,22 +55,23 @@ def compute_country_conditions(batch: WorldBatch) -> Conditions:
 
     zero = np.zeros(1)
     conditions = Conditions(
-        stake=standing.stake,
+        stake=undefended_coercion_loss(coef, params["dispute"]),
         pressure=_compute_pressure_on_countries(batch),
         other_threat=params["other_threat"],
         own_forces=own_forces,
         challenger_forces=challenger_forces,
         self_defence=1 - (1 - conventional_defence) * (1 - nuclear_cover),
         help_success=help_success_probability(coef.punish, relative_hub_forces),
-        guarantee=standing.guarantee,
+        # A positive guarantee lever widens the promise; a negative one casts doubt on all promises.
+        guarantee=(params["guarantee"] + np.maximum(levers.guarantee[t], 0)).clip(0, 1),
         credibility=compute_promise_credibility(batch, state.trust),
         exports_challenger=np.minimum(exports_challenger, params["exports_gdp"]),
-        exports_hub=standing.exports_hub,
+        exports_hub=params["exports_gdp"] * params["export_share_hub"] / 100,
         coercion=np.asarray(levers.coercion[t] - 1),
         embargo=(levers.embargo[t] + state.sanction).clip(-np.inf, 1),
         expected_sanction=state.expected_sanction,
         reward=coef.gifts * (levers.inducement[t] - 1),
-        hub_access=standing.hub_access,
+        hub_access=tariff_export_factor(levers.tariff[t], coef.tariff_elasticity) * (1 + levers.access[t]),
         tariff=levers.tariff[t],
         tariff_waiver=get_tariff_waiver(batch),
         effort_cost=(1 + ageing_cost) / state.workforce,
@@ -178,13 +146,8 @@ def _replace_in_subset(conditions: Conditions, subset: Subset, fields: dict[str,
 
 def compute_available_hub_share(batch: WorldBatch) -> Floats:
     """Return the share of the hub's forces that is immediately available to each country."""
-    return _compute_hub_share_with_troops(batch, batch.levers.troops[batch.t])
-
-
-@cache_until_parameters_change
-def _compute_hub_share_with_troops(batch: WorldBatch, troops_factor: Floats) -> Floats:
     coef = batch.coefficients
-    troops = batch.parameters.countries["hub_troops"] * troops_factor
+    troops = batch.parameters.countries["hub_troops"] * batch.levers.troops[batch.t]
     return available_hub_force_share(troops, coef.presence_floor, coef.presence_half)
 
 

@@ -10,18 +10,44 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property, lru_cache
 from hashlib import blake2b
+from typing import Literal
 
 import numpy as np
 from numpy.typing import NDArray
 
+from sim.model import compat
 from sim.model.inputs import EvidenceArrays, ValueRange
 from sim.model.numerics import Floats, approx_normal_ppf, range_quantile
 
 StreamKeys = NDArray[np.uint64]
 """The states from which random streams start, one for each world."""
 
-COUNTRY_STREAMS = ("choice", "turnover", "leaning", "offer", "ratify", "bomb", "fall", "support")
-"""The purposes for which each country draws one number in every step."""
+DrawnFor = Literal["region", "flashpoint", "country"]
+"""Whether a stream has one number for the whole region, or one for each flashpoint or country."""
+
+YEARLY_STREAMS: Mapping[str, DrawnFor] = {
+    "election": "region",  # which administration the hub elects
+    "sanction": "region",  # whether the challenger starts a sanction
+    "hub": "region",  # whether the hub fights in a war
+    "crisis": "flashpoint",  # whether a crisis breaks out
+    "level": "flashpoint",  # how severe the crisis is
+    "turnover": "country",  # whether the government changes
+    "leaning": "country",  # how the new government leans
+    "support": "country",  # whether the hub supports the country in a serious crisis
+    "fall": "country",  # whether it helps in a war or, if it is attacked, is conquered
+    "bomb": "country",  # whether it builds nuclear weapons
+    "offer": "country",  # whether the hub offers it a treaty
+    "ratify": "country",  # whether it ratifies the pact
+    "choice": "country",  # which posture it takes
+}
+"""The streams that give a new number in every step. A mechanism reads one as `batch.draws.yearly[name][batch.t]`."""
+
+PERMANENT_STREAMS: Mapping[str, DrawnFor] = {
+    "reliability": "region",  # the gap between the hub's reliability and its reputation
+    "trade trend all": "region",  # the common trend in export shares
+    "trade trend": "country",  # the country's own trend
+}
+"""The streams that give one number for the whole run. A mechanism reads one as `batch.draws.permanent[name]`."""
 
 WORLDS_PER_CHUNK = 512
 """The number of worlds whose parameters are sampled together, which limits the memory needed."""
@@ -33,6 +59,7 @@ GAMMA = np.uint64(0x9E3779B97F4A7C15)
 """The increment of the SplitMix64 generator."""
 
 
+@compat.add_item_aliases(compat.DRAWS_ALIASES)
 @dataclass(frozen=True)
 class RandomDraws:
     """All uniform random numbers in (0, 1) that a batch of worlds needs.
@@ -42,107 +69,87 @@ class RandomDraws:
         worlds: the world numbers.
         coefficients: quantiles of the coefficients; shape (coefficients, worlds).
         parameters: quantiles of the country parameters; shape (parameters, countries, worlds).
-        reliability: quantile of the gap between the hub's reliability and its reputation; shape (worlds,).
-        trade_trend: quantiles of the common trend in export shares, then of each country's; shape
-            (1 + countries, worlds).
-        sanction: decides whether the challenger starts a sanction; shape (steps, worlds).
-        election: decides the hub's elections; shape (steps, worlds).
-        intervention: decides whether the hub fights in a war; shape (steps, worlds).
-        crisis: decides whether a crisis breaks out; shape (steps, flashpoints, worlds).
-        severity: decides how severe the crisis is; shape (steps, flashpoints, worlds).
-        by_country: the draws for each of `COUNTRY_STREAMS`; shape (steps, countries, worlds).
+        yearly: the draws of `YEARLY_STREAMS` by name; shape (steps, worlds) for the region, and otherwise
+            (steps, flashpoints, worlds) or (steps, countries, worlds).
+        permanent: the draws of `PERMANENT_STREAMS` by name; the same shapes without the steps.
     """
 
     seed: int
     worlds: Sequence[int]
     coefficients: Floats
     parameters: Floats
-    reliability: Floats
-    trade_trend: Floats
-    sanction: Floats
-    election: Floats
-    intervention: Floats
-    crisis: Floats
-    severity: Floats
-    by_country: Mapping[str, Floats]
+    yearly: Mapping[str, Floats]
+    permanent: Mapping[str, Floats]
 
     @classmethod
     def generate(cls, evidence: EvidenceArrays, seed: int, worlds: Sequence[int], steps: int) -> RandomDraws:
         """Generate the draws for the given world numbers."""
         world_numbers = np.asarray(worlds)
+        units = {"flashpoint": evidence.flashpoints, "country": evidence.countries}
 
-        def draw_yearly(purposes: Sequence[str], units: Sequence[str]) -> Floats:
-            """Return draws of shape (purposes, steps, units, worlds)."""
-            streams = [f"{purpose} {unit}" for purpose in purposes for unit in units]
-            draws = uniform_draws(seed, streams, world_numbers, steps)
-            return draws.reshape(len(purposes), len(units), steps, len(worlds)).swapaxes(1, 2)
+        def draw(name: str, drawn_for: DrawnFor, count: int) -> Floats:
+            """Return the first `count` draws of a stream, along the first axis."""
+            if drawn_for == "region":
+                return np.asarray(uniform_draws(seed, [name], world_numbers, count)[0])
+            streams = [f"{name} {unit}" for unit in units[drawn_for]]
+            return uniform_draws(seed, streams, world_numbers, count).swapaxes(0, 1)
 
         coefficient_streams = [f"law.{name}" for name in evidence.coefficient_ranges]
         parameter_streams = []
         for name in evidence.parameter_ranges:
             parameter_streams += [f"countries.{code}.{name}" for code in evidence.countries]
         parameter_shape = (len(evidence.parameter_ranges), len(evidence.countries), -1)
-        trend_streams = [f"trade trend {code}" for code in ("all", *evidence.countries)]
-        sanction, election, intervention = uniform_draws(seed, ["sanction", "election", "hub"], world_numbers, steps)
-        crisis, severity = draw_yearly(["crisis", "level"], evidence.flashpoints)
-        by_country = draw_yearly(COUNTRY_STREAMS, evidence.countries)
         return cls(
             seed=seed,
             worlds=worlds,
             coefficients=uniform_draws(seed, coefficient_streams, world_numbers)[:, 0],
             parameters=uniform_draws(seed, parameter_streams, world_numbers).reshape(parameter_shape),
-            reliability=uniform_draws(seed, ["reliability"], world_numbers)[0, 0],
-            trade_trend=uniform_draws(seed, trend_streams, world_numbers)[:, 0],
-            sanction=sanction,
-            election=election,
-            intervention=intervention,
-            crisis=crisis,
-            severity=severity,
-            by_country=dict(zip(COUNTRY_STREAMS, by_country, strict=True)),
+            yearly={name: draw(name, drawn_for, steps) for name, drawn_for in YEARLY_STREAMS.items()},
+            permanent={name: draw(name, drawn_for, 1)[0] for name, drawn_for in PERMANENT_STREAMS.items()},
         )
 
     @cached_property
     def standard_trade_trends(self) -> Floats:
         """Each country's standard normal trend in exports. Half of its variance is common to all countries."""
-        normal = approx_normal_ppf(self.trade_trend)
-        return np.asarray((normal[0] + normal[1:]) / np.sqrt(2))
+        common = approx_normal_ppf(self.permanent["trade trend all"])
+        own = approx_normal_ppf(self.permanent["trade trend"])
+        return np.asarray((common + own) / np.sqrt(2))
 
     @cached_property
     def standard_reliability_gap(self) -> Floats:
         """The standard normal gap between the hub's reliability and its reputation; shape (worlds,)."""
-        return approx_normal_ppf(self.reliability)
-
-    def list_yearly_streams(self) -> list[Floats]:
-        """Return the arrays that hold a draw for every step, along their first axis."""
-        return [self.sanction, self.election, self.intervention, self.crisis, self.severity, *self.by_country.values()]
+        return approx_normal_ppf(self.permanent["reliability"])
 
     def share_first_steps(self, steps: int) -> RandomDraws:
         """Return a copy in which all worlds have the first world's draws for the first `steps` steps.
 
-        The hub's reliability and the trends in trade shape those steps too, so they are also shared.
+        The permanent draws shape those steps too, so they are also shared.
         """
 
         def share(draws: Floats) -> Floats:
             shared = np.broadcast_to(draws[:steps, ..., :1], draws[:steps].shape)
             return np.concatenate([shared, draws[steps:]])
 
-        return replace(
-            self,
-            reliability=np.broadcast_to(self.reliability[:1], self.reliability.shape),
-            trade_trend=np.broadcast_to(self.trade_trend[:, :1], self.trade_trend.shape),
-            sanction=share(self.sanction),
-            election=share(self.election),
-            intervention=share(self.intervention),
-            crisis=share(self.crisis),
-            severity=share(self.severity),
-            by_country={purpose: share(draws) for purpose, draws in self.by_country.items()},
-        )
+        yearly = {name: share(draws) for name, draws in self.yearly.items()}
+        permanent = {name: np.broadcast_to(draws[..., :1], draws.shape) for name, draws in self.permanent.items()}
+        return replace(self, yearly=yearly, permanent=permanent)
 
     def stream_keys(self, name: str, step: int) -> StreamKeys:
         """Return the keys of a custom rule's random stream in one step, for use with `uniform_from_stream_keys`."""
         stream = _hash_stream_names(self.seed, (f"rule {name}",))
         world_keys = _splitmix64(stream + np.asarray(self.worlds).astype(np.uint64) * GAMMA)
         return _splitmix64(world_keys + np.array([step], np.uint64) * GAMMA)
+
+    # --- Compatibility ----------------------------------------------------------------------------------------------
+    @property
+    def by_country(self) -> Mapping[str, Floats]:
+        """The part of `yearly` that is drawn for each country."""
+        return {name: draws for name, draws in self.yearly.items() if YEARLY_STREAMS[name] == "country"}
+
+    @property
+    def trade_trend(self) -> Floats:
+        """The draw for the common trend in export shares, then each country's; shape (1 + countries, worlds)."""
+        return np.vstack([self.permanent["trade trend all"], self.permanent["trade trend"]])
 
 
 def uniform_draws(seed: int, names: Sequence[str], worlds: Sequence[int] | NDArray[np.int64], steps: int = 1) -> Floats:

@@ -32,7 +32,6 @@ from sim.model.mechanisms.sanctions import impose_sanctions
 from sim.model.mechanisms.trade import update_export_shares
 from sim.model.mechanisms.trust import update_trust
 from sim.model.numerics import Flags, Floats, Ints, approx_normal_ppf, is_zero, rate_to_probability, replace_where
-from sim.model.parameter_cache import cache_until_parameters_change
 from sim.model.state import INITIAL_VALUES
 
 if TYPE_CHECKING:
@@ -69,20 +68,16 @@ def update_governments(batch: WorldBatch) -> None:
     """Replace governments at their turnover rate, unless a policy fixes them."""
     t = batch.t
     spread = batch.parameters.countries["government_spread"]
-    draws = batch.draws.by_country
+    turnover = rate_to_probability(batch.parameters.countries["government_turnover"], batch.dt)
+    draws = batch.draws.yearly
 
-    replaced = np.flatnonzero(draws["turnover"][t] < _compute_turnover_probability(batch))
+    replaced = np.flatnonzero(draws["turnover"][t] < turnover)
     new_leaning = spread.take(replaced) * approx_normal_ppf(draws["leaning"][t].take(replaced))
     leaning = batch.state.government.copy()
     leaning.put(replaced, new_leaning.clip(-1, 1))
 
     # A government set by policy overrides the random draw.
     batch.state.government = replace_where(batch.levers.government_fixed[t], batch.levers.government[t], leaning)
-
-
-@cache_until_parameters_change
-def _compute_turnover_probability(batch: WorldBatch) -> Floats:
-    return rate_to_probability(batch.parameters.countries["government_turnover"], batch.dt)
 
 
 def update_hub_administration(batch: WorldBatch) -> None:
@@ -95,7 +90,7 @@ def update_hub_administration(batch: WorldBatch) -> None:
     cycle = coef.inauguration_cycle[0]
     next_inauguration = first_inauguration + np.ceil((batch.year - first_inauguration) / cycle - 1e-9) * cycle
     if next_inauguration >= first_inauguration and batch.year <= next_inauguration < batch.year + batch.dt:
-        state.internationalist = (batch.draws.election[batch.t] >= coef.america_first_wins).astype(float)
+        state.internationalist = (batch.draws.yearly["election"][batch.t] >= coef.america_first_wins).astype(float)
 
     fixed = batch.levers.administration[batch.t]
     state.internationalist = np.where(fixed >= 0, fixed, state.internationalist)
@@ -158,7 +153,7 @@ def choose_postures(batch: WorldBatch) -> None:
         batch.probabilities = np.where(is_free, batch.probabilities, fixed)
         may_choose = may_choose & is_free
 
-    draw = batch.draws.by_country["choice"][t]
+    draw = batch.draws.yearly["choice"][t]
     chosen = np.zeros(draw.shape, np.intp)
     for cumulative_probability in accumulate(batch.probabilities[:-1]):
         chosen += draw > cumulative_probability
@@ -177,7 +172,6 @@ def choose_postures(batch: WorldBatch) -> None:
         end_pact_with_too_few_members(batch)
 
 
-@cache_until_parameters_change
 def _compute_log_odds_of_moving(batch: WorldBatch, closest_free_posture: Ints) -> Floats:
     # Once the hub has left there is no partnership with it, so hedging is a single step from an alliance.
     table = batch.posture_table

@@ -99,7 +99,7 @@ def test_custom_country_leaves_other_random_draws_unchanged(with_pakistan: Scena
     assert np.array_equal(np.delete(with_it.draws.parameters, place, axis=1), without.draws.parameters)
     for purpose, luck in without.draws.by_country.items():
         assert np.array_equal(np.delete(with_it.draws.by_country[purpose], place, axis=1), luck)
-    assert np.array_equal(with_it.draws.crisis, without.draws.crisis)
+    assert np.array_equal(with_it.draws.yearly["crisis"], without.draws.yearly["crisis"])
 
 
 def test_scenarios_to_be_compared_share_the_country(with_pakistan: Scenario, evidence: Evidence) -> None:

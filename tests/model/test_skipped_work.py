@@ -1,4 +1,4 @@
-"""Reusing earlier values, or computing only some countries and worlds, gives the results of the full calculation."""
+"""Computing only some countries and worlds gives the results of the full calculation."""
 
 from __future__ import annotations
 
@@ -6,34 +6,15 @@ from dataclasses import replace
 
 import numpy as np
 import pytest
-from model_runs import build_model, run_until
+from model_runs import run_until
 
 from sim import Country, PactModel
 from sim.model.conditions import compute_conditions_inside_pact, fill_partner_dependent_conditions
 from sim.model.equations import total_utility
 from sim.model.mechanisms.offers import negotiate_pact
-from sim.model.phases import iter_year_phases
 from sim.model.subset import Subset
 
-PACT = {"type": "formal_pact", "start": 2027, "invited": ["AUS", "JPN", "PHL"], "quorum": 2}
 PACT_FIELDS = ("member_defence", "member_mistrust", "members_wars_cost")
-
-
-def test_cached_values_follow_parameters_and_levers():
-    policies = [
-        PACT,
-        {"type": "troop_change", "start": 2028, "change": -0.5, "countries": ["KOR"]},
-        {"type": "tariff", "start": 2029, "end": 2030, "change": 15},
-        {"type": "set_parameter", "start": 2031, "parameter": "countries.JPN.hub_trust", "value": 0.2},
-        {"type": "hub_exit", "start": 2032},
-    ]
-    cached, uncached = (build_model(*policies, end=2036, calm=False) for _ in range(2))
-    cached.run()
-    while uncached.t < uncached.inputs.steps:
-        for _ in iter_year_phases(uncached):
-            uncached.parameter_cache.clear()
-    np.testing.assert_array_equal(cached.record.countries, uncached.record.countries)
-    np.testing.assert_array_equal(cached.probabilities, uncached.probabilities)
 
 
 def test_parameter_modified_in_place_takes_effect_in_a_single_run():

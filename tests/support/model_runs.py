@@ -46,10 +46,10 @@ def build_model(
 def suppress_random_events(model: BatchModel) -> None:
     """Replace the draws by values at which no random event occurs and America First stays in office."""
     draws = model.draws
-    for stream in draws.list_yearly_streams():
+    for stream in draws.yearly.values():
         stream[:] = 1 - 1e-9
-    draws.election[:] = 0
-    draws.by_country["choice"][:] = 0.5
+    draws.yearly["election"][:] = 0
+    draws.yearly["choice"][:] = 0.5
     draws.standard_trade_trends[:] = 0
 
 

@@ -8,7 +8,6 @@ import numpy as np
 
 from sim.model.equations import desired_defence_effort, extra_effort, planned_effort
 from sim.model.numerics import Floats, is_zero, rate_to_probability, relax_towards, replace_where, select_by_posture
-from sim.model.parameter_cache import cache_until_parameters_change
 
 if TYPE_CHECKING:
     from sim.model.batch import WorldBatch
@@ -38,7 +37,6 @@ def update_defence_effort(batch: WorldBatch) -> None:
     state.effort = relax_towards(state.effort, replace_where(fixed > 0, fixed, target), coef.adjustment, batch.dt)
 
 
-@cache_until_parameters_change
 def compute_base_defence_effort(batch: WorldBatch) -> Floats:
     """Return the effort that each country desires under the threat of the base year, in % of GDP."""
     return np.maximum(batch.parameters.countries["defence_effort"], batch.coefficients.effort_floor)
@@ -51,7 +49,6 @@ def compute_threat_per_cost(batch: WorldBatch) -> Floats:
     return np.asarray(threat / conditions.effort_cost)
 
 
-@cache_until_parameters_change
 def _compute_buildup_factor(batch: WorldBatch) -> Floats:
     """Return the factor by which a change in the challenger's defence effort scales its part of the threat."""
     effort = batch.parameters.powers["challenger"]["defence_effort"]
@@ -67,15 +64,10 @@ def compute_uncovered_threat_share(batch: WorldBatch) -> Floats:
 def update_nuclear_status(batch: WorldBatch) -> None:
     """Let countries build nuclear weapons, at a rate that rises as they lose the hub's protection."""
     state = batch.state
+    coef = batch.coefficients
+    params = batch.parameters.countries
 
     lost_cover = compute_uncovered_threat_share(batch) - batch.base_uncovered_share
-    rate = _compute_base_proliferation_rate(batch) * np.exp(batch.coefficients.umbrella * lost_cover)
-    builds = batch.draws.by_country["bomb"][batch.t] < rate_to_probability(rate, batch.dt)
+    rate = coef.bomb * params["nuclear_latency"] * params["nuclear_support"] * np.exp(coef.umbrella * lost_cover)
+    builds = batch.draws.yearly["bomb"][batch.t] < rate_to_probability(rate, batch.dt)
     state.armed = replace_where(builds & ~state.fallen, 1.0, state.armed)
-
-
-@cache_until_parameters_change
-def _compute_base_proliferation_rate(batch: WorldBatch) -> Floats:
-    """Return the yearly rate at which countries build nuclear weapons under the protection of the base year."""
-    params = batch.parameters.countries
-    return batch.coefficients.bomb * params["nuclear_latency"] * params["nuclear_support"]

@@ -31,9 +31,10 @@ def draw_crises(batch: WorldBatch) -> None:
         return
 
     forced_war = batch.levers.war[t]
-    breaks_out = (batch.draws.crisis[t] < rate_to_probability(state.rate, batch.dt)) | forced_war
-    is_war = (batch.draws.severity[t] < params["war_share"]) | forced_war
-    is_serious = batch.draws.severity[t] < params["war_share"] + params["serious_share"]
+    breaks_out = (batch.draws.yearly["crisis"][t] < rate_to_probability(state.rate, batch.dt)) | forced_war
+    level = batch.draws.yearly["level"][t]
+    is_war = (level < params["war_share"]) | forced_war
+    is_serious = level < params["war_share"] + params["serious_share"]
     severity = np.where(is_serious, SERIOUS_CRISIS, MINOR_CRISIS)
     state.severity = np.where(breaks_out, np.where(is_war, WAR, severity), NO_CRISIS)
 

@@ -24,7 +24,6 @@ from sim.model.mechanisms.cooperation import Cooperation, help_success_with_coop
 from sim.model.mechanisms.reliability import compute_noise_free_hub_reliability, get_reputation
 from sim.model.mechanisms.war import find_existential_disputes, survival_probability
 from sim.model.numerics import Flags, Floats, Ints, expit, is_zero, weighted_sum
-from sim.model.parameter_cache import cache_until_parameters_change
 
 if TYPE_CHECKING:
     from sim.model.batch import WorldBatch
@@ -108,7 +107,6 @@ def compute_crisis_rates(batch: WorldBatch, deterrence: Floats, provocation: Flo
     return np.asarray(rate * (1 - levers.dialogue[batch.t]))
 
 
-@cache_until_parameters_change
 def _compute_base_crisis_rates(batch: WorldBatch) -> Floats:
     """Return each flashpoint's `hazard`, adjusted for any change in its distance from the adversary."""
     params = batch.parameters.flashpoints
@@ -116,7 +114,6 @@ def _compute_base_crisis_rates(batch: WorldBatch) -> Floats:
     return params["hazard"] * distance_decay(added_distance, batch.coefficients.distance_scale)
 
 
-@cache_until_parameters_change
 def _compute_dispute_factor(batch: WorldBatch) -> Floats:
     """Return the factor by which changes in the claimants' disputes multiply the crises at each flashpoint."""
     coef = batch.coefficients

@@ -13,7 +13,6 @@ from sim.model.conditions import (
 )
 from sim.model.equations import Conditions, find_willing_group
 from sim.model.numerics import Flags, Floats, Ints, is_zero, rate_to_probability, select_by_posture, weighted_sum
-from sim.model.parameter_cache import cache_until_parameters_change
 from sim.model.subset import EVERYTHING, Subset
 
 if TYPE_CHECKING:
@@ -81,7 +80,7 @@ def offer_treaties(batch: WorldBatch) -> None:
     evidence = batch.inputs.evidence
 
     treaty_lever = batch.levers.treaty[t]  # -1: no policy, 0: the treaty is ended, 1: a treaty is offered
-    random_offer = batch.draws.by_country["offer"][t] < rate_to_probability(batch.coefficients.offer, batch.dt)
+    random_offer = batch.draws.yearly["offer"][t] < rate_to_probability(batch.coefficients.offer, batch.dt)
     offered = (random_offer & (state.posture == evidence.partner) & (treaty_lever < 0)) | (treaty_lever > 0)
     offered = offered & ~state.treaty & ~state.fallen & (batch.needs_signature[state.posture] == 0)
     if is_zero(offered):
@@ -228,15 +227,11 @@ def _ratify_pact(batch: WorldBatch, pact: PactOffer) -> None:
     """Let each signatory ratify at its own rate. Those that have ratified become members once they reach the quorum."""
     state = batch.state
     members = batch.is_member
-    ratifies_now = batch.draws.by_country["ratify"][batch.t] < _compute_ratification_probability(batch)
+    probability = rate_to_probability(batch.parameters.countries["ratification_rate"], batch.dt)
+    ratifies_now = batch.draws.yearly["ratify"][batch.t] < probability
     state.ratified = state.signed & (state.ratified | ratifies_now | members | pact.in_force)
     joins = state.ratified & ~members & _has_quorum(batch, state.ratified)
     enter_posture(batch, joins, batch.inputs.evidence.member)
-
-
-@cache_until_parameters_change
-def _compute_ratification_probability(batch: WorldBatch) -> Floats:
-    return rate_to_probability(batch.parameters.countries["ratification_rate"], batch.dt)
 
 
 def _update_pact_status(batch: WorldBatch, pact: PactOffer) -> None:

@@ -8,7 +8,6 @@ import numpy as np
 
 from sim.model.equations import Conditions, denial_probability, troop_presence_saturation
 from sim.model.numerics import Flags, Floats, is_zero, sum_in_order, weighted_sum
-from sim.model.parameter_cache import cache_until_parameters_change
 from sim.model.subset import EVERYTHING, Subset
 
 if TYPE_CHECKING:
@@ -108,7 +107,7 @@ class PartnerContributions:
     def _compute_members_wars_cost(self, is_member: Floats) -> Floats:
         """Return the yearly cost of fighting for the other countries that the pact defends, in % of GDP."""
         batch = self.batch
-        cover = _compute_cover_of_outsiders(batch, batch.levers.troops[batch.t])
+        cover = _compute_cover_of_outsiders(batch)
         defended = np.maximum(is_member, self.worlds.take(cover))
         war_rates = self.worlds.take(compute_war_rates(batch))
         wars_by_flashpoint = weighted_sum(batch.inputs.evidence.claims, defended) * war_rates
@@ -117,13 +116,12 @@ class PartnerContributions:
         return np.asarray(self.worlds.take(batch.coefficients.war_cost) * (all_wars - own_wars))
 
 
-@cache_until_parameters_change
-def _compute_cover_of_outsiders(batch: WorldBatch, troops_factor: Floats) -> Floats:
+def _compute_cover_of_outsiders(batch: WorldBatch) -> Floats:
     """Return how far the pact defends each country if it is not a member, 0 to 1."""
     cover: Floats = np.asarray(batch.pact is not None and batch.pact.defends, float)
     if batch.has_hubless_pact:
         return cover
 
     # The hub is a member too, so an attack on its troops is an attack on a member.
-    troops = batch.parameters.countries["hub_troops"] * troops_factor
+    troops = batch.parameters.countries["hub_troops"] * batch.levers.troops[batch.t]
     return np.maximum(cover, troop_presence_saturation(troops, batch.coefficients.presence_half))

@@ -12,7 +12,6 @@ import numpy as np
 
 from sim.model.equations import intervention_probability
 from sim.model.numerics import Flags, Floats, expit, is_zero, replace_where, sum_in_order
-from sim.model.parameter_cache import cache_until_parameters_change
 from sim.model.subset import EVERYTHING, Subset
 
 if TYPE_CHECKING:
@@ -114,11 +113,10 @@ def learn_from_serious_crises(batch: WorldBatch, is_serious: Flags, attacked: Fl
 
     subset = Subset.covering(tested)
     actual = compute_hub_support_probability(batch, subset, compute_actual_hub_reliability(batch, subset))
-    supported = subset.take(batch.draws.by_country["support"][batch.t]) < actual
+    supported = subset.take(batch.draws.yearly["support"][batch.t]) < actual
     learn_from_hub_conduct(batch, subset, subset.take(tested), supported, subset.take(batch.intervention))
 
 
-@cache_until_parameters_change
 def _find_main_claimants(batch: WorldBatch) -> Flags:
     """Return the countries with the largest claim at each flashpoint; shape (flashpoints, countries, 1)."""
     claims = batch.inputs.evidence.claims[..., None]

@@ -9,7 +9,6 @@ import numpy as np
 from sim.model.equations import Coefficients
 from sim.model.mechanisms.cooperation import Cooperation
 from sim.model.numerics import Flags, Floats, Ints, is_zero, positive_part, rate_to_probability
-from sim.model.parameter_cache import cache_until_parameters_change
 from sim.model.subset import Subset
 
 if TYPE_CHECKING:
@@ -41,14 +40,15 @@ def impose_sanctions(batch: WorldBatch) -> None:
     state = batch.state
     coef = batch.coefficients
 
-    remaining, remaining_backlash, size = _compute_sanction_constants(batch)
+    remaining = 1 - rate_to_probability(1 / coef.sanction_duration, batch.dt)
     sanction = state.sanction * remaining
-    backlash = state.backlash * remaining_backlash
+    backlash = state.backlash * (1 - rate_to_probability(coef.recovery, batch.dt))
 
+    size = initial_sanction_size(coef, batch.dt)
     targets, candidates = _find_possible_targets(batch, is_eligible=sanction <= RECENT_SANCTION_SHARE * size)
     has_target = targets.any(0)
     probability = np.minimum(coef.sanction_rate * batch.dt, 1) * (batch.year >= coef.sanctions_since)
-    (worlds,) = np.nonzero(has_target & (batch.draws.sanction[batch.t] < probability))
+    (worlds,) = np.nonzero(has_target & (batch.draws.yearly["sanction"][batch.t] < probability))
     if len(worlds):
         hit = _choose_sanction_target(batch, Subset(worlds=worlds), targets), worlds
         sanction[hit] += size[worlds]
@@ -56,18 +56,9 @@ def impose_sanctions(batch: WorldBatch) -> None:
     state.sanction = sanction
     state.backlash = backlash
 
-    # `goodwill` and `pact_price` already include the average sanction, which `trade_term` therefore deducts.
+    # `goodwill` and `pact_price` already include the average sanction, which `challenger_trade_term` deducts.
     share = has_target / np.maximum(candidates.sum(0), 1)
     state.expected_sanction = state.expected_sanction * remaining + size * probability * share * candidates
-
-
-@cache_until_parameters_change
-def _compute_sanction_constants(batch: WorldBatch) -> tuple[Floats, Floats, Floats]:
-    """Return the shares of a sanction and of its backlash that outlast a step, and the size of a new sanction."""
-    coef = batch.coefficients
-    remaining = 1 - rate_to_probability(1 / coef.sanction_duration, batch.dt)
-    remaining_backlash = 1 - rate_to_probability(coef.recovery, batch.dt)
-    return remaining, remaining_backlash, initial_sanction_size(coef, batch.dt)
 
 
 def _find_possible_targets(batch: WorldBatch, is_eligible: Flags) -> tuple[Flags, Flags]:

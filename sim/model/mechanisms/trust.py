@@ -2,14 +2,13 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, NamedTuple
+from typing import TYPE_CHECKING
 
 import numpy as np
 
 from sim.model.equations import troop_presence_saturation
 from sim.model.mechanisms.trade import compute_added_tariff_rates
 from sim.model.numerics import Floats, expit, is_zero, logit, rate_to_probability, relax_towards, sum_in_order
-from sim.model.parameter_cache import cache_until_parameters_change
 
 if TYPE_CHECKING:
     from sim.model.batch import WorldBatch
@@ -21,13 +20,16 @@ def update_trust(batch: WorldBatch) -> None:
     state = batch.state
     coef = batch.coefficients
     levers = batch.levers
-    constants = _compute_trust_constants(batch, levers.troops[t])
+    params = batch.parameters.countries
+    base_params = batch.base_parameters.countries
 
     # The hub's signals of commitment, each as a change from the base year.
+    presence = troop_presence_saturation(params["hub_troops"] * levers.troops[t], coef.presence_half)
+    troops = presence - troop_presence_saturation(base_params["hub_troops"], coef.presence_half)
     forces = state.strength - 1
     withdrawn_promises = levers.guarantee[t].clip(-1, 0)
     administration = state.internationalist - coef.base_administration
-    signals = constants.troop_signal + forces + withdrawn_promises + administration
+    signals = troops + forces + withdrawn_promises + administration
 
     shift = coef.faith * signals + state.gap_estimate
     tariff = compute_added_tariff_rates(batch)
@@ -35,51 +37,19 @@ def update_trust(batch: WorldBatch) -> None:
         shift = shift - coef.tariff_trust * tariff / 10
     shift = shift - coef.lesson * state.deserted
     policy_effect = levers.trust_push[t] * batch.dt + levers.trust_shock[t]
+    loss_speed = rate_to_probability(coef.trust_loss, batch.dt)
+    recovery_speed = rate_to_probability(coef.recovery, batch.dt)
 
     def update_belief(belief: Floats, prior: Floats) -> Floats:
         """Move a belief towards its target, both in log odds. It falls quickly and recovers slowly."""
         gap = prior + shift - belief
-        speed = np.where(gap < 0, constants.loss_speed, constants.recovery_speed)
+        speed = np.where(gap < 0, loss_speed, recovery_speed)
         return np.asarray(belief + gap * speed + policy_effect)
 
     # A scenario that sets `hub_trust` changes what the country believes, not the hub's reputation.
-    state.trust = update_belief(state.trust, constants.prior_trust)
-    state.reputation = update_belief(state.reputation, constants.prior_reputation)
+    state.trust = update_belief(state.trust, logit(params["hub_trust"]))
+    state.reputation = update_belief(state.reputation, logit(base_params["hub_trust"]))
 
     # Ties between countries depend on the hub's leadership, which follows its strength and the mean trust in it.
-    base_trust = batch.base_parameters.countries["hub_trust"]
-    relative_trust = sum_in_order(expit(state.trust) / base_trust) / len(state.trust)
+    relative_trust = sum_in_order(expit(state.trust) / base_params["hub_trust"]) / len(state.trust)
     state.lead = relax_towards(state.lead, relative_trust * state.strength, coef.recovery, batch.dt)
-
-
-class _TrustConstants(NamedTuple):
-    """The inputs of `update_trust` that do not depend on the state.
-
-    Attributes:
-        prior_trust: the country's trust without any signal, in log odds.
-        prior_reputation: the hub's reputation without any signal, in log odds.
-        troop_signal: the change in the presence of the hub's troops since the base year.
-        loss_speed: share of the way to a lower target that a belief goes in one step.
-        recovery_speed: the same for a higher target.
-    """
-
-    prior_trust: Floats
-    prior_reputation: Floats
-    troop_signal: Floats
-    loss_speed: Floats
-    recovery_speed: Floats
-
-
-@cache_until_parameters_change
-def _compute_trust_constants(batch: WorldBatch, troops_factor: Floats) -> _TrustConstants:
-    coef = batch.coefficients
-    params = batch.parameters.countries
-    base_params = batch.base_parameters.countries
-    presence = troop_presence_saturation(params["hub_troops"] * troops_factor, coef.presence_half)
-    return _TrustConstants(
-        prior_trust=logit(params["hub_trust"]),
-        prior_reputation=logit(base_params["hub_trust"]),
-        troop_signal=presence - troop_presence_saturation(base_params["hub_troops"], coef.presence_half),
-        loss_speed=rate_to_probability(coef.trust_loss, batch.dt),
-        recovery_speed=rate_to_probability(coef.recovery, batch.dt),
-    )

@@ -32,7 +32,6 @@ from sim.model.numerics import (
     select_by_posture,
     weighted_sum,
 )
-from sim.model.parameter_cache import cache_until_parameters_change
 from sim.model.subset import EVERYTHING, Subset
 
 if TYPE_CHECKING:
@@ -64,7 +63,6 @@ class ExistentialDisputes(NamedTuple):
     is_conquerable: Flags
 
 
-@cache_until_parameters_change
 def find_existential_disputes(batch: WorldBatch) -> ExistentialDisputes:
     """Return the countries whose existence is at stake."""
     evidence = batch.inputs.evidence
@@ -151,7 +149,7 @@ def war_survival_probability(
 
     # The hub's bases count by their size in the base year and by their proximity to the attacked country.
     base_troops = everyone.take(batch.base_parameters.countries["hub_troops"])
-    lent_bases = everyone.take(_compute_base_sizes(batch, batch.levers.troops[batch.t])) * lends_bases
+    lent_bases = everyone.take(_compute_base_sizes(batch)) * lends_bases
     usable_bases = sum_bases_in_reach(lent_bases)
     base_access = usable_bases / np.maximum(sum_bases_in_reach(base_troops), 1e-9)
 
@@ -170,11 +168,10 @@ def war_survival_probability(
     )
 
 
-@cache_until_parameters_change
-def _compute_base_sizes(batch: WorldBatch, troops_lever: Floats) -> Floats:
+def _compute_base_sizes(batch: WorldBatch) -> Floats:
     """Return the hub's troops of the base year in each country, scaled by the change in the forces available there."""
     coef = batch.coefficients
-    troops = batch.parameters.countries["hub_troops"] * troops_lever
+    troops = batch.parameters.countries["hub_troops"] * batch.levers.troops[batch.t]
     base_troops = batch.base_parameters.countries["hub_troops"]
     presence = available_hub_force_share(troops, coef.presence_floor, coef.presence_half)
     base_presence = available_hub_force_share(base_troops, coef.presence_floor, coef.presence_half)
@@ -243,7 +240,7 @@ def resolve_wars(batch: WorldBatch, attacked: Flags) -> None:
     state.hub_fights = at_war.put(state.hub_fights, hub_fights.astype(float))
 
     # A country's draw decides whether it helps or, if it is attacked, whether it falls.
-    draw = batch.draws.by_country["fall"][batch.t]
+    draw = batch.draws.yearly["fall"][batch.t]
     lends_bases, fights = _draw_war_supporters(batch, at_war, attacked, hub_fights, draw)
     role = np.where(fights, FIGHTS, np.where(lends_bases, LENDS_BASES, NO_PART))
     role = np.where(is_attacked, ATTACKED, role)
@@ -273,7 +270,7 @@ def _draw_hub_defence(batch: WorldBatch, targets: Subset, attacked: Flags) -> Fl
     intervention = compute_hub_support_probability(batch, targets, compute_noise_free_hub_reliability(batch, targets))
     interventions = np.array([intervention, targets.take(batch.intervention)])
     actual, expected = hub_fighting_probability(batch, targets, interventions)
-    hub_defends: Flags = attacked & (targets.take(batch.draws.intervention[batch.t]) < actual)
+    hub_defends: Flags = attacked & (targets.take(batch.draws.yearly["hub"][batch.t]) < actual)
     learn_from_hub_conduct(batch, targets, attacked, hub_defends, expected)
     return hub_defends
 

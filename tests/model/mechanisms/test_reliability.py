@@ -44,7 +44,7 @@ def test_serious_crisis_moves_everyones_trust_but_not_the_reliability(supported)
     variance = 0.25 / (1 + 0.25 * slope**2 * expected * (1 - expected))
     change = variance * slope * (supported - expected)
 
-    model.draws.by_country["support"][:] = 0 if supported else 1
+    model.draws.yearly["support"][:] = 0 if supported else 1
     is_serious = np.array([[name == "korea"] * 2 for name in model.inputs.evidence.flashpoints])
     learn_from_serious_crises(model, is_serious, attacked=state.fallen)
     assert state.gap_variance == pytest.approx(variance)
@@ -65,7 +65,7 @@ def test_estimates_converge_towards_the_true_gap():
     errors = {}
     for count in range(1, 101):
         model.intervention = promise / (1 + np.exp(-state.reputation))
-        model.draws.by_country["support"][1] = generator.random(promise.shape)
+        model.draws.yearly["support"][1] = generator.random(promise.shape)
         learn_from_serious_crises(model, np.ones(state.rate.shape, bool), attacked=state.fallen)
         errors[count] = np.sqrt(np.mean((state.gap_estimate - true_gap) ** 2))
     assert errors[100] < errors[10] < errors[1] < true_gap.std()

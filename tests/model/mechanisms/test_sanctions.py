@@ -20,7 +20,7 @@ OFFERED_PACT = IMPOSED_PACT | {"in_force": False}
 def build_with_sanctions(steps, *policies, **options):
     """Build a calm model in which China starts a sanction in the given steps only."""
     model = build_model(*policies, **options)
-    model.draws.sanction[steps] = 0
+    model.draws.yearly["sanction"][steps] = 0
     return model
 
 

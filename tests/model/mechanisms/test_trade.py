@@ -61,7 +61,7 @@ def test_exporters_leave_under_an_embargo_and_return_slowly():
 
 def test_sanction_lowers_the_share_of_its_target():
     model = build_model(end=2028, parameters=RATES)
-    model.draws.sanction[1] = 0
+    model.draws.yearly["sanction"][1] = 0
     model.run()
     shares = get_column(model, "export_share")[..., 0]
     sanction = get_column(model, "sanction")[1, :, 0]

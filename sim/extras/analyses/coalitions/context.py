@@ -89,7 +89,7 @@ class PactNegotiationContext:
         (model,) = self.factory.build_models(world_ids)
         if not self.stochastic:
             # With a draw of 0.5, an event occurs only if it is more likely than not.
-            for stream in model.draws.list_yearly_streams():
+            for stream in model.draws.yearly.values():
                 stream[self.step] = 0.5
 
         while model.t < self.step:
