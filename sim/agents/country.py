@@ -22,10 +22,11 @@ from sim.agents.world_array import WorldArray, unwrap_rule_result
 from sim.common.schema.parameter_names import to_stored_parameter_name
 from sim.evidence.loader import load_evidence
 from sim.model.compat import UNRESERVED_NAMES
-from sim.model.equations import Coefficients, Conditions, compute_utility_terms, total_utility
+from sim.model.equations import Coefficients, Conditions
 from sim.model.inputs import list_country_parameter_names
 from sim.model.numerics import expit
 from sim.model.state import INITIAL_VALUES
+from sim.model.utility import compute_utility_terms, total_utility
 
 if TYPE_CHECKING:
     from sim.model.batch import WorldBatch
@@ -77,7 +78,11 @@ class Country(Agent):  # type: ignore[misc]
 
     # --- Methods to override --------------------------------------------------------------------------------------
     def step(self) -> None:
-        """Act at the start of a year. The model calls this once a year; by default it does nothing."""
+        """Act at the start of a year. The model calls this once a year; by default it does nothing.
+
+        The built-in behaviour is computed for all countries at once. `sim/model/phases.py` is the year,
+        `sim/model/utility.py` what a country wants, and `sim/model/choice.py` how it decides.
+        """
         if not self.model.rule_context.is_active:
             warn_once_per_rule(type(self), "Country.step() does nothing; call model.step() to simulate a year")
 

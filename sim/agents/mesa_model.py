@@ -34,10 +34,10 @@ from sim.agents.world_array import unwrap_rule_result
 from sim.errors import suggest_similar_name
 from sim.model.base_year import calibrate_base_year
 from sim.model.batch_model import BatchModel
+from sim.model.choice import available_or_offered_postures, mask_postures_open_without_offer
 from sim.model.draws import RandomDraws, StreamKeys
 from sim.model.equations import Conditions
 from sim.model.inputs import ScenarioArrays, ValuesByName
-from sim.model.mechanisms.offers import available_or_offered_postures, mask_postures_open_without_offer
 from sim.model.numerics import Flags, Floats, Ints, select_by_posture
 from sim.model.parameters import ParameterValues
 from sim.model.recorder import ALL_COLUMNS, RecordedColumns

@@ -1,1 +1,1 @@
-"""The simulation model. `ODD.md` describes it; start with `equations` and `phases`."""
+"""The model. Read `phases` (the year), `utility` (what a country wants) and `choice` (how it decides)."""

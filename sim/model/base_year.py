@@ -6,17 +6,17 @@ from typing import TYPE_CHECKING
 
 import numpy as np
 
-from sim.model.equations import baseline_residual
+from sim.model.choice import baseline_residual, evaluate_postures
 from sim.model.mechanisms.armament import (
     compute_base_defence_effort,
     compute_threat_per_cost,
     compute_uncovered_threat_share,
 )
 from sim.model.mechanisms.cooperation import compute_cooperation_drift_target, compute_gains_over_hedging
+from sim.model.mechanisms.deterrence import update_deterrence
 from sim.model.mechanisms.economy import update_output_and_forces
 from sim.model.mechanisms.trade import export_share_at_base_year_openness
 from sim.model.numerics import logit
-from sim.model.phases import evaluate_postures, update_deterrence
 from sim.model.state import State
 
 if TYPE_CHECKING:

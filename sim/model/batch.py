@@ -8,20 +8,11 @@ from typing import TYPE_CHECKING, Any, NamedTuple, SupportsIndex, overload
 import numpy as np
 
 from sim.model import compat
-from sim.model.equations import (
-    Coefficients,
-    Conditions,
-    PostureEffects,
-    PostureTable,
-    blend_market_and_ppp_gdp,
-    compute_utility_terms,
-    distance_decay,
-    find_willing_group,
-    total_utility,
-)
+from sim.model.equations import Coefficients, Conditions, PostureTable, distance_decay, find_willing_group
 from sim.model.numerics import Flags, Floats, Ints, rate_to_probability, weighted_sum
 from sim.model.parameters import RECALIBRATING_PREFIXES, ParameterValues, sample_scenario_overrides
 from sim.model.state import State
+from sim.model.utility import PostureEffects, compute_utility_terms, total_utility
 from sim.model.world_policies import DEFAULT_PACT_TERMS, WorldPolicies
 
 if TYPE_CHECKING:
@@ -258,7 +249,8 @@ class WorldBatch:
 
     def blend_output(self, power: Mapping[str, Any]) -> Any:
         """Return a power's base-year output, blended between market prices and purchasing power, in bn USD."""
-        return blend_market_and_ppp_gdp(power["gdp"], power["gdp_ppp"], self.coefficients.ppp_weight)
+        ppp_weight = self.coefficients.ppp_weight
+        return power["gdp"] * (1 - ppp_weight) + power["gdp_ppp"] * ppp_weight
 
     def compute_hub_theatre_strength(self, hub: Mapping[str, Any]) -> Any:
         """Return the hub's output times its effort in per cent times the share that goes to the theatre."""

@@ -8,8 +8,9 @@ from copy import copy
 from sim.model.base_year import initialise_state
 from sim.model.batch import WorldBatch
 from sim.model.inputs import ScenarioArrays, ValuesByName
+from sim.model.mechanisms.parameter_changes import apply_parameter_changes
 from sim.model.parameters import ParameterValues, sample_scenario_overrides
-from sim.model.phases import apply_parameter_changes, iter_year_phases
+from sim.model.phases import iter_year_phases
 from sim.model.recorder import BatchResultRecorder, RecordedColumns
 from sim.model.world_policies import WorldPolicies
 

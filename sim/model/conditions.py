@@ -9,7 +9,6 @@ import numpy as np
 from sim.model.equations import (
     Conditions,
     available_hub_force_share,
-    challenger_pressure,
     denial_probability,
     distance_decay,
     help_success_probability,
@@ -152,8 +151,9 @@ def compute_available_hub_share(batch: WorldBatch) -> Floats:
 
 
 def compute_regional_pressure(batch: WorldBatch) -> Floats:
-    """Return the challenger's pressure on the whole region in the current year; 1 in the base year."""
-    return challenger_pressure(batch.coefficients, batch.levers.assertiveness[batch.t], batch.state.growth)
+    """Return the challenger's pressure on the region, which rises as it outgrows the hub; 1 in the base year."""
+    pressure: Floats = batch.levers.assertiveness[batch.t] * batch.state.growth**batch.coefficients.appetite
+    return pressure
 
 
 def unrestricted_challenger_exports(batch: WorldBatch) -> Floats:

@@ -140,7 +140,7 @@ class RandomDraws:
         world_keys = _splitmix64(stream + np.asarray(self.worlds).astype(np.uint64) * GAMMA)
         return _splitmix64(world_keys + np.array([step], np.uint64) * GAMMA)
 
-    # --- Compatibility ----------------------------------------------------------------------------------------------
+    # --- Compatibility --------------------------------------------------------------------------------------------
     @property
     def by_country(self) -> Mapping[str, Floats]:
         """The part of `yearly` that is drawn for each country."""

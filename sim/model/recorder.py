@@ -9,12 +9,13 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 import numpy as np
 
 from sim.common.schema.tables import RUN_TABLES
+from sim.model.choice import mask_postures_open_without_offer
 from sim.model.conditions import challenger_market_loss, compute_regional_pressure
-from sim.model.equations import TERM_NAMES, hub_export_loss, relative_exports_to_hub
+from sim.model.equations import hub_export_loss, relative_exports_to_hub
 from sim.model.mechanisms.cooperation import Cooperation
-from sim.model.mechanisms.offers import mask_postures_open_without_offer
 from sim.model.mechanisms.reliability import compute_actual_hub_reliability, get_reputation
 from sim.model.numerics import Flags, Floats, Ints, expit, select_by_posture, sum_in_order, weighted_sum
+from sim.model.utility import TERM_NAMES
 
 if TYPE_CHECKING:
     from sim.common.schema.outcomes import Outcome

@@ -17,7 +17,7 @@ from rich.console import Console
 from sim.cli.evidence_record import print_evidence_record
 from sim.errors import InputError
 from sim.evidence.loader import Evidence, load_evidence
-from sim.model import equations
+from sim.model.utility import TERMS
 from sim.output.text.evidence_lookup import list_evidence_entry_names, look_up_evidence
 
 SEEDS = Path(__file__).parents[2] / "seeds"
@@ -154,7 +154,7 @@ def test_reasons_used_in_answers_can_be_looked_up(inside: Call, words: str, term
     assert (record["kind"], record["id"]) == ("term", term)
     listed = {entry["id"] for entry in record["coefficients"]}
     assert listed
-    assert set(re.findall(r"\bcoef\.(\w+)", inspect.getsource(equations.TERMS[term].compute))) <= listed
+    assert set(re.findall(r"\bcoef\.(\w+)", inspect.getsource(TERMS[term].compute))) <= listed
     assert "hub" not in record["meaning"]
 
 

@@ -13,10 +13,12 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from sim.evidence.loader import Evidence
-from sim.model import equations, numerics
+from sim.model import choice, equations, numerics
 from sim.model.compat import CONDITIONS_ALIASES
-from sim.model.equations import HOME_PARTS, TERM_NAMES, TERMS, Coefficients, Conditions, PostureTable
+from sim.model.equations import Coefficients, Conditions, PostureTable
 from sim.model.inputs import list_country_parameter_names
+from sim.model.mechanisms import armament, crises, deterrence, war
+from sim.model.utility import HOME_PARTS, TERM_NAMES, TERMS, PostureEffects, compute_utility_terms, extra_effort_cost
 from sim.policy.builtin import DUTIES
 
 ACCOMMODATE, HEDGE, NETWORK, ALLY, PACT = range(5)
@@ -88,13 +90,13 @@ def postures() -> PostureTable:
 
 def compute_terms(coef: Coefficients, conditions: Conditions, postures: PostureTable) -> dict[str, np.ndarray]:
     """Return each term by name, with one value for each posture."""
-    terms = equations.compute_utility_terms(coef, conditions, postures)
+    terms = compute_utility_terms(coef, conditions, postures)
     return {name: np.broadcast_to(term, (5, 1, 1))[:, 0, 0] for name, term in zip(TERM_NAMES, terms, strict=True)}
 
 
 def test_every_coefficient_is_used(evidence: Evidence) -> None:
     used = set(DUTIES.values())
-    for path in Path(equations.__file__).parent.glob("*.py"):
+    for path in Path(equations.__file__).parent.rglob("*.py"):
         used.update(re.findall(r"\b(?:coef|coefficients)\.([a-z]\w+)", path.read_text(encoding="utf-8")))
     assert used - set(dir(Coefficients)) == set(evidence.law)
 
@@ -116,13 +118,13 @@ def test_terms_list_known_inputs(evidence: Evidence) -> None:
         (equations.coercion_success_probability, (0.25, 0.5, 0.6, 0.1, 0), 0.51),  # 0.75 x (0.5 + 0.5 x 0.4 x 0.9)
         (equations.coercion_success_probability, (0.25, 0.5, 0.6, 0.1, 1), 0.4725),  # 0.75 x (0.5 x 0.9 + 0.18)
         (equations.tariff_export_factor, (25, 3), 0.512),  # 1.25 ** -3
-        (equations.extra_effort_cost, (3, 2, 1, 0.4), 0.04),  # extra effort of 0.4: 0.16 / (2 x 2)
-        (equations.extra_effort_cost, (12, 2, 1, 0.4), 3),  # extra effort of 4, linear beyond 2: 1 / 2 x 2 x (4 - 1)
-        (equations.extra_effort_cost, (1, 2, 1, 0.4), 0),
-        (equations.alarm_after_shock, (0.5, 0.4, 0, 1), 0.7),  # 1 - 0.5 x 0.6
-        (equations.desired_defence_effort, (2, 4, 1.1, 0.5), 4.4),  # 2 x sqrt 4 x 1.1
-        (equations.probability_of_fighting_beside_hub, (1, 0.8, 0.35), 0.48),  # 1 - 0.8 x 0.65
-        (equations.probability_of_fighting_beside_hub, (0.35, 0.8, 0.35), 0.35),
+        (extra_effort_cost, (3, 2, 1, 0.4), 0.04),  # extra effort of 0.4: 0.16 / (2 x 2)
+        (extra_effort_cost, (12, 2, 1, 0.4), 3),  # extra effort of 4, linear beyond 2: 1 / 2 x 2 x (4 - 1)
+        (extra_effort_cost, (1, 2, 1, 0.4), 0),
+        (crises.alarm_after_shock, (0.5, 0.4, 0, 1), 0.7),  # 1 - 0.5 x 0.6
+        (armament.desired_defence_effort, (2, 4, 1.1, 0.5), 4.4),  # 2 x sqrt 4 x 1.1
+        (war.probability_of_fighting_beside_hub, (1, 0.8, 0.35), 0.48),  # 1 - 0.8 x 0.65
+        (war.probability_of_fighting_beside_hub, (0.35, 0.8, 0.35), 0.35),
         (numerics.relax_towards, (1, 3, 0.693147, 1), 2),  # half the way
         (numerics.range_quantile, (0.25, 0, 2, 10), 1),
         (numerics.range_quantile, (0.75, 0, 2, 10), 6),
@@ -138,7 +140,7 @@ def test_normal_quantiles_are_accurate_to_a_hundredth() -> None:
 
 def test_utility_terms(coef: Coefficients, postures: PostureTable) -> None:
     conditions = make_conditions()
-    effects = equations.PostureEffects(coef, conditions, postures)
+    effects = PostureEffects(coef, conditions, postures)
     terms = compute_terms(coef, conditions, postures)
 
     # Ally: the hub intervenes with 0.45 and suffices with 0.8 x 0.75 = 0.6, so 0.75 x (0.55 + 0.45 x 0.4) = 0.5475.
@@ -175,24 +177,24 @@ def test_nonalignment_penalises_only_treaties_and_pacts(coef: Coefficients, post
 
 def test_choice_probabilities_rise_with_utility(coef: Coefficients) -> None:
     """A hedging country cannot become an ally, and gains 1% of GDP by networking."""
-    probabilities = equations.choice_probabilities(
+    probabilities = choice.choice_probabilities(
         coef,
         utility=by_posture(0, 0, 1, 0),
         current=np.array([[HEDGE]]),
         available=by_posture(1, 1, 1, 0) > 0,
-        moving_log_odds=equations.log_odds_of_moving(coef, by_posture(0, 0, 0, 1), rank=np.arange(4)[:, None, None]),
+        moving_log_odds=choice.log_odds_of_moving(coef, by_posture(0, 0, 0, 1), rank=np.arange(4)[:, None, None]),
     )
     odds = np.array([0.023, 1, 0.023 * np.exp(2.5), 0])
     assert probabilities[:, 0, 0] == pytest.approx(odds / odds.sum())
 
 
 def test_leaving_a_treaty_and_skipping_a_posture_are_rare(coef: Coefficients) -> None:
-    probabilities = equations.choice_probabilities(
+    probabilities = choice.choice_probabilities(
         coef,
         utility=by_posture(0, 0, 0, 0),
         current=np.array([[ALLY]]),
         available=by_posture(1, 1, 1, 1) > 0,
-        moving_log_odds=equations.log_odds_of_moving(coef, by_posture(0, 0, 0, 1), rank=np.arange(4)[:, None, None]),
+        moving_log_odds=choice.log_odds_of_moving(coef, by_posture(0, 0, 0, 1), rank=np.arange(4)[:, None, None]),
     )[:, 0, 0]
     assert probabilities[NETWORK] / probabilities[ALLY] == pytest.approx(0.023 * 0.4)
     assert probabilities[HEDGE] / probabilities[NETWORK] == pytest.approx(0.1)
@@ -206,12 +208,12 @@ def test_leaving_a_treaty_and_skipping_a_posture_are_rare(coef: Coefficients) ->
 def test_odds_of_a_round_trip_do_not_depend_on_utility(utility: list[float], heed: float, step: float) -> None:
     ones = np.ones(1)
     coef = Coefficients(heed=ones * heed, step=ones * step, noise=ones, further_rung=ones, treaty_exit=ones)
-    moving = equations.log_odds_of_moving(coef, by_posture(0, 0, 0), rank=np.arange(3)[:, None, None])
+    moving = choice.log_odds_of_moving(coef, by_posture(0, 0, 0), rank=np.arange(3)[:, None, None])
 
     def odds_of_moving(source: int, target: int) -> float:
         available = np.ones((3, 1, 1), bool)
         current = np.array([[source]])
-        probabilities = equations.choice_probabilities(coef, by_posture(*utility), current, available, moving)
+        probabilities = choice.choice_probabilities(coef, by_posture(*utility), current, available, moving)
         return float(probabilities[target, 0, 0] / probabilities[source, 0, 0])
 
     assert odds_of_moving(0, 1) * odds_of_moving(1, 0) == pytest.approx(step**2)
@@ -233,7 +235,7 @@ def test_least_willing_country_leaves_first() -> None:
 
 
 def test_crisis_rate(coef: Coefficients) -> None:
-    rate = equations.crisis_rate(coef, *map(as_array, (0.2, 1, 0.5, 0.1)))
+    rate = deterrence.crisis_rate(coef, *map(as_array, (0.2, 1, 0.5, 0.1)))
     assert rate == pytest.approx(0.2 * np.exp(0.8 * 0.5 - 2 * 0.1))
 
 
@@ -254,7 +256,7 @@ def test_conquest_probability(
     expected: float,
 ) -> None:
     arguments = map(as_array, (intervention, base_access, allied_forces, joint_planning, 0))
-    assert equations.conquest_probability(coef, make_conditions(), *arguments) == pytest.approx(expected)
+    assert war.conquest_probability(coef, make_conditions(), *arguments) == pytest.approx(expected)
 
 
 @pytest.mark.parametrize(
@@ -269,7 +271,7 @@ def test_conquest_probability(
 def test_war_loss(coef: Coefficients, hub_fights: bool, takes_part: bool, fights: bool, expected: float) -> None:
     """Exports are 20% of GDP, of which 5 go to the challenger."""
     flags = map(np.array, (hub_fights, takes_part, fights))
-    assert equations.war_economic_loss(coef, as_array(20), as_array(5), *flags) == pytest.approx(expected)
+    assert war.war_economic_loss(coef, as_array(20), as_array(5), *flags) == pytest.approx(expected)
 
 
 def test_replacing_an_unknown_condition_is_an_error() -> None:
@@ -285,7 +287,7 @@ def test_one_posture_has_the_same_terms_as_in_the_table(
     conditions = make_conditions(**{name: value for name in REQUIRED_FIELDS if name not in CALM})
     in_table = np.array(list(compute_terms(coef, conditions, postures).values()))
     for index in range(5):
-        terms = equations.compute_utility_terms(coef, conditions, postures.select(index))
+        terms = compute_utility_terms(coef, conditions, postures.select(index))
         assert [term.item() for term in terms] == in_table[:, index].tolist()
 
 

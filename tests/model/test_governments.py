@@ -6,7 +6,7 @@ import numpy as np
 import pytest
 from model_runs import IMPOSED_PACT, build_model, get_column, get_row, run_model
 
-from sim.model.equations import TERM_NAMES
+from sim.model.utility import TERM_NAMES
 from sim.studies.simulation.factory import ModelFactory
 
 OFFERED_PACT = IMPOSED_PACT | {"in_force": False}

@@ -8,8 +8,8 @@ import numpy as np
 import pytest
 from sampling import slow_except_every
 
-from sim.model.equations import TERM_NAMES
 from sim.model.recorder import COUNTRY_COLUMNS, THEATRE_COLUMNS
+from sim.model.utility import TERM_NAMES
 from sim.policy.builtin import registry
 from sim.scenario.models import Scenario
 from sim.studies.simulation.batches import simulate_world_batch

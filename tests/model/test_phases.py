@@ -8,8 +8,9 @@ from typing import Any
 import numpy as np
 
 import sim
+from sim.model.choice import choose_postures
 from sim.model.compat import MODEL_ALIASES
-from sim.model.phases import BASE_YEAR_PHASES, PHASES, choose_postures, iter_year_phases
+from sim.model.phases import BASE_YEAR_PHASES, PHASES, iter_year_phases
 from sim.studies.simulation.batches import simulate_world_batch
 from sim.studies.simulation.factory import ModelFactory
 

@@ -10,9 +10,9 @@ from model_runs import run_until
 
 from sim import Country, PactModel
 from sim.model.conditions import compute_conditions_inside_pact, fill_partner_dependent_conditions
-from sim.model.equations import total_utility
 from sim.model.mechanisms.offers import negotiate_pact
 from sim.model.subset import Subset
+from sim.model.utility import total_utility
 
 PACT_FIELDS = ("member_defence", "member_mistrust", "members_wars_cost")
 

@@ -5,8 +5,8 @@ from __future__ import annotations
 import odd
 
 from sim.evidence.loader import Evidence
-from sim.model.equations import TERM_NAMES
 from sim.model.phases import PHASES
+from sim.model.utility import TERM_NAMES
 
 
 def test_odd_tables_match_the_evidence(evidence: Evidence) -> None:

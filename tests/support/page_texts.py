@@ -19,7 +19,7 @@ from sim.evidence.provenance import PROVENANCE_LEGEND
 from sim.extras.web.endpoint import simulate_web_request
 from sim.extras.web.explorer.page import build_explorer_and_dashboard_data, build_scenario_display_texts
 from sim.extras.web.explorer.translations import TRANSLATIONS_FILE, iter_translatable_texts
-from sim.model.equations import HOME_PARTS
+from sim.model.utility import HOME_PARTS
 from sim.output.text.phrases import format_posture_as_verb_phrase
 from sim.output.text.scorecard import INTERVALS_NOTE, describe_model_limitations
 from sim.scenario.catalogue import list_scenarios

@@ -14,9 +14,9 @@ from sim.common.utils.messages import capitalize_first
 from sim.evidence.loader import Evidence
 from sim.extras.classroom.advice import quote_title
 from sim.extras.classroom.game import ClassroomGameState
-from sim.model.equations import TERM_NAMES
 from sim.model.mechanisms.crises import WAR
 from sim.model.numerics import Floats
+from sim.model.utility import TERM_NAMES
 from sim.scenario.loader import load_scenario
 
 HEADLINES_PER_ROUND = 3

@@ -10,12 +10,13 @@ import numpy as np
 from sim.extras.classroom.deck import PlayableGovernment
 from sim.model.batch_model import BatchModel
 from sim.model.conditions import challenger_market_loss, compute_conditions_inside_pact
-from sim.model.equations import TERM_NAMES, hub_export_loss
+from sim.model.equations import hub_export_loss
 from sim.model.inputs import EvidenceArrays
 from sim.model.mechanisms.crises import compute_relative_crisis_sizes
 from sim.model.mechanisms.offers import find_invited_countries
 from sim.model.numerics import Floats, select_by_posture
 from sim.model.recorder import COUNTRY_COLUMNS, FLASHPOINT_COLUMNS, THEATRE_COLUMNS
+from sim.model.utility import TERM_NAMES
 from sim.scenario.models import Scenario
 from sim.studies.explanation.utility_breakdown import build_multi_scenario_model, group_batchable_scenarios
 from sim.studies.simulation.batches import BATCH_SIZE

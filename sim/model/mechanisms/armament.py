@@ -6,13 +6,33 @@ from typing import TYPE_CHECKING
 
 import numpy as np
 
-from sim.model.equations import desired_defence_effort, extra_effort, planned_effort
+from sim.model.equations import extra_effort
 from sim.model.numerics import Floats, is_zero, rate_to_probability, relax_towards, replace_where, select_by_posture
 
 if TYPE_CHECKING:
     from sim.model.batch import WorldBatch
 
 
+# --- Equations ----------------------------------------------------------------------------------------------------
+def desired_defence_effort(base_effort: Floats, threat: Floats, uncovered_share: Floats, elasticity: Floats) -> Floats:
+    """Return the defence effort that a country would make without demands, in % of GDP.
+
+    Args:
+        base_effort: effort in the base year.
+        threat: threat divided by the cost of effort, relative to the base year. Countries respond to it in part.
+        uncovered_share: share of the threat that the hub does not cover, relative to the base year. Countries make up
+            for it in full.
+        elasticity: elasticity of effort to the threat.
+    """
+    return base_effort * np.clip(threat, 0.1, 10) ** elasticity * uncovered_share
+
+
+def planned_effort(base_effort: Floats, target: Floats, progress: Floats, compliance: Floats) -> Floats:
+    """Return the base effort after a share of the gap to an announced target has been closed, in % of GDP."""
+    return base_effort + progress * extra_effort(target, base_effort, compliance)
+
+
+# --- Phases -------------------------------------------------------------------------------------------------------
 def update_defence_effort(batch: WorldBatch) -> None:
     """Move defence effort towards the desired effort plus a share of what the hub or the pact demands."""
     state = batch.state

@@ -6,7 +6,6 @@ from typing import TYPE_CHECKING
 
 import numpy as np
 
-from sim.model.equations import alarm_after_shock
 from sim.model.mechanisms.deterrence import compute_crisis_rates
 from sim.model.mechanisms.reliability import learn_from_serious_crises
 from sim.model.mechanisms.war import compute_war_risks, find_attacked_countries, resolve_wars
@@ -19,6 +18,14 @@ NO_CRISIS, MINOR_CRISIS, SERIOUS_CRISIS, WAR = range(4)
 """The severities of a crisis, as stored in `State.severity`."""
 
 
+# --- Equations ----------------------------------------------------------------------------------------------------
+def alarm_after_shock(alarm: Floats, shock: Floats, fading_rate: Floats, dt: float) -> Floats:
+    """Return the alarm after one step, 0 to 1. The old alarm fades, and the shock removes a share of the calm."""
+    calm = 1 - alarm * (1 - rate_to_probability(fading_rate, dt))
+    return 1 - calm * (1 - np.clip(shock, 0, 1))
+
+
+# --- Phase --------------------------------------------------------------------------------------------------------
 def draw_crises(batch: WorldBatch) -> None:
     """Draw crises at the flashpoints, alarm the countries exposed, resolve wars and learn from the hub's conduct."""
     t = batch.t

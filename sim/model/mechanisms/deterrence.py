@@ -11,22 +11,49 @@ from typing import TYPE_CHECKING, NamedTuple
 import numpy as np
 
 from sim.model.conditions import compute_regional_pressure
-from sim.model.equations import (
-    Conditions,
-    PostureEffects,
-    crisis_rate,
-    distance_decay,
-    pact_probing_factor,
-    posture_provocation,
-    undefended_coercion_loss,
-)
+from sim.model.equations import Coefficients, Conditions, distance_decay, undefended_coercion_loss
 from sim.model.mechanisms.cooperation import Cooperation, help_success_with_cooperation
-from sim.model.mechanisms.reliability import compute_noise_free_hub_reliability, get_reputation
+from sim.model.mechanisms.reliability import (
+    compute_noise_free_hub_reliability,
+    compute_promise_credibility,
+    get_reputation,
+)
 from sim.model.mechanisms.war import find_existential_disputes, survival_probability
-from sim.model.numerics import Flags, Floats, Ints, expit, is_zero, weighted_sum
+from sim.model.numerics import Flags, Floats, Ints, expit, is_zero, positive_part, weighted_sum
+from sim.model.utility import PostureEffects
 
 if TYPE_CHECKING:
     from sim.model.batch import WorldBatch
+
+
+# --- Equations ----------------------------------------------------------------------------------------------------
+def posture_provocation(coef: Coefficients, side: Floats, pact_share: Floats) -> Floats:
+    """Return how much a posture provokes the challenger."""
+    return positive_part(side) + coef.pact_anger * pact_share
+
+
+def crisis_rate(
+    coef: Coefficients, base_rate: Floats, pressure: Floats, added_provocation: Floats, added_deterrence: Floats
+) -> Floats:
+    """Return crises per year at a flashpoint. Provocation and deterrence are changes from the base year."""
+    return base_rate * pressure * np.exp(coef.provocation * added_provocation - coef.deterrence * added_deterrence)
+
+
+def pact_probing_factor(coef: Coefficients, members_claims: Floats, pact_age: Floats) -> Floats:
+    """Return the factor by which the challenger's tests of a new pact raise the crises over its members' claims."""
+    return 1 + coef.pact_probing * members_claims * np.exp(-coef.recovery * pact_age)
+
+
+# --- Phase --------------------------------------------------------------------------------------------------------
+def update_deterrence(batch: WorldBatch) -> None:
+    """Compute the deterrence and the provocation that the current postures produce."""
+    batch.public_credibility = compute_promise_credibility(batch, get_reputation(batch))
+    security = assess_security(batch, batch.conditions, batch.state.posture)
+    batch.intervention = security.intervention
+    batch.deterrence = security.deterrence
+    batch.survival = security.survival
+    batch.flashpoint_deterrence = security.flashpoint_deterrence
+    batch.provocation = security.provocation
 
 
 class SecurityUnderPostures(NamedTuple):
@@ -88,6 +115,7 @@ def _assess_survival(
     return disputed.put(deterrence, expected), disputed.put(deterrence, actual)
 
 
+# --- The rate of crises -------------------------------------------------------------------------------------------
 def compute_crisis_rates(batch: WorldBatch, deterrence: Floats, provocation: Floats, members: Flags) -> Floats:
     """Return crises per year at each flashpoint, given the deterrence and provocation there and the pact's members."""
     coef = batch.coefficients

@@ -20,28 +20,7 @@ if TYPE_CHECKING:
     from sim.model.inputs import PactOffer
 
 
-# --- Which postures are available ---------------------------------------------------------------------------------
-def mask_postures_open_without_offer(batch: WorldBatch) -> Flags:
-    """Return the postures that each country can take without an offer; shape (postures, countries, worlds)."""
-    needs = batch.inputs.evidence.needs[: len(batch.posture_names)]
-    closest_free = batch.closest_free_posture
-    is_open = np.zeros((len(needs), *batch.state.posture.shape), np.bool_)
-    for index, requirement in enumerate(needs):
-        if requirement == "none":
-            is_open[index] = index <= closest_free
-        elif requirement == "treaty":
-            is_open[index] = batch.state.treaty
-    return is_open
-
-
-def available_or_offered_postures(batch: WorldBatch) -> Flags:
-    """Return the postures that each country can take, including those that a treaty or pact on offer opens."""
-    evidence = batch.inputs.evidence
-    postures = mask_postures_open_without_offer(batch)
-    postures[evidence.ally] |= (batch.levers.treaty[batch.t] > 0) & ~batch.state.fallen
-    if batch.pact is not None:
-        postures[evidence.member] |= find_invited_countries(batch, batch.pact) | batch.is_member
-    return postures
+# --- Who can accept an offer --------------------------------------------------------------------------------------
 
 
 def is_pact_still_possible(batch: WorldBatch) -> Flags | bool:

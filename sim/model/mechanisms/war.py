@@ -8,10 +8,13 @@ from typing import TYPE_CHECKING, NamedTuple
 import numpy as np
 
 from sim.model.equations import (
+    Coefficients,
+    Conditions,
     available_hub_force_share,
-    conquest_probability,
-    probability_of_fighting_beside_hub,
-    war_economic_loss,
+    coercion_success_probability,
+    denial_probability,
+    fighting_duty_above_ally_level,
+    share_of_help_in_time,
 )
 from sim.model.mechanisms.cooperation import Cooperation
 from sim.model.mechanisms.reliability import (
@@ -42,6 +45,56 @@ NO_PART, LENDS_BASES, FIGHTS, ATTACKED = range(4)
 """The roles that a country can have in a war, as stored in `State.war`."""
 
 
+# --- Equations ----------------------------------------------------------------------------------------------------
+def probability_of_fighting_beside_hub(duty: Floats, duty_ceiling: Floats, ally_duty: float) -> Floats:
+    """Return the probability that a country fights beside the hub: its duty, less what its constitution forbids."""
+    return duty - duty_ceiling * fighting_duty_above_ally_level(duty, ally_duty)
+
+
+def conquest_probability(
+    coef: Coefficients,
+    conditions: Conditions,
+    intervention: Floats,
+    base_access: Floats,
+    allied_forces: Floats,
+    joint_planning: Floats,
+    hubless_pact: Floats,
+) -> Floats:
+    """Return the probability that an attacked state is conquered, given who helps it.
+
+    Args:
+        coef: the coefficients.
+        conditions: the conditions of the year.
+        intervention: probability that the hub fights.
+        base_access: share of its nearby bases that the hub may use.
+        allied_forces: forces of other countries that fight and reach the state, bn USD a year.
+        joint_planning: degree of joint planning among those who help, 0 to 1.
+        hubless_pact: 1 if the state belongs to a pact without the hub.
+    """
+    in_time = share_of_help_in_time(coef, joint_planning)
+    hub_help = (1 - (1 - conditions.help_success) ** base_access) * in_time
+    partner_help = denial_probability(allied_forces, conditions.challenger_forces, coef.offence_share) * in_time
+    return coercion_success_probability(conditions.self_defence, intervention, hub_help, partner_help, hubless_pact)
+
+
+def war_economic_loss(
+    coef: Coefficients,
+    total_exports: Floats,
+    exports_challenger: Floats,
+    hub_fights: Flags,
+    takes_part: Flags,
+    fights: Flags,
+) -> Floats:
+    """Return a country's loss in the year of a war, in % of GDP.
+
+    Every country loses a share of its exports. Countries that take part also lose their remaining exports to the
+    challenger, and those that fight bear the cost of fighting.
+    """
+    disrupted = coef.rupture * np.where(hub_fights, 1.0, coef.aloof)
+    return disrupted * total_exports + (1 - disrupted) * exports_challenger * takes_part + coef.war_cost * fights
+
+
+# --- Whose existence is at stake ----------------------------------------------------------------------------------
 def has_existential_dispute(parameters: ParameterValues) -> Flags:
     """Return the countries whose existence the challenger disputes; shape (countries, worlds)."""
     return np.asarray(parameters.countries["dispute"] >= parameters.coefficients.conquest)
@@ -82,6 +135,7 @@ def find_attacked_countries(batch: WorldBatch, is_war: Flags) -> Flags:
     return disputes.subset.put(np.zeros(fallen.shape, np.bool_), is_target) & ~fallen
 
 
+# --- The prospects before a war -----------------------------------------------------------------------------------
 def is_defended_by_pact(batch: WorldBatch, posture: Ints) -> Flags:
     """Return the countries that the pact defends: its members, and any outsiders that it names."""
     members: Flags = posture == batch.inputs.evidence.member
@@ -223,6 +277,7 @@ def compute_war_risks(batch: WorldBatch) -> tuple[Floats, Floats]:
     )
 
 
+# --- The course of a war ------------------------------------------------------------------------------------------
 def resolve_wars(batch: WorldBatch, attacked: Flags) -> None:
     """Draw who helps the attacked countries and whether they survive, and compute every country's loss."""
     state = batch.state

@@ -19,7 +19,8 @@ from sim.common.utils.formatting import (
     format_percent_without_symbol,
 )
 from sim.common.utils.messages import Message, translatable
-from sim.model.equations import Coefficients, crisis_rate
+from sim.model.equations import Coefficients
+from sim.model.mechanisms.deterrence import crisis_rate
 from sim.studies.analysis.results import Row, StudyResults
 from sim.studies.analysis.stored_worlds import StoredWorldTrajectories
 from sim.studies.analysis.terciles import assign_terciles

@@ -25,7 +25,7 @@ from sim.evidence.records import (
     country_pair_key,
 )
 from sim.evidence.retired import describe_deprecated_parameter, load_deprecated_parameters
-from sim.model.equations import TERMS
+from sim.model.utility import TERMS
 from sim.policy.base import parameter_name_to_path
 from sim.scenario.calibration_mode import TRUST_IS_A_BELIEF
 from sim.scenario.country_table.columns import label_parameter_unit
@@ -71,7 +71,7 @@ TERM_DESCRIPTIONS = {
         "one. This gap is offset from the start."
     ),
 }
-"""Descriptions of the utility terms and of the baseline residual. `sim.model.equations.TERMS` lists their inputs."""
+"""Descriptions of the utility terms and of the baseline residual. `sim.model.utility.TERMS` lists their inputs."""
 
 _FORMER_TERM_LABELS = {"politics at home": "home", "effort and wars": "demands", "not explained": UNEXPLAINED}
 """Labels that the summaries of older studies use."""

@@ -12,7 +12,7 @@ from sim.common.utils.formatting import (
     format_outcome_value,
     format_signed,
 )
-from sim.model.equations import TERM_NAMES
+from sim.model.utility import TERM_NAMES
 from sim.output.text.changes import list_own_overrides
 from sim.output.text.compact_layout import wrap_lines
 from sim.output.text.phrases import format_country_name, is_significant_row

@@ -12,7 +12,7 @@ from sim.common.utils.formatting import add_article_to_country_name
 from sim.errors import InputError
 from sim.evidence.loader import Evidence
 from sim.evidence.records import country_pair_key
-from sim.model.equations import HOME_PARTS
+from sim.model.utility import HOME_PARTS
 from sim.policy.base import Policy
 from sim.policy.builtin import registry
 from sim.scenario.description import build_great_power_metadata

@@ -19,10 +19,10 @@ from sim.common.utils.formatting import add_article_to_country_name
 from sim.common.utils.statistics import mean_with_confidence_interval, percentiles_5_and_95
 from sim.errors import InputError
 from sim.evidence.loader import Evidence
-from sim.model.equations import TERM_NAMES
 from sim.model.mechanisms.offers import has_required_cosigners
 from sim.model.numerics import Flags, Floats
 from sim.model.recorder import RecordedColumns
+from sim.model.utility import TERM_NAMES
 from sim.policy.base import Policy
 from sim.policy.builtin import FormalPact
 from sim.scenario.loader import override_resolved_scenario

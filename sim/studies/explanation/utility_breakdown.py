@@ -11,16 +11,12 @@ import numpy as np
 from sim.common.utils.formatting import UNEXPLAINED
 from sim.errors import InputError, InputProblem, SourceLocation, suggest_similar_name
 from sim.evidence.loader import Evidence
-from sim.model.equations import (
-    HOME_PARTS,
-    TERM_NAMES,
-    Conditions,
-    PostureEffects,
-    domestic_politics_term,
-)
-from sim.model.mechanisms.offers import find_invited_countries, mask_postures_open_without_offer
+from sim.model.choice import choose_postures, mask_postures_open_without_offer
+from sim.model.equations import Conditions
+from sim.model.mechanisms.offers import find_invited_countries
 from sim.model.numerics import Flags, Floats, Ints, select_by_posture
-from sim.model.phases import choose_postures, iter_year_phases, record_year
+from sim.model.phases import iter_year_phases, record_year
+from sim.model.utility import HOME_PARTS, TERM_NAMES, PostureEffects, domestic_politics_term
 from sim.scenario.models import describe_year_outside_horizon
 from sim.scenario.schedule import apply_policies_to_neutral_levers, build_time_grid
 from sim.studies.explanation.reruns import RERUN_BATCH_SIZE

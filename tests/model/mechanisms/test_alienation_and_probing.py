@@ -9,8 +9,10 @@ import pytest
 from model_runs import IMPOSED_PACT, build_model, get_column, get_hazard, get_row, run_model, run_until
 
 from sim.model.conditions import compute_conditions_inside_pact
-from sim.model.equations import Coefficients, pact_probing_factor
-from sim.model.phases import adjust_cooperation, negotiate_pact
+from sim.model.equations import Coefficients
+from sim.model.mechanisms.cooperation import adjust_cooperation
+from sim.model.mechanisms.deterrence import pact_probing_factor
+from sim.model.mechanisms.offers import negotiate_pact
 
 
 def test_only_partners_outside_a_pact_lose_leaning():

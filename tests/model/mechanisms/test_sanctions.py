@@ -8,9 +8,10 @@ import numpy as np
 import pytest
 from model_runs import IMPOSED_PACT, build_model, get_column, get_parameter, get_row, run_model, run_until
 
-from sim.model.equations import TERM_NAMES, Coefficients
+from sim.model.equations import Coefficients
+from sim.model.mechanisms.cooperation import adjust_cooperation
 from sim.model.mechanisms.sanctions import impose_sanctions, initial_sanction_size, sanction_priority
-from sim.model.phases import adjust_cooperation
+from sim.model.utility import TERM_NAMES
 from sim.scenario.loader import load_scenario
 from sim.studies.simulation.factory import ModelFactory
 

@@ -6,8 +6,8 @@ import numpy as np
 import pytest
 from model_runs import build_model, get_column, get_parameter, get_row, run_model, run_until
 
-from sim.model.equations import planned_effort
-from sim.model.phases import update_export_shares
+from sim.model.mechanisms.armament import planned_effort
+from sim.model.mechanisms.trade import update_export_shares
 
 
 @pytest.mark.parametrize(

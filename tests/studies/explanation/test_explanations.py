@@ -12,8 +12,8 @@ import pytest
 
 from sim.common.schema.tables import REFUSAL_THRESHOLD
 from sim.evidence.loader import Evidence
-from sim.model.equations import TERMS, domestic_politics_term
 from sim.model.recorder import utility_margin
+from sim.model.utility import TERMS, domestic_politics_term
 from sim.scenario.models import Scenario
 from sim.studies.explanation import utility_breakdown
 from sim.studies.explanation.counterfactuals import (

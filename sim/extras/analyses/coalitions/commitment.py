@@ -17,9 +17,10 @@ from sim.extras.analyses.coalitions.games import (
 )
 from sim.extras.analyses.coalitions.payoffs import compute_signing_utility_terms, make_signatory_mask
 from sim.model.conditions import compute_country_conditions
-from sim.model.equations import help_success_probability, total_utility
+from sim.model.equations import help_success_probability
 from sim.model.mechanisms.economy import update_output_and_forces
 from sim.model.numerics import Flags, Floats
+from sim.model.utility import total_utility
 
 if TYPE_CHECKING:
     from sim.model.batch_model import BatchModel

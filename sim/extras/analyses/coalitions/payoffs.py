@@ -10,9 +10,10 @@ import numpy as np
 from sim.extras.analyses.coalitions.context import PactNegotiationContext
 from sim.extras.analyses.coalitions.games import PactPayoffGame, unpack_membership_bitmask
 from sim.model.conditions import compute_conditions_inside_pact, fill_partner_dependent_conditions
-from sim.model.equations import Conditions, total_utility
+from sim.model.equations import Conditions
 from sim.model.mechanisms.deterrence import assess_security, compute_crisis_rates
 from sim.model.numerics import Flags, Floats, Ints
+from sim.model.utility import total_utility
 
 if TYPE_CHECKING:
     from sim.model.batch_model import BatchModel

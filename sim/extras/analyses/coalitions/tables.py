@@ -9,8 +9,8 @@ import numpy as np
 
 from sim.extras.analyses.coalitions.analysis import CoalitionResult
 from sim.extras.analyses.coalitions.games import STABILITY_CONCEPTS, unpack_membership_bitmask
-from sim.model.equations import TERM_NAMES
 from sim.model.numerics import Floats, Ints
+from sim.model.utility import TERM_NAMES
 
 if TYPE_CHECKING:
     import pyarrow as pa

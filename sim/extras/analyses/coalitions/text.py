@@ -12,8 +12,8 @@ from sim.extras.analyses.coalitions import MAX_COMMITMENT
 from sim.extras.analyses.coalitions.analysis import CoalitionResult
 from sim.extras.analyses.coalitions.commitment import Intervals
 from sim.extras.analyses.coalitions.games import GAIN_TOLERANCE, unpack_membership_bitmask
-from sim.model.equations import TERM_NAMES
 from sim.model.numerics import Floats
+from sim.model.utility import TERM_NAMES
 
 _MAX_IN_SENTENCE = 4
 """Largest number of pacts or countries that a sentence lists."""

@@ -13,9 +13,10 @@ from sim.extras.analyses.validation.hindcast import LAST_TRAINING_YEAR, load_his
 from sim.extras.analyses.validation.scoring import Progress
 from sim.extras.history.coding import classify_historical_posture
 from sim.model.batch_model import BatchModel
+from sim.model.choice import choose_postures
 from sim.model.mechanisms.offers import enter_posture
 from sim.model.numerics import Flags, Floats, Ints
-from sim.model.phases import choose_postures, iter_year_phases
+from sim.model.phases import iter_year_phases
 from sim.studies.simulation.batches import BATCH_SIZE
 from sim.studies.simulation.factory import ModelFactory
 

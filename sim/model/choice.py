@@ -1,0 +1,193 @@
+"""How a country decides: once a year it draws its posture, with odds that rise with the posture's utility.
+
+Take Japan, an ally of the hub. `evaluate_postures` computes its utility of every posture (`utility.py`). At the end of
+the year, `choose_postures` does the following:
+
+1. It lists the postures that are open to Japan: accommodating, hedging, partnership and, while its treaty is in
+   force, the alliance.
+2. It subtracts the `baseline_residual` from each utility. Any advantage that another posture had over the alliance in
+   the base year is thus put down to motives that the model omits. Only a change since then counts in its favour.
+3. It gives staying the odds 1, and each other posture the odds
+
+       step * treaty_exit * further_rung ** (postures skipped) * exp(heed * (its utility - the alliance's utility))
+
+   for a step of one year and the default `noise` of 1. `step` is the historical rate of change, `treaty_exit` makes
+   moves into or out of a treaty rarer, and `heed` is the sensitivity to utility (`seeds/law/choice.yaml`). Between
+   postures of equal utility, an ally leaves in about one year in a hundred.
+4. It scales the odds to probabilities, and draws one posture with Japan's random number for the year.
+
+If Japan leaves, other countries mistrust it for some years. Its treaty stays in force, so it can return.
+
+A policy can fix the posture, and a custom rule can replace the draw (`Country.choose`). A conquered country has no
+choice, and an ally whose treaty is ended has already lost its posture earlier in the year. A new treaty or a pact is
+not drawn here: a country accepts such an offer whenever it raises its utility (`mechanisms/offers.py`).
+"""
+
+from __future__ import annotations
+
+from itertools import accumulate
+from typing import TYPE_CHECKING
+
+import numpy as np
+
+from sim.model.conditions import compute_available_hub_share, compute_country_conditions
+from sim.model.equations import Coefficients
+from sim.model.mechanisms.offers import end_pact_with_too_few_members, find_invited_countries
+from sim.model.numerics import (
+    Flags,
+    Floats,
+    Ints,
+    find_flat_posture_indices,
+    is_zero,
+    rate_to_probability,
+    replace_where,
+    select_by_posture,
+    sum_in_order,
+)
+from sim.model.state import CONQUERED_POSTURE
+
+if TYPE_CHECKING:
+    from sim.model.batch import WorldBatch
+
+
+# --- Phases -------------------------------------------------------------------------------------------------------
+def evaluate_postures(batch: WorldBatch) -> None:
+    """Compute the utility of every posture for every country."""
+    batch.hub_forces = batch.hub_capability * compute_available_hub_share(batch)
+    batch.update_utilities(compute_country_conditions(batch))
+
+
+def choose_postures(batch: WorldBatch) -> None:
+    """Draw each country's next posture, unless a policy fixes it or a custom rule chooses it."""
+    state = batch.state
+    coef = batch.coefficients
+    table = batch.posture_table
+    available = mask_postures_open_without_offer(batch)
+
+    # Once the hub has left there is no partnership with it, so hedging is a single step from an alliance.
+    exists = (table.index <= batch.closest_free_posture) | (table.needs_signature > 0)
+    moving_log_odds = log_odds_of_moving(coef, table.needs_signature, rank=exists.cumsum(0))
+    utility = batch.utility - batch.residual
+    batch.probabilities = choice_probabilities(coef, utility, state.posture, available, moving_log_odds, batch.dt)
+
+    may_choose = ~state.fallen
+    fixed = _find_postures_fixed_by_policy(batch, available)
+    if fixed is not None:
+        is_free = ~fixed.any(0)
+        batch.probabilities = np.where(is_free, batch.probabilities, fixed)
+        may_choose = may_choose & is_free
+
+    chosen = _draw_postures(batch.probabilities, batch.draws.yearly["choice"][batch.t])
+    if batch.has_custom_choice:
+        chosen = batch.reject_unavailable(batch.ask_countries(chosen, may_choose), may_choose)
+
+    # Nobody leaves a pact that the scenario imposes.
+    if batch.pact is not None and batch.pact.in_force:
+        chosen = np.where(batch.is_member, state.posture, chosen)
+
+    # Leaving a treaty or pact earns mistrust, which fades.
+    breaks_treaty = (batch.needs_signature[state.posture] > 0) & (chosen < state.posture) & ~state.fallen
+    remaining_breach = state.breach * (1 - rate_to_probability(coef.recovery, batch.dt))
+    state.breach = np.maximum(remaining_breach, coef.breach * breaks_treaty)
+    state.posture = replace_where(state.fallen, CONQUERED_POSTURE, chosen)
+    if batch.pact is not None:
+        end_pact_with_too_few_members(batch)
+
+
+# --- Equations ----------------------------------------------------------------------------------------------------
+def baseline_residual(utility: Floats, observed: Ints) -> Floats:
+    """Return by how much each posture's utility exceeds that of the observed posture, in % of GDP a year.
+
+    It is computed once, for the base year under an average government. It is zero for postures that are no better.
+    """
+    return np.maximum(utility - select_by_posture(utility, observed), 0)
+
+
+def log_odds_of_moving(coef: Coefficients, needs_signature: Floats, rank: Ints) -> Floats:
+    """Return the log odds of moving rather than staying between postures of equal utility; shape (to, from, worlds).
+
+    Long moves, and moves into or out of a treaty, are rarer.
+
+    Args:
+        coef: the coefficients.
+        needs_signature: 1 for postures that rest on a treaty or pact; shape (postures, 1, 1).
+        rank: position of each posture among those that exist; shape (postures, 1, worlds).
+    """
+    postures_skipped = np.maximum(np.abs(rank - rank[:, 0]) - 1, 0)
+    involves_treaty = np.maximum(needs_signature, needs_signature[:, 0])
+    return np.asarray(
+        np.log(coef.step) + postures_skipped * np.log(coef.further_rung) + involves_treaty * np.log(coef.treaty_exit)
+    )
+
+
+def choice_probabilities(
+    coef: Coefficients, utility: Floats, current: Ints, available: Flags, moving_log_odds: Floats, dt: float = 1.0
+) -> Floats:
+    """Return the probability of each posture after one step; shape (postures, countries, worlds).
+
+    Args:
+        coef: the coefficients.
+        utility: utility minus the baseline residual; shape (postures, countries, worlds).
+        current: index of the current posture; shape (countries, worlds).
+        available: the postures that each country can take; same shape as `utility`.
+        moving_log_odds: the result of `log_odds_of_moving`.
+        dt: length of the step in years.
+    """
+    # Look up the moves from each country's current posture. Flat indices are faster than `np.take_along_axis`.
+    worlds = moving_log_odds.shape[-1]
+    from_current = current * worlds + np.arange(worlds)
+    log_odds = moving_log_odds.reshape(len(utility), -1).take(from_current, axis=1)
+    at_current = find_flat_posture_indices(current, current.shape)
+    log_odds += coef.heed * (utility - utility.reshape(-1)[at_current])
+
+    odds = dt * np.exp((log_odds / coef.noise).clip(-30, 30))
+    odds[~available] = 0
+    odds.reshape(-1)[at_current] = 1
+    return np.asarray(odds / sum_in_order(odds))
+
+
+def _draw_postures(probabilities: Floats, draw: Floats) -> Ints:
+    """Return the first posture whose cumulative probability reaches a uniform draw; shape (countries, worlds)."""
+    chosen = np.zeros(draw.shape, np.intp)
+    for cumulative_probability in accumulate(probabilities[:-1]):
+        chosen += draw > cumulative_probability
+    return chosen
+
+
+# --- Which postures are available ---------------------------------------------------------------------------------
+def mask_postures_open_without_offer(batch: WorldBatch) -> Flags:
+    """Return the postures that each country can take without an offer; shape (postures, countries, worlds)."""
+    needs = batch.inputs.evidence.needs[: len(batch.posture_names)]
+    closest_free = batch.closest_free_posture
+    is_open = np.zeros((len(needs), *batch.state.posture.shape), np.bool_)
+    for index, requirement in enumerate(needs):
+        if requirement == "none":
+            is_open[index] = index <= closest_free
+        elif requirement == "treaty":
+            is_open[index] = batch.state.treaty
+    return is_open
+
+
+def available_or_offered_postures(batch: WorldBatch) -> Flags:
+    """Return the postures that each country can take, including those that a treaty or pact on offer opens."""
+    evidence = batch.inputs.evidence
+    postures = mask_postures_open_without_offer(batch)
+    postures[evidence.ally] |= (batch.levers.treaty[batch.t] > 0) & ~batch.state.fallen
+    if batch.pact is not None:
+        postures[evidence.member] |= find_invited_countries(batch, batch.pact) | batch.is_member
+    return postures
+
+
+def _find_postures_fixed_by_policy(batch: WorldBatch, available: Flags) -> Flags | None:
+    """Return the postures that policies impose, in the shape of `available`; None if they impose none this year.
+
+    A policy can keep a member in the pact, or fix any posture that is available.
+    """
+    must_sign = batch.levers.signature[batch.t] > 0
+    fixed_posture = batch.levers.posture[batch.t]
+    if is_zero(must_sign) and is_zero(fixed_posture >= 0):
+        return None
+    index = batch.posture_table.index
+    must_stay = batch.is_member & must_sign
+    fixed: Flags = np.where(must_stay, index == batch.inputs.evidence.member, available & (index == fixed_posture))
+    return fixed

@@ -1,0 +1,48 @@
+"""Changes of government in the countries, and elections in the hub."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+import numpy as np
+
+from sim.model.numerics import (
+    approx_normal_ppf,
+    rate_to_probability,
+    replace_where,
+)
+
+if TYPE_CHECKING:
+    from sim.model.batch import WorldBatch
+
+
+def update_governments(batch: WorldBatch) -> None:
+    """Replace governments at their turnover rate, unless a policy fixes them."""
+    t = batch.t
+    spread = batch.parameters.countries["government_spread"]
+    turnover = rate_to_probability(batch.parameters.countries["government_turnover"], batch.dt)
+    draws = batch.draws.yearly
+
+    replaced = np.flatnonzero(draws["turnover"][t] < turnover)
+    new_leaning = spread.take(replaced) * approx_normal_ppf(draws["leaning"][t].take(replaced))
+    leaning = batch.state.government.copy()
+    leaning.put(replaced, new_leaning.clip(-1, 1))
+
+    # A government set by policy overrides the random draw.
+    batch.state.government = replace_where(batch.levers.government_fixed[t], batch.levers.government[t], leaning)
+
+
+def update_hub_administration(batch: WorldBatch) -> None:
+    """Draw the hub's next administration if one takes office during this step, unless a policy fixes it."""
+    state = batch.state
+    coef = batch.coefficients
+
+    # The calendar is the same in all worlds of a batch; see `can_vary_by_world`.
+    first_inauguration = coef.inauguration_year[0]
+    cycle = coef.inauguration_cycle[0]
+    next_inauguration = first_inauguration + np.ceil((batch.year - first_inauguration) / cycle - 1e-9) * cycle
+    if next_inauguration >= first_inauguration and batch.year <= next_inauguration < batch.year + batch.dt:
+        state.internationalist = (batch.draws.yearly["election"][batch.t] >= coef.america_first_wins).astype(float)
+
+    fixed = batch.levers.administration[batch.t]
+    state.internationalist = np.where(fixed >= 0, fixed, state.internationalist)

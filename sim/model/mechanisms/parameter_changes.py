@@ -1,0 +1,33 @@
+"""Parameter values that policies and custom rules change during a run."""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+from typing import TYPE_CHECKING
+
+import numpy as np
+
+from sim.model.state import INITIAL_VALUES
+
+if TYPE_CHECKING:
+    from sim.model.batch import WorldBatch
+
+
+def apply_parameter_changes(batch: WorldBatch) -> None:
+    """Apply the parameter values that policies and custom rules set for this step."""
+    batch.begin_step()
+    if changed := batch.inputs.changed_settings[batch.t]:
+        batch.parameters = batch.scenario_parameters.replace(batch.inputs.evidence, batch.policy_settings[batch.t])
+        if batch.t > 0:
+            _reset_state_variables(batch, changed)
+    batch.apply_assigned_parameters()
+    batch.update_proximity()
+    batch.update_posture_table()
+
+
+def _reset_state_variables(batch: WorldBatch, changed: Collection[str]) -> None:
+    """Reset the state variables whose initial values are among the changed parameters, given by full name."""
+    for parameter, variable in INITIAL_VALUES.items():
+        rows = np.array([f"countries.{code}.{parameter}" in changed for code in batch.inputs.evidence.countries])
+        values = np.where(rows[:, None], batch.parameters.countries[parameter], getattr(batch.state, variable))
+        setattr(batch.state, variable, values)

@@ -1,0 +1,337 @@
+"""What a country wants: the utility of each posture, in % of GDP a year. `choice.py` turns it into a decision.
+
+The utility is the sum of six terms. For Japan, an alliance differs from a partnership without a treaty as follows:
+
+    security  The hub promises more help, so coercion succeeds less often, as far as Japan trusts the promise.
+    yielding  No difference. Only a country that sides with the challenger makes concessions.
+    trade     Japan loses more of its exports to the challenger.
+    market    It gains more from the hub's market.
+    demands   It is asked for more defence effort, and has a greater duty to fight in other countries' wars.
+    home      Its government and public may favour the hub's side. A tradition of non-alignment opposes any treaty.
+
+Every term has the same arguments:
+
+    coef        The coefficients, which all countries share. `seeds/law/` gives their meanings and ranges.
+    conditions  What the country faces this year, such as the challenger's `pressure`, its `stake` in the dispute and
+                the `credibility` of the hub, which is its own trust. `Conditions` describes every field.
+    postures    The attributes of each posture, from `seeds/postures.yaml`: its `side`, from -1 (challenger) to
+                1 (hub), the hub's `promise` of help, the `duty` to fight for others and the defence effort asked for.
+    effects     The protection and the obligations that follow from these three (`PostureEffects`, below).
+
+A country values the present year only, and takes the other countries' postures as given. All functions are pure.
+Arrays have the shape (countries, worlds), or (postures, countries, worlds) if they depend on the posture.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass
+from functools import cached_property
+from typing import NamedTuple
+
+import numpy as np
+
+from sim.model.equations import (
+    Coefficients,
+    Conditions,
+    PostureTable,
+    coercion_success_probability,
+    denial_probability,
+    extra_effort,
+    fighting_duty_above_ally_level,
+    intervention_probability,
+    relative_exports_to_hub,
+    share_of_help_in_time,
+)
+from sim.model.numerics import Floats, is_zero
+
+
+def compute_utility_terms(
+    coef: Coefficients, conditions: Conditions, postures: PostureTable, effects: PostureEffects | None = None
+) -> list[Floats]:
+    """Compute all terms of the utility, in the order of `TERMS`. Pass `effects` if they are already known."""
+    if effects is None:
+        effects = PostureEffects(coef, conditions, postures)
+    return [term.compute(coef, conditions, postures, effects) for term in TERMS.values()]
+
+
+def total_utility(terms: Sequence[Floats]) -> Floats:
+    """Add up the terms of the utility, from the first to the last."""
+    return sum(terms[1:], start=terms[0])
+
+
+# --- The six terms ------------------------------------------------------------------------------------------------
+def security_term(
+    coef: Coefficients, conditions: Conditions, postures: PostureTable, effects: PostureEffects
+) -> Floats:
+    """Return the expected loss to coercion. The challenger does not coerce countries that side with it."""
+    threat = conditions.pressure * (1 - postures.with_challenger) + conditions.other_threat
+    return -conditions.stake * threat * effects.vulnerability
+
+
+def concession_cost_term(
+    coef: Coefficients, conditions: Conditions, postures: PostureTable, effects: PostureEffects
+) -> Floats:
+    """Return the cost of the concessions that a country makes by siding with the challenger."""
+    return -coef.yield_price * conditions.stake * conditions.pressure * postures.with_challenger
+
+
+def challenger_trade_term(
+    coef: Coefficients, conditions: Conditions, postures: PostureTable, effects: PostureEffects
+) -> Floats:
+    """Return the effect of a posture on exports to the challenger, plus the challenger's gifts."""
+    defiance = np.maximum(postures.side, 0)
+    pact_penalty = coef.pact_price * effects.pact_share
+    lost_to_goodwill = coef.goodwill * postures.side + pact_penalty
+    if not is_zero(conditions.coercion):
+        lost_to_goodwill = lost_to_goodwill + conditions.coercion * (coef.goodwill * defiance + pact_penalty)
+
+    # Both prices were estimated from the recorded sanctions, so the average sanction must not count twice.
+    counted_already = np.minimum(coef.lost_exports * conditions.expected_sanction, coef.goodwill)
+    lost_to_embargo = (coef.lost_exports * conditions.embargo - counted_already) * defiance
+    trade = -conditions.exports_challenger * (lost_to_goodwill + lost_to_embargo)
+    if is_zero(conditions.reward):
+        return trade
+    return trade + conditions.reward * np.maximum(-postures.side, 0)
+
+
+def hub_market_term(
+    coef: Coefficients, conditions: Conditions, postures: PostureTable, effects: PostureEffects
+) -> Floats:
+    """Return the value of the hub's market to countries on its side, plus the value of tariff exemptions."""
+    access = relative_exports_to_hub(coef, conditions, postures.index)
+    gain = coef.market * access * postures.side
+    if conditions.tariff_waiver is not None:
+        gain = gain + coef.lost_exports * (access - conditions.hub_access)
+    return conditions.exports_hub * gain
+
+
+def alliance_burden_term(
+    coef: Coefficients, conditions: Conditions, postures: PostureTable, effects: PostureEffects
+) -> Floats:
+    """Return the cost of extra defence effort and of fighting in other countries' wars."""
+    # The part of a pact's duty that exceeds an ally's is owed to fellow members only.
+    duty_to_members = postures.in_pact * fighting_duty_above_ally_level(effects.duty, postures.ally_duty)
+    duty_to_all = effects.duty - duty_to_members
+    without_members = -duty_to_all * conditions.others_wars_cost - effects.burden
+    if not postures.has_pact:
+        return without_members
+    return without_members - duty_to_members * conditions.members_wars_cost
+
+
+def domestic_politics_term(
+    coef: Coefficients, conditions: Conditions, postures: PostureTable, effects: PostureEffects
+) -> Floats:
+    """Return the domestic political value of a posture. `HOME_PARTS` names its parts."""
+    leaning = conditions.leaning * np.minimum(postures.side, postures.ally_side)
+    side_above_ally = np.maximum(postures.side - postures.ally_side, 0)
+    if not is_zero(side_above_ally):
+        leaning = leaning + conditions.pact_leaning * side_above_ally
+
+    opposition = effects.mistrust
+    duty_above_ally = fighting_duty_above_ally_level(effects.duty, postures.ally_duty)
+    if not is_zero(duty_above_ally):
+        opposition = opposition + conditions.duty_ceiling * duty_above_ally
+    tradition = coef.tradition * conditions.nonalignment**2 * postures.needs_signature
+    return coef.home * (leaning - opposition) - tradition
+
+
+# --- Effects of a posture -----------------------------------------------------------------------------------------
+@dataclass(frozen=True)
+class PostureEffects:
+    """The protection and the obligations that postures bring, for each posture, country and world.
+
+    The utility terms share these quantities. Each is computed when it is first read.
+    """
+
+    coef: Coefficients
+    conditions: Conditions
+    postures: PostureTable
+
+    @cached_property
+    def tie_depth(self) -> Floats:
+        """Depth of the ties that serve the country.
+
+        The ties of the base year serve countries on the hub's side. Ties that a country accepts serve it anywhere.
+        """
+        conditions = self.conditions
+        if conditions.accepted_forces is None:
+            return self.postures.with_hub * conditions.tie_depth
+        return np.where(self.postures.with_hub > 0, conditions.tie_depth, conditions.accepted_depth)
+
+    @cached_property
+    def partner_defence(self) -> Floats:
+        """Probability that the partners in those ties would repel the challenger."""
+        conditions = self.conditions
+        offence_share = self.coef.offence_share
+        by_all = denial_probability(conditions.partner_forces, conditions.challenger_forces, offence_share)
+        if conditions.accepted_forces is None:
+            return self.postures.with_hub * by_all
+        by_accepted = denial_probability(conditions.accepted_forces, conditions.challenger_forces, offence_share)
+        return np.where(self.postures.with_hub > 0, by_all, by_accepted)
+
+    @cached_property
+    def in_time(self) -> Floats:
+        """Share of help that arrives in time."""
+        joint_planning = self.postures.where_in_pact(self.conditions.preparedness, self.tie_depth)
+        return share_of_help_in_time(self.coef, joint_planning)
+
+    @cached_property
+    def intervention(self) -> Floats:
+        """Probability that the hub intervenes, as the country believes. A pact without it adds no promise."""
+        conditions = self.conditions
+        promise = self.postures.promise
+        if conditions.outside_promise is not None:
+            promise = self.postures.where_in_pact(conditions.outside_promise, promise)
+        return intervention_probability(promise, conditions.guarantee, conditions.credibility, self.postures.with_hub)
+
+    @cached_property
+    def hub_help(self) -> Floats:
+        """Probability that the hub's intervention suffices."""
+        return self.conditions.help_success * self.in_time
+
+    @cached_property
+    def hub_cover(self) -> Floats:
+        """Share of the threat that the hub removes."""
+        return self.intervention * self.hub_help
+
+    @cached_property
+    def vulnerability(self) -> Floats:
+        """Probability that coercion succeeds, despite the hub and fellow members, or else partners."""
+        conditions = self.conditions
+        partner_help = self.in_time * self.postures.where_in_pact(conditions.member_defence, self.partner_defence)
+        hubless_pact: Floats | float = 0.0 if conditions.outside_promise is None else self.postures.in_pact
+        return coercion_success_probability(
+            conditions.self_defence, self.intervention, self.hub_help, partner_help, hubless_pact
+        )
+
+    @cached_property
+    def pact_share(self) -> Floats:
+        """How far the challenger regards the posture as a pact, 0 to 1."""
+        return self.postures.where_in_pact(self.conditions.pact_duty, self.tie_depth)
+
+    @cached_property
+    def duty(self) -> Floats:
+        """Obligation to fight for others, 0 to 1."""
+        return self.postures.where_in_pact(self.conditions.pact_duty, self.postures.duty)
+
+    @cached_property
+    def burden(self) -> Floats:
+        """Net cost of defence effort beyond the desired effort, % of GDP a year."""
+        conditions = self.conditions
+        asked_by_posture = self.postures.where_in_pact(conditions.pact_effort, self.postures.effort_ask)
+        asked = np.maximum(asked_by_posture, self.postures.with_hub * conditions.effort_demand)
+        return extra_effort_cost(asked, conditions.desired_effort, conditions.effort_cost, self.coef.compliance)
+
+    @cached_property
+    def mistrust(self) -> Floats:
+        """Mistrust of the countries that the posture binds the country to, 0 to 1."""
+        return self.postures.where_in_pact(self.conditions.member_mistrust, self.conditions.partner_mistrust)
+
+
+def extra_effort_cost(asked: Floats, desired: Floats, unit_cost: Floats, compliance: Floats) -> Floats:
+    """Return the cost of the extra effort, net of the security that it buys, in % of GDP a year.
+
+    The cost is quadratic, `extra**2 / (2 * desired)`, until effort has doubled, and linear beyond that.
+    """
+    extra = extra_effort(asked, desired, compliance)
+    useful = np.minimum(extra, desired)
+    return unit_cost / desired * useful * (extra - 0.5 * useful)
+
+
+# --- Names and inputs of the terms, for explanations --------------------------------------------------------------
+class UtilityTerm(NamedTuple):
+    """One term of the utility, with the inputs that `pactsim evidence TERM` lists for it.
+
+    Attributes:
+        compute: the equation.
+        coefficients: names of the main coefficients that enter the term, as in `seeds/law/`.
+        parameters: names of the main country parameters that enter it, as in `seeds/parameters.yaml`.
+    """
+
+    compute: Callable[[Coefficients, Conditions, PostureTable, PostureEffects], Floats]
+    coefficients: tuple[str, ...]
+    parameters: tuple[str, ...]
+
+
+TERMS: Mapping[str, UtilityTerm] = {
+    "security": UtilityTerm(
+        security_term,
+        coefficients=(
+            "stake",
+            "order",
+            "appetite",
+            "punish",
+            "readiness",
+            "presence_floor",
+            "presence_half",
+            "informal",
+        ),
+        parameters=(
+            "dispute",
+            "other_threat",
+            "distance_challenger",
+            "defence_effort",
+            "hub_trust",
+            "guarantee",
+            "hub_troops",
+        ),
+    ),
+    "yielding": UtilityTerm(
+        concession_cost_term,
+        coefficients=("yield_price", "stake", "order", "appetite"),
+        parameters=("dispute",),
+    ),
+    "trade": UtilityTerm(
+        challenger_trade_term,
+        coefficients=("goodwill", "pact_price", "lost_exports", "gifts", "sanction_rate", "sanction_size"),
+        parameters=("exports_gdp", "export_share_challenger"),
+    ),
+    "market": UtilityTerm(
+        hub_market_term,
+        coefficients=("market", "tariff_elasticity", "lost_exports"),
+        parameters=("exports_gdp", "export_share_hub"),
+    ),
+    "demands": UtilityTerm(
+        alliance_burden_term,
+        coefficients=("compliance", "ageing", "war_cost"),
+        parameters=("defence_effort", "median_age"),
+    ),
+    "home": UtilityTerm(
+        domestic_politics_term,
+        coefficients=("home", "tradition", "breach", "sanction_backlash", "pact_alienation"),
+        parameters=("government_orientation", "challenger_unfavourable", "regime", "nonalignment", "duty_ceiling"),
+    ),
+}
+"""The terms of the utility in the order in which they are added, by their names in result tables."""
+
+
+TERM_NAMES = tuple(TERMS)
+
+
+class DomesticUtilityPart(NamedTuple):
+    """A part of `domestic_politics_term` that explanations report separately.
+
+    Attributes:
+        description: completes the sentence "The country is held back by ...".
+        conditions: the fields of `Conditions` that remove the part when they are zero.
+    """
+
+    description: str
+    conditions: tuple[str, ...]
+
+    def remove_from(self, conditions: Conditions) -> Conditions:
+        """Return the conditions under which this part is zero."""
+        return conditions.replace(**dict.fromkeys(self.conditions, np.zeros(1)))
+
+
+HOME_PARTS: Mapping[str, DomesticUtilityPart] = {
+    "limit": DomesticUtilityPart("its limits on fighting for others", ("duty_ceiling",)),
+    "tradition": DomesticUtilityPart("its non-alignment", ("nonalignment",)),
+    "leaning": DomesticUtilityPart("its government and public opinion", ("leaning", "pact_leaning")),
+    "mistrust": DomesticUtilityPart("mistrust of other members", ("member_mistrust", "partner_mistrust")),
+}
+"""The parts of `domestic_politics_term`, by their names in the table `politics`.
+
+Anything not listed is reported as `other`.
+"""
