@@ -466,8 +466,11 @@ class Tariff(Policy):
 
     @property
     def precedence(self) -> int:
-        """The rank of an exclusive rate, which is higher if it names fewer countries; 0 for any other tariff."""
-        if self.rate is None or not self.exclusive:
+        """The rank of an exclusive tariff, which is higher if it names fewer countries; 0 for any other.
+
+        A rate overrides the tariffs of lower rank. An exclusive `change` therefore adds to a wider exclusive rate.
+        """
+        if not self.exclusive:
             return 0
         if self.countries is None:
             return 1
@@ -488,8 +491,9 @@ class Tariff(Policy):
             return overriding  # a sectoral tariff applies on top of any rate
         start, end = self.span
         for other in others:
-            overlaps = other.span[0] < end and other.span[1] > start
-            if overlaps and isinstance(other, Tariff) and other.precedence > self.precedence:
+            if not isinstance(other, Tariff) or other.rate is None or other.precedence <= self.precedence:
+                continue
+            if other.span[0] < end and other.span[1] > start:
                 for code in other.select_countries(everyone):
                     overriding.setdefault(code, []).append(other)
         return {code: sorted(policies, key=lambda policy: policy.span) for code, policies in overriding.items()}

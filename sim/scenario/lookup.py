@@ -18,6 +18,7 @@ from sim.evidence.records import (
     SourcedParameter,
     country_pair_key,
 )
+from sim.evidence.region_builder import MAP_PARAMETERS
 from sim.policy.builtin import find_policy_class
 from sim.scenario.error_messages import explain_missing_country
 from sim.scenario.models import Scenario, ScenarioFileSchema
@@ -67,6 +68,8 @@ def find_value_before_override(tree: YamlNode, path: Sequence[str], evidence: Ev
     section = path[0]
     if section == "policies":
         return _find_policy_field_default(tree, path)
+    if is_relation(path):
+        return getattr(find_evidence_value(path, evidence), "value", None if path[2] == "distance_km" else 0)
     if section not in ScenarioFileSchema.model_fields:
         record = find_evidence_value(path, evidence.without_custom_actors) or find_evidence_value(path, evidence)
         return getattr(record, "value", None)
@@ -75,6 +78,11 @@ def find_value_before_override(tree: YamlNode, path: Sequence[str], evidence: Ev
     for part in path[1:]:
         default = getattr(default, part, None)
     return default or None
+
+
+def is_relation(path: Sequence[str]) -> bool:
+    """Return whether a path names a value between two countries, or between a country and a flashpoint."""
+    return len(path) == 4 and path[2] in MAP_PARAMETERS.get(path[0], {})
 
 
 def find_entry_before_override(tree: YamlNode, path: Sequence[str]) -> YamlNode | None:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import json
 import math
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from functools import cached_property
 from typing import Any
 
@@ -14,8 +14,9 @@ from sim.common.schema.parameter_names import to_display_path
 from sim.common.utils.formatting import format_year, join_words
 from sim.evidence.records import ALL_COUNTRIES
 from sim.policy.builtin import SetParameter, Tariff
+from sim.scenario.defaults import complete_scenario_tree
 from sim.scenario.effective import EffectiveValue, EffectiveValues, is_range_entry
-from sim.scenario.lookup import find_value_before_override, get_numeric_scenario_setting
+from sim.scenario.lookup import find_value_before_override, get_numeric_scenario_setting, is_relation
 from sim.scenario.models import OVERRIDE_SECTIONS, Scenario, ScenarioOverride
 from sim.scenario.tariffs import EffectiveTariffs
 
@@ -40,9 +41,9 @@ def list_override_records(
             continue  # the manifest has fields for these
         if isinstance(new_value, str) and (number := get_numeric_scenario_setting(scenario, path)) is not None:
             new_value = number  # written as text, such as "40 %"
-        old_value = (
-            overrides[path].before if path in overrides else find_value_before_override(tree, parts, scenario.evidence)
-        )
+        # The evidence of the changed scenario already includes its new relations.
+        evidence = complete_scenario_tree(tree, scenario.evidence, [])[1] if is_relation(parts) else scenario.evidence
+        old_value = overrides[path].before if path in overrides else find_value_before_override(tree, parts, evidence)
         # Convert dates and tuples to the form in which a manifest stores them.
         old_value, new_value = json.loads(json.dumps([old_value, new_value], default=str))
         overrides[path] = ScenarioOverride(path, old_value, new_value)
@@ -114,6 +115,33 @@ def restore_override_records(scenario: Scenario, records: Iterable[ManifestOverr
     overrides = tuple(ScenarioOverride(record.path, record.before, record.after) for record in records)
     effects = {record.path: record.effect for record in records if record.effect}
     return scenario.model_copy(update={"overrides": overrides, "effects": effects})
+
+
+def exclude_varied_countries(scenario: Scenario, variants: Sequence[Scenario]) -> Scenario:
+    """Return a scenario whose records name only the countries that keep the new value in all its variants.
+
+    An override that no country keeps is then recorded as it was written, without an effect.
+    """
+    effects = {}
+    for path, effect in scenario.effects.items():
+        kept = dict(effect.values)
+        for variant in variants:
+            values = _read_central_values(variant, path, scenario, kept)
+            kept = {code: change for code, change in kept.items() if math.isclose(values[code], change.after[1])}
+        if kept or not effect.values:
+            varied = (code for code in effect.values if code not in kept)
+            effects[path] = effect.model_copy(update={"values": kept, "left_out": (*effect.left_out, *varied)})
+    return scenario.model_copy(update={"effects": effects})
+
+
+def _read_central_values(variant: Scenario, path: str, base: Scenario, codes: Iterable[str]) -> dict[str, float]:
+    """Return what a variant gives some countries of the quantity that an override of its base has changed."""
+    section, name, *fields = path.split(".")
+    if section == "policies" and isinstance(tariff := base.find_policy(name), Tariff):
+        tariffs = EffectiveTariffs(variant)
+        return {code: tariffs.get_rate(code, tariffs.find_first_step(tariff)) for code in codes}
+    values = EffectiveValues(variant)
+    return {code: values[f"countries.{code}.{fields[0]}" if code else path].value for code in codes}
 
 
 class _EffectRecorder:

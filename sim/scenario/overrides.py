@@ -30,6 +30,8 @@ from sim.scenario.short_paths import build_implied_policy, expand_short_path, is
 from sim.scenario.tree_paths import convert_override_path_to_keys, list_ids_and_types
 
 _SYNTAX_MESSAGE = "must have the form path=value, such as Japan.trust_in_us=0.4"
+_DEPENDS_ON_COUNTRIES = re.compile(rf"\s*(countries\.)?({'|'.join(COUNTRY_GROUPS)})\b|[^=]*\.claims\.", re.IGNORECASE)
+_SETS_STATUS = re.compile(r"(?!policies)[^=]*\.(posture|treaty)\s*=")
 
 
 class ParsedOverride(NamedTuple):
@@ -73,7 +75,7 @@ def apply_overrides(
                     notes.append(f"{value.value_location.file} changes nothing: it reaches no country")
             tree = replace(tree, notes=(*tree.notes, *notes))
             for entry_path, entry in entries.items():
-                tree = set_scenario_entry(tree, entry_path, entry)
+                tree = set_scenario_entry(_list_existing_claims(tree, entry_path, evidence), entry_path, entry)
                 changes[entry_path] = entry.data["value"] if operator and is_range_entry(entry.data) else entry.data
                 for value_path in _list_country_value_paths(entry_path, entry):
                     precedence[value_path] = max(precedence.get(value_path, 0), _rank_owner(path))
@@ -90,10 +92,26 @@ def selects_countries(text: str) -> bool:
 
 
 def _put_countries_before_groups(sets: Sequence[str]) -> list[str]:
-    """Move overrides that select countries before the first that names a group, so that the group includes them."""
-    names_group = re.compile(rf"\s*(countries\.)?({'|'.join(COUNTRY_GROUPS)})\b", re.IGNORECASE)
-    first = next((index for index, text in enumerate(sets) if names_group.match(text)), len(sets))
-    return [*sets[:first], *sorted(sets[first:], key=lambda text: not selects_countries(text))]
+    """Move the overrides that decide who belongs to a group before the first one that depends on it."""
+    first = next((index for index, text in enumerate(sets) if _DEPENDS_ON_COUNTRIES.match(text)), len(sets))
+
+    def decides_membership(text: str) -> bool:
+        return selects_countries(text) or bool(_SETS_STATUS.match(text) and not _DEPENDS_ON_COUNTRIES.match(text))
+
+    return [*sets[:first], *sorted(sets[first:], key=lambda text: not decides_membership(text))]
+
+
+def _list_existing_claims(tree: YamlNode, path: SettingPath, evidence: Evidence) -> YamlNode:
+    """Before one claim to a flashpoint is set, list the others, because a scenario's `claims` replace them all."""
+    if len(path) != 4 or (path[0], path[2]) != ("flashpoints", "claims") or tree.get(path[:3]) is not None:
+        return tree
+    completed, scenario_evidence = complete_scenario_tree(tree, evidence, [])
+    flashpoint = scenario_evidence.flashpoints.get(path[1])
+    if flashpoint is None:
+        return tree
+    codes = list_group_members(ALL_COUNTRIES, completed, scenario_evidence)
+    claims = {code: claim.value for code, claim in flashpoint.claims.items() if code in codes}
+    return insert_yaml_node(tree, path[:3], yaml_node_from_data(claims, tree.value_location))
 
 
 def _split_group_mapping(path: SettingPath, value: YamlNode) -> dict[SettingPath, YamlNode]:

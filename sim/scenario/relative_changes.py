@@ -200,8 +200,6 @@ class _RelativeChange:
                 return list(self.evidence.countries)
             case ("add" | "drop",):
                 return []
-            case ("countries", _, "mistrust" | "tie", _) | ("flashpoints", _, "claims", _):
-                return 0
             case ("policies", _, "exempt", _):
                 return 0
             case ("policies", name, "change") if self._get_policy(name) is None and build_implied_policy(name):
@@ -244,7 +242,7 @@ class _RelativeChange:
         """Return the rates that overrides have given to some of a tariff's countries, which it would not change."""
         policy = self._get_policy(name) or yaml_node_from_data(build_implied_policy(name), self.location)
         countries = policy.data.get("countries")
-        if countries == ALLIES:
+        if countries in (ALLIES, [ALLIES]):
             countries = list_group_members(ALLIES, self.tree, self.evidence)
         paths: list[SettingPath] = []
         for other in (self.tree.child("policies") or policy.with_items([])).child_nodes():

@@ -165,7 +165,7 @@ def _assign_override_to_scenarios(override: str, pending: Sequence[_ScenarioWith
     """Add an override to each scenario that it applies to.
 
     `NAME:path=value` applies to the named scenario. A change to a policy applies to the scenarios that have the policy.
-    Anything else applies to all.
+    Anything else applies to all, including the tariff of a country or a group.
     """
     location = SourceLocation(f"--set {override}")
     path, equals, value = override.partition("=")
@@ -175,7 +175,8 @@ def _assign_override_to_scenarios(override: str, pending: Sequence[_ScenarioWith
             item.overrides.append(f"{unqualified_path}{equals}{value}")
         return
 
-    if len(pending) > 1 and (is_short_path(path) or path.startswith("policies")):
+    names_payers = is_short_path(path) and re.search(r"\.tariff\W*$", path, re.IGNORECASE)
+    if len(pending) > 1 and not names_payers and (is_short_path(path) or path.startswith("policies")):
         targets = [_find_policy_target(override, item, evidence) for item in pending]
         if any(targets):
             _assign_policy_override(override, pending, targets)

@@ -16,7 +16,7 @@ from sim.evidence.retired import describe_deprecated_parameter
 from sim.evidence.what_if import WHAT_IF
 from sim.policy.builtin import SetParameter
 from sim.scenario.contradictions import find_scenario_contradictions
-from sim.scenario.defaults import complete_scenario_tree
+from sim.scenario.defaults import complete_scenario_tree, expand_allies_entry
 from sim.scenario.effective import EffectiveValues
 from sim.scenario.error_messages import describe_validation_error, validate_with_coercion
 from sim.scenario.file_schema import (
@@ -43,7 +43,7 @@ def validate_scenario(tree: YamlNode, name: str, evidence: Evidence, problems: l
         InputError: With every error found.
     """
     problems = list(problems)
-    tree, evidence = complete_scenario_tree(tree, evidence, problems)
+    tree, evidence = complete_scenario_tree(expand_allies_entry(tree, evidence), evidence, problems)
 
     # `extends` is left in the tree if a parent could not be read. Checks that depend on its content are skipped.
     is_complete = tree.child("extends") is None

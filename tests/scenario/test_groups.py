@@ -30,6 +30,24 @@ def test_allies_are_the_countries_that_start_as_allies() -> None:
     assert [code for code, _ in changed.what_if_ranges] == ["AUS", "KOR", "PHL", "THA"]
 
 
+def test_allies_are_decided_after_all_changes_of_posture() -> None:
+    scenario = load_scenario("status_quo", ["allies.trust_in_us*=0.5", "Japan.posture=hedge"])
+    assert [code for code, _ in scenario.what_if_ranges] == ["AUS", "KOR", "PHL"]
+
+
+def test_one_claim_changes_without_the_others(evidence: Evidence) -> None:
+    scenario = load_scenario("status_quo", ["south_china_sea.claims.PHL+=0.01", "add+=Brunei"])
+    before, after = (item.flashpoints["south_china_sea"].claims for item in (evidence, scenario.evidence))
+    expected = {code: claim.value + 0.01 * (code == "PHL") for code, claim in before.items()}
+    assert {code: claim.value for code, claim in after.items()} == pytest.approx(expected)
+
+
+@pytest.mark.parametrize("override", ["IND.mistrust.VNM+=0.2", "taiwan_strait.claims.PHL=0.2"])
+def test_old_value_of_a_new_relation_is_zero(override: str) -> None:
+    (record,) = load_scenario("status_quo", [override]).overrides
+    assert (record.before, record.after) == (0, 0.2)
+
+
 def test_allies_in_a_file_rank_between_all_and_a_country() -> None:
     countries = {"JPN": {"trust_in_us": 0.1}, "allies": {"trust_in_us": 0.2}, "all": {"trust_in_us": 0.3}}
     values = trust(load_scenario({"extends": "status_quo", "countries": countries}))

@@ -7,6 +7,7 @@ import pytest
 from sim.scenario.input_warnings import describe_scenario_warnings
 from sim.scenario.loader import load_scenario
 from sim.scenario.schedule import apply_policies_to_neutral_levers, build_time_grid
+from sim.scenario.study import load_and_harmonise_scenarios
 from sim.scenario.tariffs import EffectiveTariffs
 
 ON_VIETNAM = {"type": "tariff", "start": 2027, "rate": 46, "countries": ["VNM"]}
@@ -59,6 +60,24 @@ def test_rate_for_fewer_countries_takes_precedence_in_any_order(order: tuple[int
 def test_added_points_apply_to_an_overridden_rate_too() -> None:
     paid = rates("status_quo", "Japan.tariff=0", "tariff+=10")
     assert (paid["JPN"], paid["KOR"]) == (10, 23.6)
+
+
+@pytest.mark.parametrize(
+    ("sets", "japan", "korea"),
+    [
+        (("allies.tariff=20", "Japan.tariff+=5"), 25, 20),
+        (("Japan.tariff+=5", "tariff=20"), 25, 20),
+        (("Japan.tariff=10", "allies.tariff+=3"), 13, 16.6),
+    ],
+)
+def test_points_and_rates_for_different_groups_combine(sets: tuple[str, str], japan: float, korea: float) -> None:
+    paid = rates("status_quo", *sets)
+    assert (paid["JPN"], paid["KOR"]) == (japan, korea)
+
+
+def test_tariff_on_a_group_applies_to_every_compared_scenario(evidence) -> None:
+    for scenario in load_and_harmonise_scenarios(["status_quo", "tariffs_rise"], ["all.tariff=30"], evidence):
+        assert set(rates(scenario).values()) == {30}
 
 
 def test_policy_id_does_not_hide_the_country_and_sector_tariffs_apply_on_top() -> None:

@@ -34,6 +34,7 @@ from sim.scenario.files import locate_scenario_file
 from sim.scenario.ineffective import find_ineffective_settings
 from sim.scenario.loader import load_scenario
 from sim.scenario.models import Scenario
+from sim.scenario.short_paths import is_short_path
 from sim.scenario.study import STUDY_WIDE_SETTINGS, load_and_harmonise_scenarios
 from sim.scenario.table_references import COUNTRIES_FILE
 from sim.scenario.value_warnings import describe_combined_values
@@ -62,6 +63,7 @@ AnswerRequest = Mapping[str, Any]
 REQUEST_KEYS = ("scenario", "against", "assume", "worlds", "world", "explain")
 
 _PARAMETER_PATH = re.compile(r"(countries|powers|flashpoints|institutions|postures|parameters)(\.\w[\w-]*)+")
+_SHORT_PATH = re.compile(r"\w[\w .]*")
 
 _unfinished_answers: ResumableTasks[dict[str, Any]] = ResumableTasks()
 
@@ -215,7 +217,12 @@ def _format_assumptions_as_overrides(assumptions: object) -> list[str]:
     if not isinstance(assumptions, Mapping):
         raise InputError.at("assume", expected)
     for path, value in assumptions.items():
-        if not _PARAMETER_PATH.fullmatch(str(path)) or isinstance(value, bool) or not isinstance(value, int | float):
+        is_short = _SHORT_PATH.fullmatch(str(path)) and is_short_path(str(path))
+        if (
+            not (is_short or _PARAMETER_PATH.fullmatch(str(path)))
+            or isinstance(value, bool)
+            or not isinstance(value, int | float)
+        ):
             raise InputError.at("assume", f"{expected}, not {path}: {value!r}")
     return [f"{path}={value}" for path, value in assumptions.items()]
 

@@ -31,7 +31,7 @@ from sim.policy.builtin import registry
 from sim.scenario.effective import EffectiveValue, is_range_entry
 from sim.scenario.file_schema import list_settable_parameters
 from sim.scenario.loader import scenario_from_resolved_dict
-from sim.scenario.lookup import find_evidence_value
+from sim.scenario.lookup import find_evidence_value, is_relation
 from sim.studies.simulation.factory import ModelFactory
 
 if TYPE_CHECKING:
@@ -291,17 +291,11 @@ def _find_parameter_range(
         return sampled_range
     if value is None:
         value = getattr(find_evidence_value(path.split("."), evidence), "value", None)
-    if value is None and _is_pairwise_parameter(path):
+    if value is None and is_relation(path.split(".")):
         value = 0.0  # the evidence omits pairs that have no relation
     if value is None or isinstance(value, str):
         return None
     return float(value), float(value), float(value)
-
-
-def _is_pairwise_parameter(path: str) -> bool:
-    """Return whether a parameter relates two countries, or a country and a flashpoint."""
-    keys = path.split(".")
-    return len(keys) == 4 and keys[2] in MAP_PARAMETERS.get(keys[0], {})
 
 
 # --- Reading the table of a stored study ---

@@ -14,6 +14,7 @@ from sim.scenario.ineffective import IneffectiveSetting, find_ineffective_settin
 from sim.scenario.input_warnings import describe_unsimulated_actors
 from sim.scenario.loader import override_resolved_scenario
 from sim.scenario.models import Scenario
+from sim.scenario.override_records import exclude_varied_countries
 from sim.scenario.paths import setting_overwrites_earlier
 from sim.scenario.value_warnings import (
     describe_combined_values,
@@ -58,7 +59,7 @@ def iter_discarded_override_warnings(
 def remove_discarded_overrides(
     base: Scenario, dimensions: Sequence[SweepDimension], points: SweepDesignPoints
 ) -> Scenario:
-    """Return a base scenario without the records of the overrides that a sweep replaces at every point."""
+    """Return a base scenario whose records of overrides leave out what a sweep replaces at every point."""
     always_set = [
         dimension
         for dimension, column in zip(dimensions, points.columns, strict=True)
@@ -69,7 +70,16 @@ def remove_discarded_overrides(
         for override in base.overrides
         if not any(_discards_override(dimension, override.path, base) for dimension in always_set)
     ]
-    return base.model_copy(update={"overrides": tuple(overrides)})
+    resolved = base.resolved()
+    variants = []
+    for dimension, column in zip(dimensions, points.columns, strict=True):
+        is_level = dimension.path.startswith("countries.") or dimension.path.endswith((".rate", ".change"))
+        if base.effects and is_level and dimension in always_set and not dimension.is_categorical:
+            for cell in (float(column.min()), float(column.max())):
+                with suppress(InputError):  # reported as a failed point
+                    overridden = dimension.list_overrides(cell, resolved)
+                    variants.append(override_resolved_scenario(resolved, overridden, base.evidence))
+    return exclude_varied_countries(base.model_copy(update={"overrides": tuple(overrides)}), variants)
 
 
 def _discards_override(dimension: SweepDimension, path: str, base: Scenario) -> bool:

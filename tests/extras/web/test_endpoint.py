@@ -20,6 +20,7 @@ def test_assumptions_apply_to_both_scenarios() -> None:
     in_files = {**REQUEST, "scenario": REQUEST["scenario"] | trust, "against": REQUEST["against"] | trust}
     assumed = sim.answer({**REQUEST, "assume": {"countries.JPN.trust_in_us": 0.2}})
     assert assumed["series"] == sim.answer(in_files)["series"]
+    assert assumed["series"] == sim.answer({**REQUEST, "assume": {"Japan.trust_in_us": 0.2}})["series"]
     assert assumed["series"]["scenarios"][0] != sim.answer(REQUEST)["series"]["scenarios"][0]
 
 

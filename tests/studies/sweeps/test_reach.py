@@ -80,6 +80,20 @@ def test_vary_leaves_out_and_names_a_country_that_set_names(evidence: Evidence, 
         assert any("does not vary for Japan" in note for note in version.notes)
 
 
+@pytest.mark.parametrize(
+    ("override", "argument", "stated"),
+    [
+        ("allies.tariff=20", "Japan.tariff=0,50", {"AUS", "KOR", "PHL"}),
+        ("allies.tariff=20", "tariff=0,50", {"AUS", "JPN", "KOR", "PHL"}),
+        ("Japan.tariff+=10", "tariff=0,50", set()),
+        ("all.trust_in_us=0.3", "allies.trust_in_us=0.2,0.8", {"IDN", "IND", "MYS", "NZL", "SGP", "THA", "TWN", "VNM"}),
+    ],
+)
+def test_changed_line_names_no_country_that_is_varied(override: str, argument: str, stated, evidence: Evidence) -> None:
+    (record,) = prepare(evidence, "status_quo", argument, sets=(override,)).plan.overrides["status_quo"]
+    assert set(record.effect.values if record.effect else ()) == stated
+
+
 def test_allies_can_be_varied(evidence: Evidence) -> None:
     sweep = prepare(evidence, OWN_TRUST, "allies.trust_in_us=0.2,0.8")
     assert (trust(sweep, evidence, "JPN"), trust(sweep, evidence, "VNM")) == ([0.2, 0.8], [None, None])

@@ -97,6 +97,7 @@ def recommend_policy_settings(
     objectives = parse_goals_and_costs(goal or [], cost or [], resolver, space)
     candidates = AdviceScenarioFactory(baseline, space, evidence)
     candidates.validate_levers()
+    session.warn(candidates.list_warnings())
 
     interrupted = False
 

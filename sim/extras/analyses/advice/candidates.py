@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection
+from contextlib import suppress
 from dataclasses import dataclass, replace
 
 from sim.common.parsing.yaml_tree import YamlNode, yaml_node_from_data
@@ -13,6 +14,7 @@ from sim.scenario.inheritance import merge_child_into_parent_scenario
 from sim.scenario.models import Scenario
 from sim.scenario.overrides import set_scenario_entry
 from sim.scenario.validation import validate_scenario
+from sim.scenario.value_warnings import describe_combined_values
 
 
 @dataclass(frozen=True)
@@ -80,6 +82,16 @@ class AdviceScenarioFactory:
                     problems += problems_with_first
         if problems:
             raise InputError(problems)
+
+    def list_warnings(self) -> list[str]:
+        """Return warnings about values that the first or the last values of all levers do not give as stated."""
+        known = set(describe_combined_values(self.baseline))
+        warnings: list[str] = []
+        for end in (0, -1):
+            with suppress(InputError):  # levers can constrain each other
+                scenario = self.build_scenario(tuple(values[end] for values in self.space.list_ranges().values()))
+                warnings += describe_combined_values(scenario)
+        return [f"in some candidates, {warning}" for warning in dict.fromkeys(warnings) if warning not in known]
 
     def _find_problems(self, setting: Setting, index: int, value: LeverValue) -> list[InputProblem]:
         """Return the validation errors of `setting` with the lever at `index` changed to `value`."""

@@ -141,7 +141,7 @@ class TippingSearchParameter:
             "meaning": self.description,
             "now": self.current_value,
             "drawn": self.sampled_range,
-        }
+        } | ({} if self.countries is None else {"countries": list(self.countries)})
 
 
 def limit_groups_to_their_countries(
