@@ -40,6 +40,19 @@ _METHODS = (
 _GLOBAL_OPCODES = ("LOAD_GLOBAL", "STORE_GLOBAL", "LOAD_NAME")  # the body of a nested class uses LOAD_NAME
 _HEAP_TYPE = 1 << 9  # flag of classes that are created at run time
 
+_FINGERPRINTED_PREFIXES = {
+    "sim.agents.": "sim.model.",
+    "sim.common.": "sim.",
+    "sim.extras.web.api.": "sim.api.pages.",
+    "sim.extras.": "sim.",
+    "sim.output.": "sim.",
+    "sim.studies.": "sim.",
+}
+"""The paths under which Pactsim's own classes and functions are hashed. The first match applies.
+
+Study names contain these hashes, so a public class or function that moves must keep its path here.
+"""
+
 
 @dataclass(frozen=True, eq=False)
 class FingerprintedVariable:
@@ -226,7 +239,7 @@ class PythonObjectHasher:
     def _describe_function(self, function: FunctionType) -> Iterator[str]:
         namespace = function.__globals__
         if self._is_library(namespace.get("__name__", ""), namespace.get("__file__")):
-            yield f"{function.__module__}.{function.__qualname__}"
+            yield _name_library_object(function)
             yield self.digest(getattr(function, "__wrapped__", None))
             return
         self.functions.append(function)
@@ -250,7 +263,7 @@ class PythonObjectHasher:
 
     def _describe_class(self, cls: type) -> Iterator[str]:
         if self.is_library_class(cls):
-            yield f"{cls.__module__}.{cls.__qualname__}"
+            yield _name_library_object(cls)
             return
         self.classes.append(cls)
         yield from self._digest_each(cls.__bases__)
@@ -295,6 +308,15 @@ def iter_bytecode_instructions(code: CodeType) -> Iterator[dis.Instruction]:
     """Yield the instructions of a function, including those of its nested functions and comprehensions."""
     for nested in iter_nested_code(code):
         yield from dis.get_instructions(nested)
+
+
+def _name_library_object(value: type | FunctionType) -> str:
+    """Return the dotted name that stands for a library's class or function in a fingerprint."""
+    name = f"{value.__module__}.{value.__qualname__}"
+    for prefix, fingerprinted in _FINGERPRINTED_PREFIXES.items():
+        if name.startswith(prefix):
+            return fingerprinted + name.removeprefix(prefix)
+    return name
 
 
 def _describe_bytecode(code: CodeType) -> Iterator[str]:

@@ -42,7 +42,7 @@ def test_evidence_and_scenario_give_the_same_study(tmp_path: Path) -> None:
 
 
 def test_source_fingerprint(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("sim.common.schema.environment.__file__", str(tmp_path / "schema" / "environment.py"))
+    monkeypatch.setattr("sim.common.schema.environment.__file__", str(tmp_path / "common/schema/environment.py"))
     (tmp_path / "rule.py").write_bytes(b"a = 1\nb = 2\n")
     expected = hash_source_code()
     convert_to_crlf(tmp_path, "*.py")
