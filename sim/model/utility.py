@@ -43,7 +43,7 @@ from sim.model.equations import (
     relative_exports_to_hub,
     share_of_help_in_time,
 )
-from sim.model.numerics import Floats, is_zero
+from sim.model.numerics import Floats
 
 
 def compute_utility_terms(
@@ -83,16 +83,14 @@ def challenger_trade_term(
     defiance = np.maximum(postures.side, 0)
     pact_penalty = coef.pact_price * effects.pact_share
     lost_to_goodwill = coef.goodwill * postures.side + pact_penalty
-    if not is_zero(conditions.coercion):
-        lost_to_goodwill = lost_to_goodwill + conditions.coercion * (coef.goodwill * defiance + pact_penalty)
+    lost_to_coercion = conditions.coercion * (coef.goodwill * defiance + pact_penalty)
 
     # Both prices were estimated from the recorded sanctions, so the average sanction must not count twice.
     counted_already = np.minimum(coef.lost_exports * conditions.expected_sanction, coef.goodwill)
     lost_to_embargo = (coef.lost_exports * conditions.embargo - counted_already) * defiance
-    trade = -conditions.exports_challenger * (lost_to_goodwill + lost_to_embargo)
-    if is_zero(conditions.reward):
-        return trade
-    return trade + conditions.reward * np.maximum(-postures.side, 0)
+    lost_exports = conditions.exports_challenger * (lost_to_goodwill + lost_to_coercion + lost_to_embargo)
+    gifts = conditions.reward * np.maximum(-postures.side, 0)
+    return -(lost_exports - gifts)
 
 
 def hub_market_term(
@@ -124,16 +122,11 @@ def domestic_politics_term(
 ) -> Floats:
     """Return the domestic political value of a posture. `HOME_PARTS` names its parts."""
     leaning = conditions.leaning * np.minimum(postures.side, postures.ally_side)
-    side_above_ally = np.maximum(postures.side - postures.ally_side, 0)
-    if not is_zero(side_above_ally):
-        leaning = leaning + conditions.pact_leaning * side_above_ally
-
-    opposition = effects.mistrust
+    pact_leaning = conditions.pact_leaning * np.maximum(postures.side - postures.ally_side, 0)
     duty_above_ally = fighting_duty_above_ally_level(effects.duty, postures.ally_duty)
-    if not is_zero(duty_above_ally):
-        opposition = opposition + conditions.duty_ceiling * duty_above_ally
+    opposition = effects.mistrust + conditions.duty_ceiling * duty_above_ally
     tradition = coef.tradition * conditions.nonalignment**2 * postures.needs_signature
-    return coef.home * (leaning - opposition) - tradition
+    return coef.home * (leaning + pact_leaning - opposition) - tradition
 
 
 # --- Effects of a posture -----------------------------------------------------------------------------------------
