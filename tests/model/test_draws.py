@@ -5,9 +5,11 @@ from __future__ import annotations
 from dataclasses import replace
 
 import numpy as np
+import pytest
+from model_runs import build_model
 
 from sim.evidence.loader import Evidence
-from sim.model.draws import GAMMA, _splitmix64, uniform_draws
+from sim.model.draws import GAMMA, PERMANENT_STREAMS, YEARLY_STREAMS, RandomDraws, _splitmix64, uniform_draws
 from sim.studies.simulation.factory import ModelFactory
 
 
@@ -37,3 +39,45 @@ def test_adding_a_coefficient_leaves_other_draws_unchanged(evidence: Evidence, r
     assert np.array_equal(before.draw_parameters(range(20), names), after.draw_parameters(range(20), names))
     (first,), (other,) = (list(model_factory.build_models(range(20))) for model_factory in (before, after))
     assert np.array_equal(first.run().countries, other.run().countries)
+
+
+@pytest.fixture(scope="module")
+def draws() -> RandomDraws:
+    return build_model(worlds=3, calm=False).draws
+
+
+def test_streams_have_distinct_names() -> None:
+    assert YEARLY_STREAMS.keys().isdisjoint(PERMANENT_STREAMS)
+
+
+@pytest.mark.parametrize("drawn_for", ["region", "flashpoint", "country"])
+def test_declared_stream_is_drawn_and_shared(
+    drawn_for: str, draws: RandomDraws, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setitem(YEARLY_STREAMS, "storm", drawn_for)
+    monkeypatch.setitem(PERMANENT_STREAMS, "climate", drawn_for)
+    more = build_model(worlds=3, calm=False).draws
+    for name, values in draws.yearly.items():
+        assert np.array_equal(more.yearly[name], values)
+    assert np.ptp(more.yearly["storm"], axis=-1).all()
+    assert np.ptp(more.permanent["climate"], axis=-1).all()
+
+    shared = more.share_first_steps(2)
+    assert not np.ptp(shared.yearly["storm"][:2], axis=-1).any()
+    assert np.array_equal(shared.yearly["storm"][2:], more.yearly["storm"][2:])
+    assert not np.ptp(shared.permanent["climate"], axis=-1).any()
+
+
+def test_aliases_read_their_streams(draws: RandomDraws) -> None:
+    def draw(name: str) -> np.ndarray:
+        return uniform_draws(draws.seed, [name], range(3), len(draws.sanction))[0]
+
+    assert np.array_equal(draws.sanction, draw("sanction"))
+    assert np.array_equal(draws.election, draw("election"))
+    assert np.array_equal(draws.intervention, draw("hub"))
+    assert np.array_equal(draws.reliability, draw("reliability")[0])
+    assert np.array_equal(draws.trade_trend[0], draw("trade trend all")[0])
+    assert draws.crisis is draws.yearly["crisis"]
+    assert draws.severity is draws.yearly["level"]
+    assert draws.by_country["choice"] is draws.yearly["choice"]
+    assert "crisis" not in draws.by_country
