@@ -17,11 +17,11 @@ from sim.agents.assignments import (
     suggest_attribute_name,
     validate_assigned_value,
 )
+from sim.agents.reserved_names import RESERVED_STATE, list_unreserved_parameters, list_unreserved_state
 from sim.agents.rule_warnings import warn_once_per_rule
 from sim.agents.world_array import WorldArray, unwrap_rule_result
 from sim.common.schema.parameter_names import to_stored_parameter_name
 from sim.evidence.loader import load_evidence
-from sim.model.compat import UNRESERVED_NAMES
 from sim.model.equations import Coefficients, Conditions
 from sim.model.inputs import list_country_parameter_names
 from sim.model.numerics import expit
@@ -262,6 +262,8 @@ class Country(Agent):  # type: ignore[misc]
         """Return a parameter or a state variable."""
         if name.startswith("_") or not self._is_initialised:
             raise AttributeError(f"a country has no attribute '{name}'")
+        if name in self._parameter_names and list_unreserved_parameters([name]):
+            raise AttributeError(f"a country has no attribute '{name}'; call get_parameter('{name}')")
         if to_stored_parameter_name(name) in self._parameter_names:
             return self.get_parameter(name)
         if name in self._assigned:
@@ -272,7 +274,7 @@ class Country(Agent):  # type: ignore[misc]
             return self.model.to_rule_value(self._row(self._batch.barred))
 
         state = self._batch.state
-        if name in FLASHPOINT_STATE or name in UNRESERVED_NAMES or not hasattr(state, name):
+        if name in FLASHPOINT_STATE or name not in RESERVED_STATE or not hasattr(state, name):
             raise AttributeError(f"a country has no attribute '{name}'")
         values = getattr(state, name)
         if not isinstance(values, np.ndarray):
@@ -286,9 +288,14 @@ class Country(Agent):  # type: ignore[misc]
         if self._is_ordinary_attribute(name):
             super().__setattr__(name, value)
             return
+        unreserved_parameters = list_unreserved_parameters(self._parameter_names)
+        if name in unreserved_parameters:
+            self._warn_about_own_attribute(name, f"to change the parameter, call set_parameter('{name}', value)")
+            super().__setattr__(name, value)
+            return
         in_rule = not self._is_initialised or self.model.rule_context.is_active
-        is_strict = (not in_rule and name not in UNRESERVED_NAMES) or hasattr(Country, name)
-        parameter_names = self._parameter_names
+        is_strict = (not in_rule and name not in list_unreserved_state()) or hasattr(Country, name)
+        parameter_names = [known for known in self._parameter_names if known not in unreserved_parameters]
         limits = self._batch.limits if self._is_initialised else {}
 
         stored_name = to_stored_parameter_name(name)
@@ -306,11 +313,13 @@ class Country(Agent):  # type: ignore[misc]
         if problem is not None:
             if is_strict:
                 raise AttributeError(problem)
-            # A rule may use these names for attributes of its own, but that is often a mistake.
-            warn_once_per_rule(
-                type(self), f"{type(self).__name__} assigns `{name}`, which the model does not read: {problem}"
-            )
+            self._warn_about_own_attribute(name, problem)
         super().__setattr__(name, value)
+
+    def _warn_about_own_attribute(self, name: str, problem: str) -> None:
+        """Warn that the model ignores an attribute. A rule may use its name, but that is often a mistake."""
+        rule = type(self)
+        warn_once_per_rule(rule, f"{rule.__name__} assigns `{name}`, which the model does not read: {problem}")
 
     def _is_ordinary_attribute(self, name: str) -> bool:
         """Return whether assigning to a name stores the value on the agent without further checks."""

@@ -11,9 +11,9 @@ from types import CodeType, FunctionType
 from typing import TYPE_CHECKING, Any
 from weakref import WeakKeyDictionary
 
+from sim.agents.reserved_names import list_unreserved_parameters
 from sim.agents.shared_state import RuleGlobalsIsolation, make_rule_fingerprinter
-from sim.common.schema.replaceable import REPLACEABLE_COLUMNS
-from sim.common.schema.tables import RUN_TABLES
+from sim.common.schema.replaceable import REPLACEABLE_COLUMNS, RESERVED_COLUMNS
 from sim.common.utils.file_reads import hash_text_file_or_empty
 from sim.common.utils.fingerprint import iter_bytecode_instructions
 from sim.errors import InputError, InputProblem, SourceLocation
@@ -79,10 +79,9 @@ def get_custom_rule_columns(rule: type[Country] | None) -> dict[str, str]:
         message = 'must map attribute names to descriptions, such as {"worry": "how worried the country is"}'
         raise InputError([InputProblem(location, "", message)])
 
-    taken = [column.name for column in RUN_TABLES["countries"].columns] + list(automatic)
     problems = []
     for name in records:
-        if name in taken and name not in REPLACEABLE_COLUMNS:
+        if name in RESERVED_COLUMNS or name in automatic:
             problems.append(InputProblem(location, name, "is already a column; choose another name"))
         elif not name.isidentifier():
             problems.append(InputProblem(location, name, "must be the name of an attribute"))
@@ -128,9 +127,13 @@ def is_importable_by_workers(rule: type[Country] | None) -> bool:
 # --- Warnings and errors ------------------------------------------------------------------------------------------
 def list_ignored_class_attribute_warnings(rule: type[Country], parameter_names: Iterable[str]) -> list[str]:
     """Return a warning for each class attribute that looks like a parameter value but does not set one."""
+
+    def advise(name: str) -> str:
+        return f"call set_parameter('{name}', value)" if list_unreserved_parameters([name]) else f"assign `self.{name}`"
+
     return [
         f"{rule.__name__}.{name} is a class attribute, which the model does not read; "
-        f"to change the parameter, remove it and assign `self.{name}` in __init__() or step()"
+        f"to change the parameter, remove it and {advise(name)} in __init__() or step()"
         for name in parameter_names
         if isinstance(getattr(rule, name, None), int | float)
     ]

@@ -67,28 +67,6 @@ DRAWS_ALIASES = {
     "reliability": ("permanent", "reliability"),
 }
 
-UNRESERVED_NAMES = frozenset(
-    {
-        "added_age",
-        "alignment",
-        "backlash",
-        "challenger_share",
-        "cooperation",
-        "diversified_exports",
-        "diverted_exports",
-        "drift",
-        "expected_sanction",
-        "gap_estimate",
-        "gap_variance",
-        "import_demand",
-        "pact_age",
-        "reputation",
-        "sanction",
-        "signing_gain",
-    }
-)
-"""Model quantities whose names earlier releases left free. On a country, these names are the user's own attributes."""
-
 
 def add_attribute_aliases(aliases: Mapping[str, str]) -> Callable[[Class], Class]:
     """Return a class decorator that makes attributes available under their aliases too."""

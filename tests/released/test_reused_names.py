@@ -10,9 +10,11 @@ import pandas as pd
 import pytest
 
 import sim
+from sim.agents.reserved_names import RESERVED_PARAMETERS, RESERVED_STATE, list_unreserved_state
+from sim.common.schema.builtin_outcomes import BUILTIN_OUTCOMES
 from sim.common.schema.outcome_catalogue import get_custom_outcomes, register_outcomes
-from sim.common.schema.replaceable import REPLACEABLE_COLUMNS, REPLACEABLE_OUTCOMES
-from sim.model.compat import UNRESERVED_NAMES
+from sim.common.schema.replaceable import REPLACEABLE_COLUMNS, RESERVED_COLUMNS, RESERVED_OUTCOMES
+from sim.model.state import State
 
 SHORT = {"horizon.end": 2028}
 PLUGIN = """
@@ -26,7 +28,9 @@ mine = sim.Outcome("alignment.end", "Mine", "points", "countries", "side", "end"
 class Recording(sim.Country):
     """Records values that are outside the range of every built-in column."""
 
-    records: ClassVar = dict.fromkeys(sorted(REPLACEABLE_COLUMNS - {"median_age"}), "my own number")
+    records: ClassVar = dict.fromkeys(
+        ["alignment", "cooperation", "export_share", "reliability", "reputation", "sanction"], "my own number"
+    )
     alignment = cooperation = reputation = reliability = sanction = export_share = -7.0
 
 
@@ -49,7 +53,9 @@ def test_recorded_values_replace_the_built_in_columns(
     countries = study.table("countries")
     assert (countries[list(Recording.records)] == -7).all(axis=None)
     assert countries.attrs["labels"]["alignment"] == "my own number"
-    assert REPLACEABLE_OUTCOMES.isdisjoint(study.table("levels")["outcome"])
+    dependent = {outcome.name for outcome in BUILTIN_OUTCOMES if outcome.column in Recording.records}
+    assert "alignment.end" in dependent
+    assert dependent.isdisjoint(study.table("levels")["outcome"])
 
     pactsim("export", folder.name, "--table", "countries", "-o", "out")
     assert set(pd.read_csv("out/countries.csv")["reputation"]) == {-7}
@@ -63,10 +69,47 @@ def test_data_collector_reports_the_rules_values() -> None:
 
 def test_attribute_exists_only_after_the_user_assigns_it() -> None:
     country = next(iter(sim.PactModel("status_quo").agents))
-    for name in sorted(UNRESERVED_NAMES):
+    for name in sorted(list_unreserved_state()):
         assert not hasattr(country, name)
         setattr(country, name, 5)
         assert getattr(country, name) == 5
+
+
+def test_reserved_names_never_grow() -> None:
+    """Any further name may already be a user's. A new method or property of `Country` would reserve one too."""
+    members = {name for name in vars(sim.Country) if not name.startswith("_")}
+    sizes = [
+        len(names) for names in (RESERVED_COLUMNS, RESERVED_OUTCOMES, RESERVED_STATE, RESERVED_PARAMETERS, members)
+    ]
+    assert sizes == [26, 45, 34, 28, 30]
+    assert {*Recording.records, "median_age"} <= REPLACEABLE_COLUMNS
+
+
+def test_new_state_variable_leaves_its_name_to_the_user(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setitem(State.__annotations__, "mood", "Floats")
+    model = sim.PactModel("status_quo", world=0)
+    model.state.mood = model.state.alarm
+    country = model.countries[0]
+    assert not hasattr(country, "mood")
+    country.mood = "calm"
+    assert country.mood == "calm"
+
+
+def test_new_parameter_leaves_its_name_to_the_user(
+    monkeypatch: pytest.MonkeyPatch, caplog: pytest.LogCaptureFixture
+) -> None:
+    class Own(sim.Country):
+        def step(self) -> None:
+            self.regime = getattr(self, "regime", 10) + 1  # outside the parameter's range
+            self.set_parameter("regime", 0.25)
+
+    monkeypatch.setattr("sim.agents.reserved_names.RESERVED_PARAMETERS", RESERVED_PARAMETERS - {"regime"})
+    model = sim.PactModel("status_quo", world=0, country=Own)
+    model.step()
+    model.step()
+    assert model.countries[0].regime == 12
+    assert model.countries[0].get_parameter("regime") == 0.25
+    assert "call set_parameter('regime', value)" in caplog.text
 
 
 def test_rule_can_initialise_an_attribute_on_first_use() -> None:

@@ -1,18 +1,40 @@
-"""Built-in names that a user's rule or plugin may also use, because earlier releases left them free."""
+"""The built-in names that a user's rule or plugin may not use, and those that it may.
+
+Never add to the reserved names. Users may already have chosen any other name, so a new built-in column or outcome
+gives way to theirs.
+"""
 
 from __future__ import annotations
 
 from collections.abc import Mapping
 from typing import Any
 
-REPLACEABLE_COLUMNS = frozenset(
-    {"alignment", "cooperation", "reputation", "reliability", "sanction", "export_share", "median_age"}
-)
+from sim.common.schema.builtin_outcomes import BUILTIN_OUTCOMES
+from sim.common.schema.tables import RUN_TABLES
+
+RESERVED_COLUMNS = frozenset({
+    "attack_risk", "capability", "changed", "coercion_loss", "conquest_risk", "country", "deterrence", "effort",
+    "fallen", "gdp", "government", "margin", "member", "minilaterals", "nuclear", "posture", "replicate", "scenario",
+    "side", "signed", "tariff_loss", "trade_loss", "trust", "war", "war_loss", "year",
+})  # fmt: skip
+"""Columns of the table `countries` that a rule cannot record."""
+
+RESERVED_OUTCOMES = frozenset({
+    "assertiveness.mean", "attack_risk.mean", "attacked.any", "challenger_side.end", "challenger_side.mean",
+    "changes.sum", "coercion_loss.mean", "conquered.end", "conquest_risk.mean", "crises.sum", "crises_minor.sum",
+    "crises_serious.sum", "deterrence.mean", "effort.end", "effort.mean", "fights.any", "flashpoint_deterrence.end",
+    "flashpoint_deterrence.mean", "hazard.mean", "hub_fights.any", "hub_side.end", "hub_side.mean", "lends_bases.any",
+    "margin.end", "margin.mean", "mean_tie.end", "members.end", "members.ever", "minilaterals.end", "nuclear.end",
+    "pact_in_force.end", "pact_in_force.ever", "pact_in_force.ten_years", "polarisation.end", "polarisation.mean",
+    "side.end", "side.mean", "tariff_loss.mean", "trade_loss.mean", "trust.end", "trust.mean", "unaligned.end",
+    "unaligned.mean", "war_loss.sum", "wars.sum",
+})  # fmt: skip
+"""Names that a custom outcome cannot have, besides those of the postures' outcomes."""
+
+REPLACEABLE_COLUMNS = frozenset(column.name for column in RUN_TABLES["countries"].columns) - RESERVED_COLUMNS
 """Columns of the table `countries` that hold a rule's values instead of the model's if the rule records them."""
 
-REPLACEABLE_OUTCOMES = frozenset(
-    {"alignment.end", "alignment.mean", "cooperation.end", "cooperation.mean", "export_share.end"}
-)
+REPLACEABLE_OUTCOMES = frozenset(outcome.name for outcome in BUILTIN_OUTCOMES) - RESERVED_OUTCOMES
 """Outcomes that a custom outcome of the same name replaces."""
 
 

@@ -69,6 +69,7 @@ def test_each_posture_has_two_outcomes() -> None:
     }  # fmt: skip
 
 
-def test_replaceable_outcomes_are_those_of_the_replaceable_columns() -> None:
+def test_outcomes_of_replaceable_columns_are_replaceable() -> None:
     expected = {outcome.name for outcome in BUILTIN_OUTCOMES if outcome.column in REPLACEABLE_COLUMNS}
-    assert expected == REPLACEABLE_OUTCOMES
+    assert "alignment.end" in expected
+    assert expected <= REPLACEABLE_OUTCOMES
