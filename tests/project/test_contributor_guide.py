@@ -11,8 +11,12 @@ import sys
 import tomllib
 from pathlib import Path
 from pkgutil import resolve_name
+from typing import Any
 
+import numpy as np
 import pytest
+
+import sim
 
 ROOT = Path(__file__).parents[2]
 GUIDE = (ROOT / "sim" / "README.md").read_text(encoding="utf-8")
@@ -39,6 +43,54 @@ print(json.dumps({
 }))
 """
 
+MECHANISM_PROGRAM = """
+import json, sim
+
+def run(rate):
+    sets = {"parameters.incident_rate": rate, "parameters.war_fear": 0}
+    countries = sim.run("status_quo", sets=sets, replicates=10, workers=1).table("countries")
+    return {"resentment": float(countries["resentment"].mean()), "cooperation": countries["cooperation"].to_list()}
+
+print(json.dumps({"without": run(0), "frequent": run(0.5)}))
+"""
+
+RULE_PROGRAM = """
+import json, sim
+
+class Own(sim.Country):
+    records = {"resentment": "a new column and state variable", "opposition": "the value of a new parameter's name"}
+    resentment = opposition = 0.0
+
+    def step(self):
+        self.resentment = self.resentment - 1
+        self.base_opposition = getattr(self, "base_opposition", 10.0) + 1
+        self.opposition = self.base_opposition
+
+countries = sim.run("status_quo", country=Own, replicates=2, until=2028, workers=1).table("countries")
+print(json.dumps({name: sorted(set(countries[name].to_list())) for name in Own.records}))
+"""
+
+RUN_OPTION_PROGRAM = """
+import contextlib, io, json, sim
+from sim.cli import main
+
+def describe(study):
+    return {"name": study.manifest.study, "options": study.manifest.options, "has_flips": "flips" in study.tables}
+
+def command(*words):
+    with contextlib.redirect_stdout(io.StringIO()) as output:
+        assert main([*words, "--workers", "1", "--no-figures", "--json"]) == 0
+    return describe(sim.open_study(json.loads(output.getvalue())["path"]))
+
+quick = command("compare", "status_quo", "asian_nato", "--replicates", "4", "--until", "2028", "--quick")
+print(json.dumps({
+    "quick": quick,
+    "repeated": command("run", "--from", quick["name"]),
+    "full": command("run", "--from", quick["name"], "--no-quick"),
+    "python": describe(sim.compare("status_quo", "asian_nato", replicates=4, until=2028, workers=1, quick=True)),
+}))
+"""
+
 
 def apply_patch(patch: str, root: Path) -> None:
     """Apply a recipe, whose unmarked lines must occur exactly once in their file."""
@@ -60,9 +112,20 @@ def apply_patch(patch: str, root: Path) -> None:
 
 def test_package_list_matches_the_import_layers() -> None:
     project = tomllib.loads((ROOT / "pyproject.toml").read_text(encoding="utf-8"))
-    layers = project["tool"]["importlinter"]["contracts"][0]["layers"]
-    packages = [layer.partition(" |")[0] for layer in layers[:-1]]
-    assert re.findall(r"^  (\w+)/ ", GUIDE, re.MULTILINE) == packages
+    top, nested = (contract["layers"] for contract in project["tool"]["importlinter"]["contracts"][:2])
+    packages = [layer.partition(" |")[0] for layer in top[:-1] if layer != "engine"]
+    assert re.findall(r"^  (\w+)/\s", GUIDE, re.MULTILINE) == packages
+
+    modules = [name.split(".") for layer in nested for name in layer.split(" | ")]
+    subpackages = [parts[-1] for parts in modules if ROOT.joinpath(*parts).is_dir()]
+    assert re.findall(r"^    (\w+)/\s", GUIDE, re.MULTILINE) == subpackages
+
+
+def test_guide_opens_with_the_three_model_files_and_lists_every_mechanism() -> None:
+    names = re.findall(r"`model/([\w/]+)\.py`", GUIDE)
+    assert names[:3] == ["phases", "utility", "choice"]
+    mechanisms = {f"mechanisms/{path.stem}" for path in (ROOT / "sim/model/mechanisms").glob("[a-z]*.py")}
+    assert mechanisms - set(names) == set()
 
 
 def test_files_named_in_the_guide_exist() -> None:
@@ -72,33 +135,43 @@ def test_files_named_in_the_guide_exist() -> None:
 
 
 def test_functions_and_classes_named_in_the_guide_exist() -> None:
-    references = re.findall(r"`(\w+\.\w+\.\w+)`", GUIDE)
+    references = re.findall(r"`(?!sim\.)(\w+(?:\.\w+){2,})`", GUIDE)
     assert len(references) >= 3
     for reference in references:
         assert callable(resolve_name(f"sim.{reference}"))
 
 
-@pytest.mark.end_to_end
-def test_recipes_work_as_written(tmp_path: Path) -> None:
+@pytest.fixture(scope="module")
+def patched_project(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """A copy of the project to which all recipes have been applied."""
+    root = tmp_path_factory.mktemp("project")
     for name in ("sim", "seeds", "scenarios"):
-        shutil.copytree(ROOT / name, tmp_path / name, ignore=shutil.ignore_patterns("__pycache__"))
-    shutil.copy(ROOT / "pyproject.toml", tmp_path)
+        shutil.copytree(ROOT / name, root / name, ignore=shutil.ignore_patterns("__pycache__"))
+    shutil.copy(ROOT / "pyproject.toml", root)
     patches = re.findall(r"^```diff\n(.*?)^```$", GUIDE, re.MULTILINE | re.DOTALL)
-    assert len(patches) == 6
+    assert len(patches) == 8
     for patch in patches:
-        apply_patch(patch, tmp_path)
+        apply_patch(patch, root)
+    return root
 
+
+def run_program(program: str, root: Path) -> Any:
+    """Run a program with the project in `root`, and return the JSON that it prints."""
     process = subprocess.run(
-        [sys.executable, "-c", PROGRAM],
-        cwd=tmp_path,
-        env={**os.environ, "PYTHONPATH": str(tmp_path)},
+        [sys.executable, "-c", program],
+        cwd=root,
+        env={**os.environ, "PYTHONPATH": str(root)},
         capture_output=True,
         encoding="utf-8",
         timeout=300,
     )
-
     assert process.returncode == 0, process.stderr
-    results = json.loads(process.stdout)
+    return json.loads(process.stdout)
+
+
+@pytest.mark.end_to_end
+def test_recipes_work_as_written(patched_project: Path) -> None:
+    results = run_program(PROGRAM, patched_project)
     assert "opposition to foreign bases" in results["summary"]
     fearful, fearless, with_visits = results["trust"]
     assert fearful < fearless < with_visits
@@ -107,3 +180,30 @@ def test_recipes_work_as_written(tmp_path: Path) -> None:
     assert outcome == pytest.approx(column_mean)
     assert results["bars"] == 12
     assert results["policies"] == ["pact"]
+
+
+@pytest.mark.end_to_end
+def test_new_mechanism_acts_and_leaves_other_draws_unchanged(patched_project: Path) -> None:
+    results = run_program(MECHANISM_PROGRAM, patched_project)
+    without, frequent = results["without"], results["frequent"]
+    assert without["resentment"] == 0 < frequent["resentment"]
+    assert np.mean(frequent["cooperation"]) < np.mean(without["cooperation"])
+
+    unpatched = sim.run("status_quo", replicates=10, workers=1).table("countries")
+    assert without["cooperation"] == unpatched["cooperation"].to_list()
+
+
+@pytest.mark.end_to_end
+def test_rule_keeps_the_names_that_the_recipes_add(patched_project: Path) -> None:
+    values = run_program(RULE_PROGRAM, patched_project)
+    assert values == {"resentment": [-2, -1, 0], "opposition": [0, 11, 12]}
+
+
+@pytest.mark.end_to_end
+def test_new_run_option_reaches_name_manifest_rerun_and_python(patched_project: Path) -> None:
+    studies = run_program(RUN_OPTION_PROGRAM, patched_project)
+    quick, full = studies["quick"], studies["full"]
+    assert (quick["options"], quick["has_flips"]) == ({"quick": True}, False)
+    assert (full["options"], full["has_flips"]) == ({}, True)
+    assert quick["name"] != full["name"]
+    assert studies["repeated"] == studies["python"] == quick
