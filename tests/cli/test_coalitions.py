@@ -14,8 +14,18 @@ Call = Callable[..., Any]
 FIVE = ("coalitions", "asian_nato", "--among", "AUS,JPN,KOR,PHL,TWN", "--set", "policies.pact.quorum=2")
 
 
+def test_obsolete_options_are_accepted_but_not_listed(inside: Call) -> None:
+    current = inside(*FIVE, "--existing", "--no-figures", "--json")
+    obsolete = inside(*FIVE, "--in-force", "0", "--law-alone", "--no-figures", "--json")
+    assert (obsolete.code, obsolete.out) == (0, current.out)
+    help_text = inside("coalitions", "--help").out
+    for option in ("--in-force", "--law-alone"):
+        assert f"{option} is deprecated" in obsolete.err
+        assert option not in help_text
+
+
 def test_coalitions_reports_stable_memberships(inside: Call, tmp_path: Path) -> None:
-    said = inside(*FIVE, "--in-force", "2", COLUMNS="80")
+    said = inside(*FIVE, "--existing", COLUMNS="80")
     assert said.code == 0
     assert max(map(len, said.out.split("\nAgain: ")[0].splitlines())) <= 80
     for words in ("Asian NATO, 2027, pact in force", "32 memberships", "the US", "trade with China", "South Korea"):

@@ -26,7 +26,7 @@ _MAX_IDS_IN_WARNING = 5
 @question(
     "coalitions",
     "pactsim coalitions asian_nato",
-    "pactsim coalitions asian_nato --among AUS,JPN,KOR,NZL,PHL,TWN --in-force 3",
+    "pactsim coalitions asian_nato --among AUS,JPN,KOR,NZL,PHL,TWN --existing",
     "pactsim coalitions asian_nato --membership JPN,KOR,PHL --replicates 200",
     key_files={
         "figures/coalitions*.png": "stable memberships and each member's gain",
@@ -48,19 +48,13 @@ def find_stable_coalitions(
         str | None,
         make_cli_value_option("--membership", "CODES", "Membership to examine in detail. [default: all candidates]"),
     ] = None,
-    in_force: Annotated[
-        float | None,
-        make_cli_value_option(
-            "--in-force", "YEARS", "Treat the pact as already in force. The value has no effect.", 0, 100
-        ),
-    ] = None,
+    existing: Annotated[bool, typer.Option("--existing", help="Treat the pact as already in force.")] = False,
+    in_force: Annotated[float | None, typer.Option("--in-force", min=0, max=100, hidden=True)] = None,
     accession: Annotated[
         PactAdmissionRule,
         make_cli_value_option("--accession", "WHO", "Rule for admitting new members: open, majority or unanimous."),
     ] = PactAdmissionRule.open,
-    law_alone: Annotated[
-        bool, typer.Option("--law-alone", help="Deprecated and ignored: the model has no fitted constants.")
-    ] = False,
+    law_alone: Annotated[bool, typer.Option("--law-alone", hidden=True)] = False,
     world: Annotated[
         int | None,
         make_cli_value_option("--world", "N", "Number of the run to examine. [default: 0]", 0, options.MAX_WORLDS),
@@ -91,13 +85,17 @@ def find_stable_coalitions(
     By default this examines one run with central parameter values. With
     --replicates it examines many runs with uncertain parameters and random events.
 
-    A new pact needs its quorum. With --in-force it needs only its minimum number
+    A new pact needs its quorum. With --existing it needs only its minimum number
     of members, and countries that leave keep their treaty with the United States.
     """
     if world is not None and worlds is not None:
         raise InputError.at("--world", "selects a single run and cannot be combined with --replicates")
     if law_alone:
         session.warn(["--law-alone is deprecated and has no effect: the model has no fitted constants"])
+    if in_force is not None:
+        session.warn(["--in-force is deprecated, because its value has no effect; use --existing"])
+    elif existing:
+        in_force = 0.0  # the manifest and the JSON hold a number of years
 
     (loaded,) = session.load_scenarios(scenario)
     context = build_pact_negotiation_context(
