@@ -13,6 +13,7 @@ import pytest
 from portable import with_slashes
 
 import sim
+from sim.extras.analyses.validation.labels import label_validation_text, read_validation_labels
 
 SEEDS = Path(__file__).parents[2] / "seeds"
 Call = Callable[..., Any]
@@ -35,8 +36,20 @@ def test_a_scorecard_fits_80_columns_and_leaves_a_folder(validated: Any) -> None
 def test_tables_and_page_agree(validated: Any) -> None:
     frame = pd.read_parquet(validated.folder / "tables" / "scorecard.parquet")
     page = (validated.folder / "validation.md").read_text(encoding="utf-8")
-    assert all(f"| {measure} |" in page for measure in frame.loc[frame["rival"] != "", "measure"])
+    measures = frame.loc[frame["rival"] != "", "measure"]
+    assert all(f"| {label_validation_text(measure)} |" in page for measure in measures)
     assert "seed 11" in page
+
+
+@pytest.mark.slow
+def test_stored_names_are_worded_for_readers(validated: Any) -> None:
+    tables = [pd.read_parquet(path) for path in (validated.folder / "tables").iterdir()]
+    stored = "\n".join(str(cell) for table in tables for cell in table.to_numpy().flat)
+    stored += (SEEDS / "experiments.yaml").read_text(encoding="utf-8")  # has the reasons of checks that are met, too
+    assert [phrase for phrase in read_validation_labels() if phrase not in stored] == []
+
+    shown = validated.said.out + (validated.folder / "validation.md").read_text(encoding="utf-8")
+    assert [word for word in ("ladder", "foreseen", "order of", "quarrel", "side.end", "hub") if word in shown] == []
 
 
 @pytest.mark.slow

@@ -2,8 +2,8 @@
 
 The model was designed with these checks in view, so they are reported separately from the validation scorecard.
 
-The ranges for `side` were written when a country could move only by changing its posture. They describe degrees of
-leaning, so each is also scored on `alignment`. Both results are reported, because rescoring does not improve the model.
+`side` moves only when the posture changes, but its ranges describe degrees of leaning, so each is also scored on
+`alignment`. Both results are reported, because rescoring does not improve the model.
 """
 
 from __future__ import annotations

@@ -17,6 +17,7 @@ from sim.common.utils.formatting import (
     truncate_text,
 )
 from sim.common.utils.messages import capitalize_first
+from sim.extras.analyses.validation.labels import label_validation_text
 from sim.output.plotting.charts import EDGE_COORDS, FigureLayout, add_text_annotation, label_and_shade_chart_rows
 from sim.output.plotting.style import GAIN_COLOUR, GRID_COLOUR, LOSS_COLOUR, MUTED_COLOUR, TEXT_COLOUR, wrap_label
 from sim.output.plotting.tooltips import add_area_tooltip
@@ -42,7 +43,11 @@ def draw_model_vs_benchmarks(results: StudyResults) -> dict[str, Figure]:
     if "scorecard" not in results.tables:
         return {}
     verdict_order = list(VERDICT_STYLES)
-    rows = [row for row in results.rows("scorecard") if row["verdict"] in VERDICT_STYLES]
+    rows: list[Row] = [
+        {**row, "test": label_validation_text(row["test"]), "measure": label_validation_text(row["measure"])}
+        for row in results.rows("scorecard")
+        if row["verdict"] in VERDICT_STYLES
+    ]
     rows.sort(key=lambda row: (verdict_order.index(row["verdict"]), -_percent_lead_over_benchmark(row)))
 
     verdicts = Counter(row["verdict"] for row in rows)

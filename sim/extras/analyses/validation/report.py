@@ -8,6 +8,8 @@ from typing import Any
 
 import numpy as np
 
+from sim.common.schema.labels import replace_roles_with_power_names
+from sim.common.schema.outcome_catalogue import build_outcome_catalogue
 from sim.common.utils.formatting import (
     attach_unit,
     format_fixed_decimals,
@@ -22,9 +24,11 @@ from sim.evidence.loader import Evidence
 from sim.evidence.provenance import MODEL_LABELLED
 from sim.extras.analyses.validation import development_checks, hindcast, historical_pacts, observations
 from sim.extras.analyses.validation.historical_pacts import HistoricalOfferResponse
+from sim.extras.analyses.validation.labels import label_validation_text
 from sim.extras.analyses.validation.scoring import ValidationTestStatistic, Verdict
 from sim.extras.analyses.validation.tables import count_scorecard_verdicts, select_benchmark_comparisons
 from sim.output.text.scorecard import format_nato_backtest_rates, format_validation_scorecard
+from sim.studies.simulation.provenance import extract_evidence_for_analysis
 
 Section = list[TextTable | str]
 """The paragraphs and tables of a part of the page."""
@@ -40,10 +44,10 @@ COMPARISON_LEGEND = (
 ATTRIBUTION = f"The development checks, the coded history and the estimated inputs are {MODEL_LABELLED}."
 BACKTEST_LIMITATIONS = (
     "Six pacts are few, and their offers are not independent: the same states and reasons recur.",
-    "Two rules were revised after first runs, in which West Germany had refused and a Pacific pact had formed: how "
-    "mistrust of several members adds up, and for whose wars members fight. What they gain here proves nothing.",
-    "Traditions, trust and disputes are model-labelled estimates, made before the first run but in the knowledge of "
-    "who signed. The simple rules use that knowledge too.",
+    "West Germany and the Pacific pact are not independent tests, because two rules were chosen to fit them better: "
+    "how mistrust of several members adds up, and for whose wars members fight.",
+    "Traditions, trust and disputes are model-labelled estimates. They were not fitted to the model's results, but "
+    "were made in the knowledge of who signed. The simple rules use that knowledge too.",
     "No founder of NATO depended on trade with Moscow. Europe's signatures do not test the model's reason for "
     "Australia today, its trade with China.",
 )
@@ -70,10 +74,9 @@ def format_model_vs_benchmark_table(findings: Sequence[ValidationTestStatistic])
     for finding in select_benchmark_comparisons(findings):
         best_rival, rival_value = next(iter(finding.rivals.items()))
         model = attach_unit(format_validation_statistic(finding.model, finding.unit), finding.unit)
-        rival = f"{best_rival} {format_validation_statistic(rival_value, finding.unit)}"
-        rows.append(
-            (finding.measure, model, rival, _format_lead_over_benchmark(finding), VERDICT_LABELS[finding.verdict])
-        )
+        rival = f"{label_validation_text(best_rival)}: {format_validation_statistic(rival_value, finding.unit)}"
+        measure = label_validation_text(finding.measure)
+        rows.append((measure, model, rival, _format_lead_over_benchmark(finding), VERDICT_LABELS[finding.verdict]))
     return TextTable(("test", "model", "best simple rule", LEAD_COLUMN, "the model is"), rows)
 
 
@@ -103,7 +106,7 @@ def format_validation_page(
         method_note: Sentences on the number of runs, the seed and the intervals.
     """
     notes = [
-        f"{capitalize_first(finding.test)}: {finding.note}."
+        f"{_format_test_title(finding.test)}: {label_validation_text(finding.note)}."
         for finding in select_benchmark_comparisons(findings)
         if finding.note
     ]
@@ -117,14 +120,19 @@ def format_validation_page(
             format_markdown_list(dict.fromkeys(notes)),
             "## Backtest: does NATO form?",
             *backtest,
-            f"## {capitalize_first(hindcast.TEST_NAME)}",
+            f"## {_format_test_title(hindcast.TEST_NAME)}",
             *_format_hindcast_section(by_year, evidence),
-            f"## {capitalize_first(development_checks.TEST_NAME)}",
-            *_format_development_checks(findings),
-            f"## {capitalize_first(observations.ESSAY_TEST)}",
+            f"## {_format_test_title(development_checks.TEST_NAME)}",
+            *_format_development_checks(findings, evidence),
+            f"## {_format_test_title(observations.ESSAY_TEST)}",
             *_format_essay_statistics_check(findings),
         ]
     )
+
+
+def _format_test_title(test: str) -> str:
+    """Format the stored name of a test as a title."""
+    return capitalize_first(label_validation_text(test))
 
 
 def format_pact_backtest_section(
@@ -136,17 +144,16 @@ def format_pact_backtest_section(
     return [
         format_nato_backtest_rates(**historical_pacts.summarise_nato_and_pacific_pact_rates(findings)),
         "Share of runs in which a pact on NATO's terms of 1949 is in force within "
-        f"{historical_pacts.FORMATION_YEARS} years. Compare "
-        "like with like, down a column. Eleven states are asked in Europe, four in the Pacific, and three today: "
+        f"{historical_pacts.FORMATION_YEARS} years. The terms are the same within "
+        "each column. Eleven states are invited in Europe, four in the Pacific, and three today: "
         "Australia, Japan and the Philippines.",
         _format_pact_formation_table(findings),
         "Share of runs in which each state has signed in the year of the offer. A state signs a pact only if enough "
         "others are willing too; where that makes a difference, the share in which it is willing to sign follows in "
-        "brackets. *: new states, which the model's parameters were set without; the other answers were known.",
+        "brackets. * marks states that are out of sample: they were not used to set the model's parameters.",
         _format_signing_probability_table([*pacts, *treaties]),
         "Scores of the predicted signatures, not of willingness; lower is better. "
-        "Simple rules know in hindsight how many of those "
-        "that they name signed, and how many of the others.",
+        "A simple rule that names a group is given the observed signing rates inside and outside it.",
         _format_forecaster_score_table(pacts),
         "What this cannot show:",
         format_markdown_list(BACKTEST_LIMITATIONS),
@@ -192,8 +199,8 @@ def _format_forecaster_score_table(pacts: Sequence[HistoricalOfferResponse]) -> 
             for score in (losses.mean(), losses[out_of_sample].mean(), brier_score)
         ]
         correct = (probabilities > 0.5) == signed
-        rows.append((forecaster, *scores, f"{correct.sum()} of {len(pacts)}"))
-    return TextTable(("forecaster", "log score", "new states", "Brier score", "right"), rows)
+        rows.append((label_validation_text(forecaster), *scores, f"{correct.sum()} of {len(pacts)}"))
+    return TextTable(("forecaster", "log score", "out of sample", "Brier score", "correct"), rows)
 
 
 def _format_hindcast_section(by_year: Sequence[Mapping[str, Any]], evidence: Evidence) -> Section:
@@ -204,39 +211,51 @@ def _format_hindcast_section(by_year: Sequence[Mapping[str, Any]], evidence: Evi
     for years_ahead in range(1, hindcast.FORECAST_YEARS + 1):
         cells = [f"{scores[years_ahead, forecaster]:.3f}" for forecaster in forecasters]
         rows.append((str(years_ahead), *cells))
-    headers = ["the model" if name == hindcast.MODEL_FORECASTER else name for name in forecasters]
+    headers = [
+        "the model" if name == hindcast.MODEL_FORECASTER else label_validation_text(name) for name in forecasters
+    ]
     return [
         f"Runs start from the evidence of {', '.join(map(str, evidence.editions))}, without any event after it, "
         "and are scored on the postures of the ten years that followed: minus the log of the probability given to "
-        "what happened, so lower is better. The ladders are baselines with pooled transition rates: changes lead to "
-        "the next posture at one rate, the United States offers treaties as often as in the ten years before, and "
-        "treaties last. Their rates are those that predict the years up to 1990 best.",
+        "what happened, so lower is better. The Markov chains have the same transition rates for all countries, "
+        "fitted to the years up to 1990. In the second, the United States also offers treaties as often as in the ten "
+        "years before. In the third, such offers are the only way into a treaty, and leaving one has its own rate.",
         TextTable(("log score, years ahead", *headers), rows),
     ]
 
 
-def _format_development_checks(findings: Sequence[ValidationTestStatistic]) -> Section:
+def _format_development_checks(findings: Sequence[ValidationTestStatistic], evidence: Evidence) -> Section:
     """Format the number of development checks that are met, and a table of the missed ones."""
     checks = [finding for finding in findings if finding.test == development_checks.TEST_NAME]
     missed = [check for check in checks if check.verdict in MISSED_VERDICTS]
     verdicts = [check.verdict for check in missed]
     miss_counts = ", ".join(f"{verdicts.count(verdict)} {verdict}" for verdict in MISSED_VERDICTS)
-    rows = [
-        (check.measure, _format_expected_range(check), _format_missed_change(check), check.note) for check in missed
-    ]
+    rows = []
+    for check in missed:
+        changes = (_format_expected_range(check), _format_missed_change(check))
+        rows.append((*_describe_check(check, evidence), *changes, label_validation_text(check.note)))
     n_experiments = len(development_checks.read_development_check_experiments())
     return [
         f"{n_experiments} experiments, each compared with the same runs without it. Each check is a "
-        f"range for the expected effect. The ranges are {MODEL_LABELLED}. They were written for an earlier version "
-        "of the model. The present version was designed with them in view, and their pass rate was consulted in "
-        "choosing `treaty_exit`, so they are not validation.",
+        f"range for the expected effect. The ranges are {MODEL_LABELLED}. The model was designed with them in view, "
+        "and their pass rate was consulted in choosing `treaty_exit`, so they are not validation.",
         f"{len(checks) - len(missed)} met; {miss_counts}.",
-        TextTable(("experiment and outcome", "expected", "found", "why"), rows),
-        *_format_checks_on_alignment(checks),
+        TextTable(("experiment", "outcome", "expected", "found", "why"), rows),
+        *_format_checks_on_alignment(checks, evidence),
     ]
 
 
-def _format_checks_on_alignment(checks: Sequence[ValidationTestStatistic]) -> Section:
+def _describe_check(check: ValidationTestStatistic, evidence: Evidence) -> tuple[str, str]:
+    """Return a check's experiment and outcome in words, from its stored name "EXPERIMENT: OUTCOME SCOPE"."""
+    experiment, _, selection = check.measure.rpartition(": ")
+    outcome, scope = selection.split()
+    label = build_outcome_catalogue(evidence.postures)[outcome].label
+    label = replace_roles_with_power_names(label, extract_evidence_for_analysis(evidence, ()))
+    place = evidence.countries.get(scope) or evidence.flashpoints.get(scope)
+    return label_validation_text(experiment), f"{label} ({place.name})" if place else label
+
+
+def _format_checks_on_alignment(checks: Sequence[ValidationTestStatistic], evidence: Evidence) -> Section:
     """Format the gains and losses from scoring the checks of `side` on alignment, and those that are then missed."""
     pairs = [(check, check.on_alignment) for check in checks if check.on_alignment]
     gained = sum(check.verdict != "met" and rescored.verdict == "met" for check, rescored in pairs)
@@ -245,12 +264,14 @@ def _format_checks_on_alignment(checks: Sequence[ValidationTestStatistic]) -> Se
     for check, rescored in pairs:
         if rescored.verdict != "met":
             changes = (format_signed(check.model, 3), _format_missed_change(rescored))
-            rows.append((rescored.measure, _format_expected_range(check), *changes, rescored.verdict))
+            rows.append(
+                (*_describe_check(rescored, evidence), _format_expected_range(check), *changes, rescored.verdict)
+            )
     return [
         f"{len(pairs)} of the checks are about `side`, which changes only with the posture. Scoring the same runs on "
         f"`alignment`, which includes drift within a posture, gains {gained} checks and loses {lost}. The ranges are "
         "the same. This is a different measure, not evidence of a better model. These checks are missed on alignment:",
-        TextTable(("experiment and outcome", "expected", "side", "alignment", "verdict"), rows),
+        TextTable(("experiment", "outcome", "expected", "side", "alignment", "verdict"), rows),
     ]
 
 
