@@ -25,6 +25,11 @@ def get_package_data_dir(name: str) -> Path:
     return _PACKAGE / "_data" / name
 
 
+def get_manual_page(name: str) -> Path:
+    """Return the path of a page of the manual, which is installed with the package."""
+    return _PACKAGE / "docs" / name
+
+
 def find_evidence_folder(explicit: Path | None = None) -> Path:
     """Return the evidence folder: the given one, else that of the checkout, else the installed copy.
 

@@ -17,6 +17,7 @@ from sim.agents.rule_context import RuleNotVectorisableError
 from sim.agents.rule_warnings import warn_once_per_rule
 from sim.common.parsing.scalars import to_builtin_types
 from sim.evidence.loader import Evidence, load_evidence
+from sim.evidence.paths import get_manual_page
 from sim.model.batch_model import BatchModel
 from sim.model.catalog import ParameterCatalog
 from sim.model.draws import sample_parameter_values
@@ -240,7 +241,7 @@ class ModelFactory:
             warn_once_per_rule(
                 rule,
                 f"{rule.__name__} is evaluated one run at a time, which is slower: {error}; "
-                "sim/docs/rules.md lists the operations that are fast",
+                f"{get_manual_page('rules.md')} lists the operations that are fast",
             )
 
     @cached_property
