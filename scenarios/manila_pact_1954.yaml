@@ -1,7 +1,7 @@
 # Claims: C089, C096
 # Data for Pakistan and Ceylon: GDP from a national income a head near the United Nations' estimates for 1949, judged, times people,
 # times 1.2; gdp_ppp from the Maddison Project 2023, times 1.206; people, spending and exports from the Correlates of War; regime from
-# V-Dem. All others are judged, in the knowledge of who signed, but before the first run; none was changed after it.
+# V-Dem. All others are judged, in the knowledge of who signed, but not fitted to the model's results.
 # Values marked as judged or estimated are model-labelled (written by language models) and not reviewed by a subject expert.
 title: Manila Pact 1954
 question: Which nations of Asia would have signed the Manila Pact of 1954?

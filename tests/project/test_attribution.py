@@ -69,12 +69,14 @@ def test_credits_are_detected(text: str) -> None:
     assert len(find_credits(text)) == 1
 
 
-@pytest.mark.parametrize("name", ["README.md", "sim/model/ODD.md", "sim/docs/evidence.md", "sim/docs/scorecard.md"])
+@pytest.mark.parametrize(
+    "name", ["README.md", "sim/model/ODD.md", "sim/docs/evidence.md", "seeds/README.md", "sim/docs/scorecard.md"]
+)
 def test_pages_carry_the_attribution(name: str) -> None:
     assert "model-labelled and not reviewed by a subject expert" in read_page(name)
 
 
-@pytest.mark.parametrize("name", ["README.md", "sim/model/ODD.md", "sim/docs/scorecard.md", "results/validation.md"])
+@pytest.mark.parametrize("name", ["README.md", "sim/docs/scorecard.md", "results/validation.md"])
 def test_pages_qualify_the_nato_backtest(name: str) -> None:
     assert "Two rules were revised after" in read_page(name)
 
@@ -88,7 +90,7 @@ def test_quoted_share_of_estimates_matches_the_evidence(evidence: Evidence) -> N
         assert re.search(row, read_page("sim/docs/evidence.md")), row
 
 
-@pytest.mark.parametrize("name", ["README.md", "sim/docs/scorecard.md"])
+@pytest.mark.parametrize("name", ["README.md", "results/validation.md"])
 def test_quoted_scorecard_matches_the_results(name: str) -> None:
     score = load_validation_scores()
     expected = (

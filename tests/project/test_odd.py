@@ -3,10 +3,13 @@
 from __future__ import annotations
 
 import odd
+from manual import read_page
 
+from sim.common.schema.labels import label_utility_term
 from sim.evidence.loader import Evidence
 from sim.model.phases import PHASES
 from sim.model.utility import TERM_NAMES
+from sim.studies.simulation.provenance import extract_evidence_for_analysis
 
 
 def test_odd_tables_match_the_evidence(evidence: Evidence) -> None:
@@ -14,6 +17,14 @@ def test_odd_tables_match_the_evidence(evidence: Evidence) -> None:
     assert odd.regenerate_tables(text, evidence) == text, "run `python tests/project/odd.py`"
 
 
-def test_odd_names_every_utility_term_and_phase() -> None:
+def test_odd_names_every_phase() -> None:
     text = odd.DOCUMENT.read_text(encoding="utf-8")
-    assert [name for name in (*TERM_NAMES, *(phase.__name__ for phase in PHASES)) if name not in text] == []
+    assert [phase.__name__ for phase in PHASES if phase.__name__ not in text] == []
+
+
+def test_utility_terms_are_named_as_in_the_output(evidence: Evidence) -> None:
+    metadata = extract_evidence_for_analysis(evidence, ())
+    for term in TERM_NAMES:
+        label = label_utility_term(term, metadata)
+        assert f"\n| {label} | `" in read_page("sim/model/ODD.md")
+        assert f"\n| {label} | `{term}` |".lower() in read_page("sim/docs/glossary.md").lower()
