@@ -7,8 +7,8 @@ from typing import TYPE_CHECKING, Any
 
 from sim.common.schema.parameter_names import to_display_path
 from sim.common.utils.formatting import humanize_unit
-from sim.common.utils.text_table import WrappedText
 from sim.evidence.provenance import PROVENANCE_LEGEND
+from sim.output.text.compact_layout import wrap_lines
 
 if TYPE_CHECKING:
     from rich.console import Console
@@ -182,8 +182,9 @@ def _print_dimmed_note(console: Console, text: str) -> None:
 
 def _print_paragraph(console: Console, text: str, indent: int = 0, style: str = "") -> None:
     """Print a wrapped paragraph, unless it is empty."""
-    if text:
-        console.print(WrappedText(text, style, indent))
+    for paragraph in text.split("\n"):
+        for line in wrap_lines(paragraph, " " * indent, width=console.width):
+            console.print(line, style=style)
 
 
 def _format_value(value: Any) -> str:

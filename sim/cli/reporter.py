@@ -6,8 +6,8 @@ from collections.abc import Iterable, Iterator, Sequence
 from contextlib import ExitStack, contextmanager
 from typing import TYPE_CHECKING, Self
 
-from sim.cli.terminal import TerminalProgressBar, print_study_page, print_warnings, stdout_console
-from sim.common.utils.text_table import WrappedText
+from sim.cli.terminal import TerminalProgressBar, print_page, print_study_page, print_warnings
+from sim.common.utils.page import Section
 from sim.pipeline.reporter import ProgressReporter
 
 if TYPE_CHECKING:
@@ -105,20 +105,8 @@ class IncrementalResultPrinter(ProgressReporter):
             self.broken_pipe = error
 
 
-def print_answer(answer: Answer) -> None:
-    """Print an answer with its heading. Used for questions that have no simulation results to show."""
-    console = stdout_console()
-    console.print(WrappedText(answer.heading, "bold"))
-    console.print()
-    print_answer_body(answer)
-
-
-def print_answer_body(answer: Answer) -> None:
+def print_answer(answer: Answer, *, with_heading: bool = True) -> None:
     """Print an answer's input notes, sentences and details."""
-    console = stdout_console()
-    for note in answer.input_notes:
-        console.print(WrappedText(f"Read: {note}."))
-    for sentence in answer.sentences:
-        console.print(WrappedText(sentence))
-    for block in answer.details:
-        console.print(WrappedText(f"\n{block}") if isinstance(block, str) else block.to_rich())
+    heading = Section(answer.heading if with_heading else "", [])
+    sentences = "\n".join([*(f"Read: {note}." for note in answer.input_notes), *answer.sentences])
+    print_page([heading, sentences, *answer.details])

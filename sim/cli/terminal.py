@@ -21,6 +21,8 @@ from sim.errors import EXIT_BAD_INPUT, EXIT_INTERRUPTED, EXIT_OK, InputError, Pa
 if TYPE_CHECKING:
     from rich.console import Console, RenderableType
 
+    from sim.common.utils.page import Block, Section
+
 
 MAX_CONSOLE_WIDTH = 100
 _ASCII_FALLBACK = "pactsim-ascii"
@@ -146,6 +148,13 @@ def print_unwrapped_lines(lines: Iterable[str]) -> None:
     console = stdout_console()
     for line in lines:
         console.print(line, soft_wrap=True)
+
+
+def print_page(parts: Iterable[Section | Block]) -> None:
+    """Print sections, paragraphs and tables to stdout, at the width of the console."""
+    from sim.output.text.terminal_page import TerminalText
+
+    stdout_console().print(TerminalText(parts))
 
 
 def print_study_page(page: RenderableType) -> None:

@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from sim.common.schema.manifest import Manifest
-from sim.common.utils.text_table import TextTable, format_markdown_list, format_markdown_page
+from sim.common.utils.page import Block, format_markdown_list, format_markdown_page
 
 if TYPE_CHECKING:
     from sim.common.storage.studies import StoredStudy
@@ -118,7 +118,7 @@ class Answer:
     basis: AnswerBasis
     tables: Mapping[str, TableData]
     sentences: Sequence[str] = ()
-    details: Sequence[TextTable | str] = ()
+    details: Sequence[Block] = ()
     data: Mapping[str, Any] = field(default_factory=dict)
     interrupted: str = ""
     pages: Mapping[str, str] = field(default_factory=dict)

@@ -10,8 +10,9 @@ from typing import TYPE_CHECKING, Annotated, Any
 import typer
 
 from sim.cli.evidence_record import EvidenceRecord, print_evidence_record
-from sim.cli.terminal import print_json, print_warnings, stdout_console
+from sim.cli.terminal import print_json, print_page, print_warnings, stdout_console
 from sim.common.schema.parameter_names import to_display_parameter_name
+from sim.common.utils.page import Block
 from sim.common.utils.text_table import TextTable
 from sim.errors import EXIT_OK, InputError
 from sim.evidence.provenance import PROVENANCE_LEGEND, count_provenances, format_provenance_counts
@@ -43,7 +44,6 @@ _MAX_LISTED_NAMES = 14
 
 _COUNTRIES_HINT = "Countries by their key parameters, and a table to edit: pactsim countries"
 
-Blocks = list[TextTable | str]
 """Tables and paragraphs for the terminal."""
 
 
@@ -127,14 +127,12 @@ def _check_option_conflicts(name: str | None, check: bool, copy: Path | None, ed
         raise InputError.at("--check", f"checks all of the evidence; omit '{name}'")
 
 
-def _print_json_or_text(data: Mapping[str, Any], blocks: Blocks, *, as_json: bool) -> None:
+def _print_json_or_text(data: Mapping[str, Any], blocks: list[Block], *, as_json: bool) -> None:
     """Print either the data as JSON or the blocks as text."""
     if as_json:
         print_json(data)
-        return
-    console = stdout_console()
-    for block in blocks:
-        console.print(block if isinstance(block, str) else block.to_rich())
+    else:
+        print_page(blocks)
 
 
 def _copy_evidence_folder(seeds: Path | None, target: Path) -> tuple[dict[str, Any], str]:
@@ -200,7 +198,7 @@ def _validate_evidence_editions(seeds: Path | None) -> tuple[dict[str, Any], str
     return data, f"{display_path(root)} is valid: {contents}"
 
 
-def _build_evidence_overview(evidence: Evidence) -> tuple[dict[str, Any], Blocks]:
+def _build_evidence_overview(evidence: Evidence) -> tuple[dict[str, Any], list[Block]]:
     """Summarise the size and provenance of the evidence and list its names, as JSON data and as text."""
     from sim.common.parsing.files import display_path
     from sim.evidence.citations import iter_parameters, list_country_and_power_evidence
@@ -229,7 +227,7 @@ def _build_evidence_overview(evidence: Evidence) -> tuple[dict[str, Any], Blocks
     }
 
     as_of = f" as of {evidence.year}" if evidence.edition else ""
-    blocks: Blocks = [f"Evidence in {display_path(evidence.root)}{as_of}, fingerprint {evidence.fingerprint[:8]}"]
+    blocks: list[Block] = [f"Evidence in {display_path(evidence.root)}{as_of}, fingerprint {evidence.fingerprint[:8]}"]
     if evidence.edition:
         blocks.append(f"{evidence.edition.title}. {evidence.edition.note}")
         blocks.extend(f"  without {code}: {reason}" for code, reason in evidence.edition.absent.items())
@@ -264,7 +262,7 @@ def _build_category_summary_table(names_by_category: Mapping[str, Sequence[str]]
     return TextTable(("", "kind", "names"), rows)
 
 
-def _build_category_tables(category: str, entries: Sequence[EvidenceRecord]) -> Blocks:
+def _build_category_tables(category: str, entries: Sequence[EvidenceRecord]) -> list[Block]:
     """Build the tables that list a category. Institutions that a policy can change get a table of their own."""
     title_rows = [(entry["id"], entry["title"]) for entry in entries if not entry.get("body")]
     title = f"{len(entries)} {category}"

@@ -9,8 +9,9 @@ from typing import TYPE_CHECKING, Annotated, Any
 
 import typer
 
-from sim.cli.terminal import stdout_console
-from sim.common.utils.text_table import RowStyle, TextTable, WrappedText
+from sim.cli.terminal import print_page, stdout_console
+from sim.common.utils.page import Section
+from sim.common.utils.text_table import RowStyle, TextTable
 from sim.errors import EXIT_OK, InputError, suggest_similar_name
 from sim.pipeline.options import LeversOption, SeedsOption
 
@@ -76,9 +77,8 @@ def show_policy_types(
         return replace_roles_with_power_names(text, metadata)
 
     if type is None:
-        console = stdout_console()
-        console.print(_build_policy_types_table(policy_types, name_powers).to_rich())
-        console.print("Show a type's fields, units, example and claims: pactsim levers formal_pact")
+        hint = "Show a type's fields, units, example and claims: pactsim levers formal_pact"
+        print_page([_build_policy_types_table(policy_types, name_powers), hint])
     else:
         _print_policy_type(type, policy_types[type], evidence, name_powers)
     return EXIT_OK
@@ -89,17 +89,16 @@ def _print_policy_type(
 ) -> None:
     """Print a policy type's description, fields, example and related claims."""
     console = stdout_console()
-    console.print(name, style="bold")
-    for paragraph in _split_docstring_paragraphs(policy_type):
-        console.print(WrappedText(name_powers(paragraph)))
-    console.print(_build_policy_fields_table(policy_type, name_powers).to_rich())
-    console.print("Example, an entry under `policies:`", style="bold")
+    paragraphs = [name_powers(paragraph) for paragraph in _split_docstring_paragraphs(policy_type)]
+    fields = _build_policy_fields_table(policy_type, name_powers)
+    print_page([Section(name, [*paragraphs, fields]), Section("Example, an entry under `policies:`", [])])
     console.print(f"  - {policy_type.example}\n", soft_wrap=True)
 
     claim_ids = [claim_id for claim_id in policy_type.claims if claim_id in evidence.claims]
     if claim_ids:
-        console.print(_build_claim_table(claim_ids, evidence, console.width).to_rich())
-        console.print(f"In full: pactsim evidence {claim_ids[0]}")
+        print_page(
+            [_build_claim_table(claim_ids, evidence, console.width), f"In full: pactsim evidence {claim_ids[0]}"]
+        )
 
 
 def _split_docstring_paragraphs(policy_type: type[Policy]) -> list[str]:

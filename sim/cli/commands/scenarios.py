@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Annotated
 
 import typer
 
-from sim.cli.terminal import print_json, stdout_console
+from sim.cli.terminal import print_json, print_page, stdout_console
 from sim.common.utils.text_table import RowStyle, TextTable
 from sim.errors import EXIT_OK, InputError, suggest_similar_name
 from sim.pipeline.options import JsonOption
@@ -123,4 +123,5 @@ def _print_descriptions(console: Console, heading: str, entries: Sequence[Scenar
                 rows.append((entry.name, entry.summary or entry.title))
                 row_styles.append("")
         table = TextTable((heading, "Question"), rows, f"{display_path(folder)}/", row_styles=row_styles)
-        console.print(table.to_rich())
+        print_page([table])
+        console.print()

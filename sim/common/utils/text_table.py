@@ -1,32 +1,22 @@
-"""Tables of formatted text that can be rendered for the terminal, as Markdown or as HTML."""
+"""Tables of formatted text, as Markdown or HTML. `sim.output.text.compact_layout` lays them out for the terminal."""
 
 from __future__ import annotations
 
 import re
-import textwrap
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property
-from typing import TYPE_CHECKING, Literal
+from typing import Literal
 
 from markupsafe import escape
 
-from sim.common.utils.formatting import MISSING_VALUE, NO_DIFFERENCE, wrap_paragraph
-
-if TYPE_CHECKING:
-    from rich.console import Console, ConsoleOptions, RenderableType
-    from rich.text import Text
+from sim.common.utils.formatting import MISSING_VALUE, NO_DIFFERENCE
 
 _NUMBER = re.compile(r"^[<>+\N{MINUS SIGN}-]?\d[\d.,]*(e-?\d+)?(\N{NO-BREAK SPACE}?(%|pt))?( |$)")
 _BLANK_CELLS = ("", MISSING_VALUE, NO_DIFFERENCE)
 
-_MIN_HEADER_WIDTH = 11
-"""Width at which the header of a narrow numeric column is wrapped."""
-
 RowStyle = Literal["", "group", "strong", "faint", "better", "worse"]
 """Emphasis of a table row. A `group` row is a heading for the rows below it."""
-
-_TERMINAL_ROW_STYLES = {"group": "bold cyan", "strong": "bold", "faint": "dim", "better": "green", "worse": "red"}
 
 HTML_ROW_STYLES: Mapping[RowStyle, str] = {
     "": "",
@@ -37,29 +27,6 @@ HTML_ROW_STYLES: Mapping[RowStyle, str] = {
     "worse": "color: #b84e00",
 }
 """Inline CSS for each row style."""
-
-
-@dataclass(frozen=True)
-class WrappedText:
-    """Rich renderable that wraps paragraphs without separating a number from its sign or unit.
-
-    Attributes:
-        text: Paragraphs, separated by newlines.
-        style: Rich style.
-        indent: Number of spaces before each line.
-    """
-
-    text: str
-    style: str = ""
-    indent: int = 0
-
-    def __rich_console__(self, console: Console, options: ConsoleOptions) -> Iterator[Text]:
-        """Yield the text, wrapped to the width of the console."""
-        from rich.text import Text
-
-        width = options.max_width - self.indent
-        lines = "\n".join(wrap_paragraph(paragraph, width) for paragraph in self.text.split("\n"))
-        yield Text(textwrap.indent(lines, " " * self.indent), self.style)
 
 
 @dataclass(frozen=True)
@@ -97,36 +64,6 @@ class TextTable:
 
         return replace(self, headers=select(self.headers), rows=[select(row) for row in self.rows])
 
-    def to_rich(self) -> RenderableType:
-        """Render the table for the terminal. Text columns wrap and numeric columns do not."""
-        from rich import box
-        from rich.console import Group
-        from rich.table import Table
-        from rich.text import Text
-
-        table = Table(
-            title=self.title or None,
-            title_justify="left",
-            title_style="bold",
-            box=box.SIMPLE_HEAD,
-            pad_edge=False,
-            padding=(0, 1, 0, 0),
-        )
-        for index, header in enumerate(self.headers):
-            if self.numeric_columns[index]:
-                widest_cell = max((len(row[index]) for row in self.rows), default=0)
-                header_lines = textwrap.wrap(header, max(_MIN_HEADER_WIDTH, widest_cell), break_long_words=False)
-                table.add_column(Text("\n".join(header_lines)), justify="right", no_wrap=True, overflow="fold")
-            else:
-                table.add_column(Text(header), justify="left", no_wrap=False, overflow="fold")
-
-        commands = self.commands or [""] * len(self.rows)
-        for row, style, command in zip(self.rows, self._all_row_styles, commands, strict=True):
-            one_option_per_line = re.sub("(^| )(?=--)", "\n  ", command)
-            first_cell = Text.assemble(row[0], (one_option_per_line, "dim"))
-            table.add_row(first_cell, *map(Text, row[1:]), style=_TERMINAL_ROW_STYLES.get(style))
-        return Group(table, WrappedText(self.note, "dim")) if self.note else table
-
     def to_markdown_lines(self) -> list[str]:
         """Render the table as lines of Markdown, ending with a blank line."""
         if self.commands:
@@ -134,7 +71,7 @@ class TextTable:
         lines = [f"**{self.title}**", ""] if self.title else []
         lines.append(_markdown_row(self.headers))
         lines.append(_markdown_row(["---:" if numeric else "---" for numeric in self.numeric_columns]))
-        for row, style in zip(self.rows, self._all_row_styles, strict=True):
+        for row, style in zip(self.rows, self.all_row_styles, strict=True):
             cells = [cell.replace("|", "\\|") for cell in row]
             if style == "group":
                 cells[0] = f"**{cells[0]}**"
@@ -150,7 +87,7 @@ class TextTable:
             return self._with_command_column().to_html()
         caption = f"<caption>{escape(self.title)}</caption>" if self.title else ""
         header = self._html_row(self.headers, "col")
-        styled_rows = zip(self.rows, self._all_row_styles, strict=True)
+        styled_rows = zip(self.rows, self.all_row_styles, strict=True)
         body = "".join(self._html_row(row, "row", style) for row, style in styled_rows)
         note = f"<p>{escape(self.note)}</p>" if self.note else ""
         return f"<table>{caption}<thead>{header}</thead><tbody>{body}</tbody></table>{note}"
@@ -176,26 +113,9 @@ class TextTable:
         return replace(self, headers=[*self.headers, "To try it"], rows=rows, commands=())
 
     @property
-    def _all_row_styles(self) -> Sequence[RowStyle]:
+    def all_row_styles(self) -> Sequence[RowStyle]:
+        """The emphasis of each row, also if all rows are plain."""
         return self.row_styles or [""] * len(self.rows)
-
-
-def format_markdown_page(parts: Iterable[TextTable | str]) -> str:
-    """Join paragraphs and tables into a Markdown page, skipping empty paragraphs."""
-    lines: list[str] = []
-    for part in parts:
-        if not part:
-            continue
-        if isinstance(part, str):
-            lines += [part, ""]
-        else:
-            lines += part.to_markdown_lines()
-    return "\n".join(lines).rstrip("\n") + "\n"
-
-
-def format_markdown_list(lines: Iterable[str]) -> str:
-    """Format lines as a Markdown bullet list."""
-    return "\n".join(f"- {line}" for line in lines)
 
 
 def _markdown_row(cells: Sequence[str]) -> str:

@@ -10,8 +10,9 @@ from typing import TYPE_CHECKING, Annotated, Any
 
 import typer
 
-from sim.cli.terminal import print_json, stdout_console
-from sim.common.utils.text_table import RowStyle, TextTable, WrappedText
+from sim.cli.terminal import print_json, print_page, stdout_console
+from sim.common.utils.page import Block
+from sim.common.utils.text_table import RowStyle, TextTable
 from sim.errors import EXIT_OK, InputError
 from sim.evidence.provenance import MODEL_LABELLED
 from sim.pipeline.completion import complete_country_codes
@@ -39,7 +40,6 @@ ATTRIBUTION = (
     "from published sources."
 )
 
-Blocks = list[TextTable | str]
 """Tables and paragraphs for the terminal."""
 
 
@@ -102,7 +102,7 @@ def show_posture_history(
     return EXIT_OK
 
 
-def _print_history_output(blocks: Blocks, files: Sequence[Path], evidence: Evidence) -> None:
+def _print_history_output(blocks: list[Block], files: Sequence[Path], evidence: Evidence) -> None:
     """Print tables and paragraphs, with the powers' names in place of their roles, and then the saved files."""
     from sim.common.parsing.files import display_path
     from sim.common.schema.labels import replace_roles_with_power_names
@@ -111,20 +111,19 @@ def _print_history_output(blocks: Blocks, files: Sequence[Path], evidence: Evide
     console = stdout_console()
     metadata = extract_evidence_for_analysis(evidence, ())
 
-    def name_powers(cells: Sequence[str]) -> list[str]:
-        return [replace_roles_with_power_names(cell, metadata) for cell in cells]
-
-    for block in blocks:
+    def name_powers(block: Block) -> Block:
         if isinstance(block, str):
-            console.print(WrappedText(replace_roles_with_power_names(block, metadata)))
-        else:
-            console.print(replace(block, rows=[name_powers(row) for row in block.rows]).to_rich())
+            return replace_roles_with_power_names(block, metadata)
+        rows = [[replace_roles_with_power_names(cell, metadata) for cell in row] for row in block.rows]
+        return replace(block, rows=rows)
+
+    print_page(map(name_powers, blocks))
     for path in files:
         console.print(display_path(path), soft_wrap=True)
 
 
 # --- All years --------------------------------------------------------------------------------------------------------
-def _describe_posture_periods(record: AlignmentHistory, code: str | None) -> tuple[dict[str, Any], Blocks]:
+def _describe_posture_periods(record: AlignmentHistory, code: str | None) -> tuple[dict[str, Any], list[Block]]:
     """Describe the periods of constant posture of one country or of all, as JSON data and as text."""
     from sim.extras.history.coding import compute_historical_posture_change_rate, split_history_by_posture_rule
 
@@ -133,7 +132,7 @@ def _describe_posture_periods(record: AlignmentHistory, code: str | None) -> tup
         periods.extend(split_history_by_posture_rule(record, country))
     rates = {since: compute_historical_posture_change_rate(record, since) for since in (record.begin, END_OF_COLD_WAR)}
 
-    blocks: Blocks
+    blocks: list[Block]
     if code:
         chronicle = record.chronicles[code]
         heading = f"{code}, {record.evidence.countries[code].name}"
@@ -202,7 +201,9 @@ def _build_all_periods_table(periods: Sequence[PosturePeriod], evidence: Evidenc
 
 
 # --- One year ---------------------------------------------------------------------------------------------------------
-def _describe_postures_in_year(record: AlignmentHistory, code: str | None, year: int) -> tuple[dict[str, Any], Blocks]:
+def _describe_postures_in_year(
+    record: AlignmentHistory, code: str | None, year: int
+) -> tuple[dict[str, Any], list[Block]]:
     """Describe all countries' postures in a year, or the coding of one country, as JSON data and as text."""
     from sim.extras.history.coding import classify_historical_posture, find_hub_treaty_allies
 
@@ -216,7 +217,7 @@ def _describe_postures_in_year(record: AlignmentHistory, code: str | None, year:
     if code:
         return data, _explain_posture_coding(codings[0], evidence)
 
-    blocks: Blocks = [
+    blocks: list[Block] = [
         _build_year_postures_table(codings, evidence),
         f"Bound to the hub by a defence treaty: {', '.join(partners) or 'none'}.",
         f"Each power's column is the depth of security cooperation, 0 to 1. {DOUBTFUL_NOTE}",
@@ -247,7 +248,7 @@ def _build_year_postures_table(codings: Sequence[ObservedPosture], evidence: Evi
     return TextTable(headers, rows)
 
 
-def _explain_posture_coding(coding: ObservedPosture, evidence: Evidence) -> Blocks:
+def _explain_posture_coding(coding: ObservedPosture, evidence: Evidence) -> list[Block]:
     """Describe the rule, the measures and the facts behind the posture of one country in one year."""
     from sim.evidence.history_records import HISTORY_MEASURES
 
@@ -264,7 +265,7 @@ def _explain_posture_coding(coding: ObservedPosture, evidence: Evidence) -> Bloc
         rows.append((HISTORY_MEASURES[name].meaning, shown_value, value_range, " and ".join(requirements)))
 
     doubt = "" if coding.is_robust else "  (doubtful)"
-    blocks: Blocks = [
+    blocks: list[Block] = [
         f"{evidence.countries[coding.country].name} {coding.year}: {_label_postures(evidence)[coding.posture]}{doubt}",
         f"{_format_rule_name(coding.rule.id)}: {coding.rule.meaning}.",
         str(coding.rule.address),

@@ -2,25 +2,24 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable
 from typing import Any
 
 from markdown_it import MarkdownIt
 from markupsafe import Markup, escape
 
+from sim.common.utils.page import Block
 from sim.common.utils.text_table import TextTable
 
 AnchorLookup = Callable[[str], str | None]
 """Returns the HTML id of the parameter with a given name, or None if the page does not list it."""
 
 
-def render_markdown_as_html(
-    parts: Iterable[Sequence[str] | TextTable], find_anchor: AnchorLookup, level: int = 3
-) -> Markup:
-    """Render tables and blocks of Markdown lines as HTML.
+def render_markdown_as_html(parts: Iterable[Block], find_anchor: AnchorLookup, level: int = 3) -> Markup:
+    """Render the tables and the Markdown paragraphs of a section as HTML.
 
     Args:
-        parts: The tables and blocks, in order.
+        parts: The tables and paragraphs, in order.
         find_anchor: Links inline code that names a parameter to that parameter's evidence.
         level: The level of each block's top heading. Lower headings follow without gaps.
     """
@@ -36,7 +35,7 @@ def render_markdown_as_html(
         if isinstance(part, TextTable):
             rendered.append(render_html_table(part))
             continue
-        tokens = parser.parse("\n".join(part))
+        tokens = parser.parse(part)
         headings = [token for token in tokens if token.type in ("heading_open", "heading_close")]
         tags = sorted({token.tag for token in headings})
         for token in headings:

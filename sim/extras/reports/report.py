@@ -17,6 +17,7 @@ from sim.common.schema.provenance import format_provenance_with_data_year, forma
 from sim.common.schema.registry import all_figure_names, default_figure_names, discover_question_specs, get_figure_spec
 from sim.common.utils.formatting import NEGLIGIBLE_UTILITY, UNEXPLAINED, format_fixed_decimals, join_words
 from sim.common.utils.local_paths import strip_local_paths_from_command
+from sim.common.utils.page import Block
 from sim.common.utils.quoting import format_shell_command
 from sim.common.utils.text_table import TextTable
 from sim.evidence.loader import Evidence
@@ -235,9 +236,11 @@ class _ChapterRenderer:
             if section.title == "In short":
                 # The answer is already in the opening, so show the rest of the brief instead.
                 for index, (heading, paragraphs) in enumerate(brief.parts.items() if brief else ()):
-                    yield ReportSection(f"{self.id_prefix}part-{index}", heading, [self._render_text([paragraphs])])
+                    yield ReportSection(
+                        f"{self.id_prefix}part-{index}", heading, [self._render_text(["\n".join(paragraphs)])]
+                    )
                 continue
-            text = self._render_text(section.parts)
+            text = self._render_text(section.blocks)
             if section.title == "What changes":
                 text = Markup('<div class="differences">{}</div>').format(text)
             content = [text, self.figures.render(self.results, section.figures)]
@@ -260,11 +263,11 @@ class _ChapterRenderer:
         if explanation is not None and (residuals := render_html_table(_build_residuals_table(explanation))):
             yield ReportSection(f"{prefix}unexplained", "Baseline residuals", [residuals], collapsed=True)
 
-        blocks: list[Sequence[str] | TextTable] = []
+        blocks: list[Block] = []
         for scenario in results.scenarios:
             description = results.manifest.scenarios[scenario].get("description", "")
-            blocks.append([f"**{results.scenario_title(scenario)}.** {description}", ""])
-        blocks += [build_scenario_settings_table(results, self.evidence), describe_study_design(results)]
+            blocks.append(f"**{results.scenario_title(scenario)}.** {description}")
+        blocks += [build_scenario_settings_table(results, self.evidence), *describe_study_design(results)]
         yield ReportSection(f"{prefix}question", "What was run", [self._render_text(blocks)], collapsed=True)
 
     def _build_country_section(self, code: str) -> ReportSection:
@@ -286,7 +289,7 @@ class _ChapterRenderer:
 
         explanation = self.chapter.explanation
         if explanation is not None:
-            blocks: list[Sequence[str] | TextTable] = []
+            blocks: list[Block] = []
             for choice in list_explained_choices(explanation):
                 _, choosing_country, _ = choice
                 if choosing_country == code:
@@ -321,13 +324,13 @@ class _ChapterRenderer:
                 for name in default_figure_names(kind, self.results.manifest.tables)
                 if get_figure_spec(name).page not in other_pages
             ]
-            text = self._render_text([strip_title_and_file_lists(pages[file_name])])
+            text = self._render_text(["\n".join(strip_title_and_file_lists(pages[file_name]))])
             title = declared_titles.get(file_name, default_title)
             yield ReportSection(
                 f"{self.id_prefix}page-{number}", title, [text, self.figures.render(self.results, names)]
             )
 
-    def _render_text(self, blocks: Iterable[Sequence[str] | TextTable]) -> Markup:
+    def _render_text(self, blocks: Iterable[Block]) -> Markup:
         """Render Markdown and tables, linking parameter names to the evidence."""
         return render_markdown_as_html(blocks, self.evidence.find_anchor)
 

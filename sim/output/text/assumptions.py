@@ -21,6 +21,7 @@ from sim.common.utils.formatting import (
     join_words,
 )
 from sim.common.utils.messages import capitalize_first
+from sim.common.utils.page import Block
 from sim.common.utils.text_table import TextTable
 from sim.output.text.headlines import find_leading_effect
 from sim.output.text.pacts import get_pact_formation_outcome
@@ -249,7 +250,7 @@ def condense_key_assumptions(results: StudyResults, scenario: str) -> list[str]:
     return [text]
 
 
-def tabulate_key_assumptions(results: StudyResults, scenario: str) -> list[Sequence[str] | TextTable]:
+def tabulate_key_assumptions(results: StudyResults, scenario: str) -> list[Block]:
     """Return the finding on a scenario's key assumptions and their table, for the summary and the report."""
     assumptions = find_key_assumptions(results, scenario)
     if assumptions is None:
@@ -276,4 +277,4 @@ def tabulate_key_assumptions(results: StudyResults, scenario: str) -> list[Seque
     finding = assumptions.finding
     if len(results.scenarios) > 2:
         finding = f"**{results.scenario_title(scenario)}.** {finding}"
-    return [[finding, ""], TextTable(headers, rows, "", note)]
+    return [finding, TextTable(headers, rows, "", note)]

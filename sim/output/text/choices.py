@@ -21,6 +21,7 @@ from sim.common.utils.formatting import (
     humanize_unit,
     join_words,
 )
+from sim.common.utils.page import Block, Section, drop_empty_sections
 from sim.common.utils.quoting import requote_for_this_shell
 from sim.common.utils.text_table import RowStyle, TextTable
 from sim.output.text.drift import (
@@ -398,28 +399,24 @@ def tabulate_modal_postures(results: StudyResults, scenario: str) -> TextTable:
 # --- Complete explanations -------------------------------------------------------------------------------------------
 
 
-def build_choice_explanation(results: StudyResults, choice: ChoiceKey) -> list[Sequence[str] | TextTable]:
+def build_choice_explanation(results: StudyResults, choice: ChoiceKey) -> list[Block]:
     """Return the paragraphs and tables that explain one choice."""
-    lines = []
-    for sentence in (*describe_posture_choice(results, choice), *_describe_domestic_parts(results, choice)):
-        lines += [sentence, ""]
     interventions = build_counterfactual_choices_table(results, choice)
     return [
-        lines,
+        *describe_posture_choice(results, choice),
+        *_describe_domestic_parts(results, choice),
         tabulate_posture_utilities(results, choice),
-        interventions if interventions.rows else [interventions.note, ""],
+        interventions if interventions.rows else interventions.note,
         *build_country_drift_explanation(results, choice),
     ]
 
 
-def compare_choice_across_scenarios(
-    results: StudyResults, choice: ChoiceKey, other: ChoiceKey
-) -> list[Sequence[str] | TextTable]:
+def compare_choice_across_scenarios(results: StudyResults, choice: ChoiceKey, other: ChoiceKey) -> list[Block]:
     """Return the paragraphs and the table that show how a choice differs in another scenario."""
     differences = compute_utility_gaps_between_scenarios(results, choice, other)
     sentences = describe_posture_choice(results, other)
     if not differences:
-        return [[*sentences, "No posture is available in both scenarios."]]
+        return [*sentences, "No posture is available in both scenarios."]
 
     body = []
     unchanged = []
@@ -435,7 +432,7 @@ def compare_choice_across_scenarios(
     other_probabilities = compute_mean_posture_probabilities(results, other)
     shifts = [100 * (probabilities.get(name, 0.0) - other_probabilities.get(name, 0.0)) for name in differences]
     if not body and not any(map(round, shifts)):
-        return [[*sentences, "Utilities and choice probabilities are the same in both scenarios."]]
+        return [*sentences, "Utilities and choice probabilities are the same in both scenarios."]
     body.append((_PROBABILITY_LABEL, *(f"{format_signed(points, 0)} points" for points in shifts)))
 
     subtraction = f"{results.scenario_title(choice[0])} {MINUS} {results.scenario_title(other[0])}"
@@ -443,11 +440,11 @@ def compare_choice_across_scenarios(
     if unchanged:
         note += f" No difference: {join_words(unchanged)}."
     labels = [results.posture_label(name) for name in differences]
-    return [sentences, build_term_by_posture_table("Difference in utility, by term", body, labels, note)]
+    return [*sentences, build_term_by_posture_table("Difference in utility, by term", body, labels, note)]
 
 
-def build_explanation_sections(results: StudyResults) -> list[tuple[str, Sequence[Sequence[str] | TextTable]]]:
-    """Return an explanation for the terminal, as pairs of a heading and its paragraphs and tables."""
+def build_explanation_sections(results: StudyResults) -> list[Section]:
+    """Return an explanation in full, for the terminal."""
     first, *others = list_explained_choices(results)
     scenario, country, year = first
     if any(other[1] != country for other in others):
@@ -455,7 +452,7 @@ def build_explanation_sections(results: StudyResults) -> list[tuple[str, Sequenc
         for name in results.scenarios:
             tables.append(tabulate_modal_postures(results, name))
             tables += build_alignment_drift_table(results, [choice for choice in (first, *others) if choice[0] == name])
-        return [("", tables)]
+        return [Section("", tables)]
 
     runs = format_count(select_rows_of_explained_choice(results, "choices", first)["replicate"].nunique(), "run")
     title = f"{results.manifest.country(country)} {format_year(year)}, {results.scenario_title(scenario)}, {runs}"
@@ -465,9 +462,9 @@ def build_explanation_sections(results: StudyResults) -> list[tuple[str, Sequenc
             *compare_choice_across_scenarios(results, first, other),
             *build_drift_comparison(results, first, other),
         ]
-        comparisons.append((f"Under {results.scenario_title(other[0])}", blocks))
-    year_note = [_describe_explained_year(results, first), ""]
-    return [(title, [year_note, *build_choice_explanation(results, first)]), *comparisons]
+        comparisons.append(Section(f"Under {results.scenario_title(other[0])}", blocks))
+    year_note = _describe_explained_year(results, first)
+    return drop_empty_sections([Section(title, [year_note, *build_choice_explanation(results, first)]), *comparisons])
 
 
 def _describe_explained_year(results: StudyResults, choice: ChoiceKey) -> str:

@@ -1,4 +1,4 @@
-"""Lay out paragraphs and tables as plain lines of at most 80 columns, so that they can be counted."""
+"""Lay out paragraphs and tables for the terminal as lines, by default of at most 80 columns, that can be counted."""
 
 from __future__ import annotations
 
@@ -7,6 +7,7 @@ import textwrap
 from collections.abc import Sequence
 from dataclasses import replace
 from itertools import zip_longest
+from typing import NamedTuple
 
 from rich.cells import cell_len, set_cell_size
 
@@ -21,6 +22,17 @@ ARROW = " \N{RIGHTWARDS ARROW} "
 _NO_BREAK_SPACE = "\N{NO-BREAK SPACE}"
 _NARROW_HEADER_WIDTH = 10
 _STARTS_LIKE_NUMBER = re.compile(rf" *([<>+{MINUS}]?\d|{MISSING_VALUE})")
+_ROW_STYLES = {"group": "bold cyan", "strong": "bold", "faint": "dim", "better": "green", "worse": "red"}
+
+_COMFORTABLE_TEXT_WIDTH = 18
+"""A column of text is narrower than this only if the table does not fit otherwise."""
+
+
+class StyledLine(NamedTuple):
+    """A line of text with its Rich style."""
+
+    text: str
+    style: str = ""
 
 
 def format_change(before: str, after: str) -> str:
@@ -33,15 +45,15 @@ def keep_together(text: str) -> str:
     return text.replace(" ", _NO_BREAK_SPACE)
 
 
-def wrap_lines(text: str, prefix: str = "", indent: int | None = None) -> list[str]:
+def wrap_lines(text: str, prefix: str = "", indent: int | None = None, *, width: int = SCREEN_WIDTH) -> list[str]:
     """Wrap a paragraph that follows a prefix. Further lines are indented, by default to the width of the prefix."""
     text = protect_number_spaces(_replace_control_characters(text))
     margin = " " * (cell_len(prefix) if indent is None else indent)
     lines: list[str] = []
     # `textwrap` counts characters, but East Asian characters take two columns each.
-    for width in range(SCREEN_WIDTH, len(margin), -1):
-        lines = textwrap.wrap(text, width, initial_indent=prefix, subsequent_indent=margin, break_on_hyphens=False)
-        if all(cell_len(line) <= SCREEN_WIDTH for line in lines):
+    for length in range(width, len(margin), -1):
+        lines = textwrap.wrap(text, length, initial_indent=prefix, subsequent_indent=margin, break_on_hyphens=False)
+        if all(cell_len(line) <= width for line in lines):
             break
     return [line.replace(_NO_BREAK_SPACE, " ") for line in lines]
 
@@ -61,33 +73,71 @@ def pad_to_width(text: str, width: int, *, align_right: bool = False) -> str:
     return padding + text if align_right else text + padding
 
 
-def format_compact_table(table: TextTable, optional_columns: Sequence[str] = ()) -> list[str]:
-    """Format a table with its title and note, and without rules.
+def lay_out_table(table: TextTable, width: int = SCREEN_WIDTH, *, wrap: bool = True) -> list[StyledLine]:
+    """Lay out a table with its title and note, and without rules.
 
     Args:
-        table: The table. A newline in a header starts a new line. All columns after the first are right-aligned if
-            they hold numbers.
+        table: The table. A newline in the title or a header starts a new line. All columns after the first are
+            right-aligned if they hold numbers.
+        width: Maximum width of a line.
+        wrap: Whether to wrap the cells of a table that is too wide. Otherwise they are cut, and each row is one line.
+    """
+    columns = _list_columns(table)
+    is_numeric = [
+        all(_STARTS_LIKE_NUMBER.match(cell) for cell in column if cell or not wrap)
+        or (wrap and table.numeric_columns[index])
+        for index, column in enumerate(columns)
+    ]
+    headers = table.headers
+    if wrap:
+        widths, gap = _fit_columns(table, width, _list_wrapping_steps(table, is_numeric))
+    else:
+        if not _fits(_measure_columns(table), 1, width):
+            headers = [_narrow_header(header) for header in headers]
+        widths, gap = _fit_columns(replace(table, headers=headers), width, [(1, [1] * len(headers))])
+
+    def split(cells: Sequence[str]) -> list[list[str]]:
+        return [
+            _wrap_cell(cell, size, indent=0 if index else 2) if wrap else [cell]
+            for index, (cell, size) in enumerate(zip(cells, widths, strict=True))
+        ]
+
+    def join(cells: Sequence[str]) -> str:
+        padded = [
+            pad_to_width(cell, size, align_right=index > 0 and is_numeric[index])
+            for index, (cell, size) in enumerate(zip(cells, widths, strict=True))
+        ]
+        return shorten_to_width((" " * gap).join(padded).rstrip(), width)
+
+    lines = [StyledLine(line, "bold") for text in table.title.split("\n") for line in wrap_lines(text, width=width)]
+    header_columns = split(headers) if wrap else [header.split("\n") for header in headers]
+    header_rows = list(zip_longest(*(column[::-1] for column in header_columns), fillvalue=""))[::-1]
+    lines += [StyledLine(join(row), "bold") for row in header_rows]
+
+    commands = table.commands or [""] * len(table.rows)
+    for index, (row, style, command) in enumerate(zip(table.rows, table.all_row_styles, commands, strict=True)):
+        if _is_heading_row(row, style):
+            texts = wrap_lines(row[0], width=width)
+        else:
+            texts = [join(cells) for cells in zip_longest(*split([column[index] for column in columns]), fillvalue="")]
+        lines += [StyledLine(text, _ROW_STYLES.get(style, "")) for text in texts]
+        options = " ".join(map(keep_together, re.split(" (?=--)", command)))
+        lines += [StyledLine(line, "dim") for line in wrap_lines(options, "  ", width=width)]
+    return lines + [StyledLine(line, "dim") for line in wrap_lines(table.note, width=width)]
+
+
+def format_compact_table(table: TextTable, optional_columns: Sequence[str] = (), *, wrap: bool = False) -> list[str]:
+    """Return the plain lines of `lay_out_table`, for a text that must fit on one screen.
+
+    Args:
+        table: The table.
         optional_columns: Headers of the columns to drop, in this order, while the table is too wide.
+        wrap: Whether a row may take several lines.
     """
     for header in optional_columns:
-        if not _fits_screen(_measure_columns(table), gap=2):
+        if not _fits(_measure_columns(table), 2, SCREEN_WIDTH):
             table = table.drop_columns(header)
-    if not _fits_screen(_measure_columns(table), gap=1):
-        table = replace(table, headers=[_narrow_header(header) for header in table.headers])
-    widths, gap = _fit_columns(_measure_columns(table))
-
-    header_columns = [header.split("\n")[::-1] for header in table.headers]
-    header_rows = list(zip_longest(*header_columns, fillvalue=""))[::-1]
-    body_columns = [_align_arrows(column) for column in zip(*table.rows, strict=True)]
-    is_numeric = [all(map(_STARTS_LIKE_NUMBER.match, column)) for column in body_columns]
-    lines = wrap_lines(table.title)
-    for row in (*header_rows, *zip(*body_columns, strict=True)):
-        cells = [
-            pad_to_width(cell, width, align_right=index > 0 and is_numeric[index])
-            for index, (cell, width) in enumerate(zip(row, widths, strict=True))
-        ]
-        lines.append(shorten_to_width((" " * gap).join(cells).rstrip()))
-    return lines + wrap_lines(table.note)
+    return [line.text for line in lay_out_table(table, wrap=wrap)]
 
 
 def split_header(header: str) -> str:
@@ -109,27 +159,81 @@ def _narrow_header(header: str) -> str:
     return "\n".join(lines)
 
 
-def _fits_screen(widths: Sequence[int], gap: int) -> bool:
-    return sum(widths) + gap * (len(widths) - 1) <= SCREEN_WIDTH
+def _fits(widths: Sequence[int], gap: int, width: int) -> bool:
+    return sum(widths) + gap * (len(widths) - 1) <= width
+
+
+def _is_heading_row(row: Sequence[str], style: str) -> bool:
+    """Return whether a row only names the group below it, and can therefore span all columns."""
+    return style == "group" and not any(row[1:])
+
+
+def _list_columns(table: TextTable) -> list[list[str]]:
+    """Return the cells of each column. Those of a heading row are empty."""
+    styled_rows = zip(table.rows, table.all_row_styles, strict=True)
+    rows = [[""] * len(row) if _is_heading_row(row, style) else row for row, style in styled_rows]
+    return [_align_arrows([row[index] for row in rows]) for index in range(len(table.headers))]
+
+
+def _measure_lines(texts: Sequence[str]) -> int:
+    return max((cell_len(line) for text in texts for line in text.split("\n")), default=0)
+
+
+def _measure_words(texts: Sequence[str]) -> int:
+    return _measure_lines([protect_number_spaces(text).replace(" ", "\n") for text in texts])
 
 
 def _measure_columns(table: TextTable) -> list[int]:
     """Return the width that each column needs."""
-    widths = []
-    for header, column in zip(table.headers, zip(*table.rows, strict=True), strict=True):
-        widths.append(max(map(cell_len, [*header.split("\n"), *_align_arrows(column)])))
-    return widths
+    return [
+        _measure_lines([header, *column]) for header, column in zip(table.headers, _list_columns(table), strict=True)
+    ]
 
 
-def _fit_columns(widths: Sequence[int]) -> tuple[list[int], int]:
-    """Return column widths and the gap between columns. If the table is too wide, narrow its widest columns."""
+def _list_wrapping_steps(table: TextTable, is_numeric: Sequence[bool]) -> list[tuple[int, Sequence[int]]]:
+    """List the steps for `_fit_columns`: wrap the headers, then the text, then any cell, and finally split words."""
+    minimums = []
+    for header, column, numeric in zip(table.headers, _list_columns(table), is_numeric, strict=True):
+        words = _measure_words([header, *column])
+        is_header_split = "\n" in header
+        cells = max(_measure_lines([header, *column] if is_header_split else column), words)
+        text = cells if numeric else max(min(cells, _COMFORTABLE_TEXT_WIDTH), words)
+        numbers = _measure_words(column) if numeric else 1
+        minimums.append((cells, text, text, words, max(numbers, 1), 1))
+    return list(zip((2, 2, 1, 1, 1, 1), zip(*minimums, strict=True), strict=True))
+
+
+def _fit_columns(table: TextTable, width: int, steps: Sequence[tuple[int, Sequence[int]]]) -> tuple[list[int], int]:
+    """Return column widths and the gap between columns. If the table is too wide, narrow its widest columns.
+
+    Args:
+        table: The table.
+        width: Maximum width of the table.
+        steps: Pairs of a gap and the minimum width of each column, which are tried in order.
+    """
+    widths = _measure_columns(table)
     for gap in (3, 2):
-        if _fits_screen(widths, gap):
-            return list(widths), gap
-    fitted = list(widths)
-    while not _fits_screen(fitted, gap=1) and max(fitted) > 1:
-        fitted[fitted.index(max(fitted))] -= 1
-    return fitted, 1
+        if _fits(widths, gap, width):
+            return widths, gap
+    for gap, minimums in steps:
+        while not _fits(widths, gap, width):
+            candidates = [index for index, minimum in enumerate(minimums) if widths[index] > minimum]
+            if not candidates:
+                break
+            widths[max(candidates, key=widths.__getitem__)] -= 1
+        else:
+            return widths, gap
+    return widths, 1
+
+
+def _wrap_cell(cell: str, width: int, indent: int) -> list[str]:
+    """Return the lines of a cell. Those after the first are indented, unless that would split a word."""
+    if _measure_words([cell]) + indent > width:
+        indent = 0
+    lines = []
+    for text in cell.split("\n"):
+        lines += [text] if cell_len(text) <= width else wrap_lines(text, indent=indent, width=width)
+    return lines
 
 
 def _align_arrows(cells: Sequence[str]) -> list[str]:

@@ -10,10 +10,11 @@ from sim.common.schema.labels import fill_power_name_placeholders, label_posture
 from sim.common.schema.manifest import OverrideEffect
 from sim.common.schema.override_notes import append_remarks, remark_on_effects
 from sim.common.schema.parameter_names import to_display_parameter_name
+from sim.common.utils.text_table import TextTable
 from sim.evidence.loader import Evidence
 from sim.evidence.provenance import ESTIMATED
 from sim.evidence.records import TREATY_STATES
-from sim.output.text.compact_layout import keep_together, wrap_lines
+from sim.output.text.compact_layout import format_compact_table, keep_together, wrap_lines
 from sim.policy.builtin import Tariff
 from sim.scenario.country_table.columns import (
     KEY_PARAMETERS,
@@ -54,11 +55,8 @@ def format_country_overview(scenario: Scenario) -> list[str]:
         [fill_power_name_placeholders(line, powers).replace("the ", "") for line in _KEY_HEADERS[name]]
         for name in (*KEY_PARAMETERS, _TARIFF)
     ]
-    # The space after a header stands above the marks.
-    rows = [
-        [*labels, *(f"{line} " for line in lines)]
-        for labels, *lines in zip((("", ""), ("", ""), ("Country", "Posture")), *headers, strict=True)
-    ]
+    columns = ["Country", "Posture", *map("\n".join, headers)]
+    rows = []
     for code in scenario.include:
         values = collect_scenario_values(scenario, code)
         posture, _ = EffectiveValues(scenario).find_status(code)
@@ -67,14 +65,7 @@ def format_country_overview(scenario: Scenario) -> list[str]:
         cells.append(_format_key_value(_TARIFF, _get_base_year_tariff(evidence, code)))
         rows.append([evidence.countries[code].name, label_posture(posture, powers) + mark, *cells])
 
-    numeric_columns = range(2, 2 + len(headers))
-    table = _align_columns(rows, numeric_columns)
-    if max(map(len, table)) > _LINE_WIDTH:
-        for row, code in zip(rows[-len(scenario.include) :], scenario.include, strict=True):
-            row[0] = code
-            row[1] = row[1].replace(fill_power_name_placeholders(" {challenger}", powers), "")
-        table = _align_columns(rows, numeric_columns)
-
+    table = format_compact_table(TextTable(columns, rows), wrap=True)
     lines = [f"{scenario.title}: {len(scenario.include)} countries in {scenario.start}", "", *table]
     lines += ["", f"* A {_ESTIMATE_NOTE}, as are the", "  postures. Other values are published or derived."]
     if any(_MARKS[CHANGED] in cell for row in rows for cell in row[1:]):
@@ -148,7 +139,7 @@ def format_country_details(scenario: Scenario, codes: Sequence[str], *, with_mea
         treaty = "in force" if has_treaty else str(values["treaty"].value).replace("_", " ")
         absent = "" if code in scenario.include else f"; not in {scenario.name}"
         lines.append(f"{evidence.countries[code].name} ({code}), {scenario.start}: {posture}; treaty: {treaty}{absent}")
-        rows = [["parameter", "value", "range", "unit", "provenance"]]
+        rows = []
         for name in parameters:
             value = values[name]
             bounds = "{:g} to {:g}".format(*value.bounds) if value.bounds else "fixed"
@@ -156,7 +147,8 @@ def format_country_details(scenario: Scenario, codes: Sequence[str], *, with_mea
             rows.append([to_display_parameter_name(name), f"{value.value:g}", bounds, unit, value.provenance])
         tariff = _get_base_year_tariff(evidence, code)
         rows.append([TARIFF, f"{tariff.value:g}", "fixed", "%", tariff.provenance])
-        lines += [*_align_columns(rows, right_aligned=[1], gap=2), *format_tariff_changes(scenario, [code]), ""]
+        table = TextTable(("parameter", "value", "range", "unit", "provenance"), rows)
+        lines += [*format_compact_table(table, wrap=True), *format_tariff_changes(scenario, [code]), ""]
 
     if with_meanings:
         lines += [*_format_definitions(_list_meanings(parameters, evidence) | _describe_tariff(scenario)), ""]
@@ -209,21 +201,6 @@ def _format_definitions(entries: Mapping[str, str], indent: str = "") -> list[st
         first = f"{indent}{name}".ljust(width)
         lines += wrap(text, _LINE_WIDTH, initial_indent=first, subsequent_indent=" " * width, break_on_hyphens=False)
     return [line.replace("\N{NO-BREAK SPACE}", " ") for line in lines]
-
-
-def _align_columns(rows: Sequence[Sequence[str]], right_aligned: Sequence[int], gap: int = 0) -> list[str]:
-    """Align cells in columns, with two spaces before a column of text and `gap` spaces before one of numbers."""
-    widths = [max(map(len, column)) for column in zip(*rows, strict=True)]
-    lines = []
-    for first, *others in rows:
-        line = first.ljust(widths[0])
-        for index, cell in enumerate(others, start=1):
-            if index in right_aligned:
-                line += " " * gap + cell.rjust(widths[index])
-            else:
-                line += "  " + cell.ljust(widths[index])
-        lines.append(line.rstrip())
-    return lines
 
 
 def format_country_changes(scenario: Scenario) -> list[str]:

@@ -12,6 +12,7 @@ from sim.common.utils.formatting import (
     format_outcome_value,
     format_percent,
 )
+from sim.common.utils.page import Block
 from sim.common.utils.text_table import TextTable
 from sim.output.text.beliefs import describe_missing_trend, list_significant_parameters
 from sim.output.text.summary_tables import OutcomeDifference
@@ -21,7 +22,7 @@ from sim.studies.analysis.trends import FALSE_DISCOVERY_RATE, SENSITIVITY_OUTCOM
 _PACT_AT_END = "pact_in_force.end"
 
 
-def tabulate_disputed_parameter_effects(results: StudyResults, scenario: str) -> Sequence[str] | TextTable:
+def tabulate_disputed_parameter_effects(results: StudyResults, scenario: str) -> Block:
     """Tabulate the main outcomes by tercile of each disputed parameter that has a significant trend in them.
 
     If no parameter has one, return a paragraph that says so.
@@ -32,11 +33,11 @@ def tabulate_disputed_parameter_effects(results: StudyResults, scenario: str) ->
     }
     tested = max(trends.values(), key=len)
     if not tested:
-        return []
+        return ""
     title = results.scenario_title(scenario)
     significant = {name: found for name, rows in trends.items() if (found := list_significant_parameters(rows))}
     if not significant:
-        return [f"{title}: {describe_missing_trend(tested, 'the main outcomes')}.", ""]
+        return f"{title}: {describe_missing_trend(tested, 'the main outcomes')}."
 
     rows = []
     for parameter, label in COEFFICIENT_LABELS.items():

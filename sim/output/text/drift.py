@@ -7,6 +7,7 @@ from collections.abc import Mapping, Sequence
 from sim.common.schema.drift import DRIFT_CAUSES, OTHER_CAUSE, TOTAL_DRIFT
 from sim.common.schema.labels import fill_power_name_placeholders
 from sim.common.utils.formatting import MINUS, format_fixed_decimals, format_signed, format_year
+from sim.common.utils.page import Block
 from sim.common.utils.text_table import RowStyle, TextTable
 from sim.output.text.phrases import format_country_name
 from sim.studies.analysis.results import Row, StudyResults
@@ -207,13 +208,13 @@ def build_alignment_drift_table(results: StudyResults, choices: Sequence[DriftKe
 # --- Complete explanations -------------------------------------------------------------------------------------------
 
 
-def build_country_drift_explanation(results: StudyResults, choice: DriftKey) -> list[Sequence[str] | TextTable]:
+def build_country_drift_explanation(results: StudyResults, choice: DriftKey) -> list[Block]:
     """Return the paragraph and tables on one country's drift. Empty for an older study."""
     drift = read_mean_drift(results, choice)
     if not drift:
         return []
-    blocks: list[Sequence[str] | TextTable] = [
-        [" ".join(describe_country_drift(results, choice)), ""],
+    blocks: list[Block] = [
+        " ".join(describe_country_drift(results, choice)),
         tabulate_alignment_drivers_since_base(results, choice),
     ]
     if rank_drift_causes(drift, MIN_SHOWN_DRIFT):

@@ -1,12 +1,11 @@
 """Assemble the sections of `summary.md`, which the HTML report also uses.
 
-Prose is returned as lines of Markdown. The tables come from `summary_tables`.
+Paragraphs are Markdown. The tables come from `summary_tables`.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass
+from collections.abc import Iterator, Sequence
 from itertools import chain
 from pathlib import Path
 
@@ -21,7 +20,7 @@ from sim.common.utils.formatting import (
     format_year,
     join_words,
 )
-from sim.common.utils.text_table import TextTable
+from sim.common.utils.page import Block, Section, drop_empty_sections, format_markdown_list, format_markdown_page
 from sim.output.text.assumptions import tabulate_key_assumptions
 from sim.output.text.choices import build_choice_explanation, list_explained_choices
 from sim.output.text.country_tables import tabulate_final_country_alignment, tabulate_final_country_postures
@@ -62,41 +61,20 @@ _OLDER_MODEL_CAVEATS = (
 )
 
 
-@dataclass(frozen=True)
-class SummarySection:
-    """A section of the summary and of the report.
-
-    Attributes:
-        title: The heading.
-        parts: Tables, and blocks of Markdown lines.
-        figures: Names of the figures that the report shows in this section.
-    """
-
-    title: str
-    parts: Sequence[Sequence[str] | TextTable]
-    figures: Sequence[str] = ()
-
-
 def format_study_summary_markdown(results: StudyResults, figures: Sequence[Path] = ()) -> str:
     """Return the contents of a study's `summary.md`. `figures` are the files to list in it."""
-    lines = [f"# {format_study_heading(results)}", "", *describe_study_design(results)]
-    for section in iter_summary_sections(results):
-        body: list[str] = []
-        for part in section.parts:
-            body += table_to_markdown(part) if isinstance(part, TextTable) else part
-        if body:
-            lines += [f"## {section.title}", "", *body]
-    lines += [
-        "## Files",
-        "",
-        *_list_study_output_files(results, figures),
-        "",
-        f"{format_study_provenance(results.manifest)}.",
-    ]
-    return "\n".join(lines) + "\n"
+    files = format_markdown_list(_list_study_output_files(results, figures))
+    return format_markdown_page(
+        [
+            f"# {format_study_heading(results)}",
+            *describe_study_design(results),
+            *drop_empty_sections(iter_summary_sections(results)),
+            Section("Files", [files, f"{format_study_provenance(results.manifest)}."]),
+        ]
+    )
 
 
-def iter_summary_sections(results: StudyResults) -> Iterator[SummarySection]:
+def iter_summary_sections(results: StudyResults) -> Iterator[Section]:
     """Yield the sections for a run, comparison or explanation, most important first."""
     has_outcomes = "levels" in results.tables
     if has_outcomes:
@@ -104,21 +82,21 @@ def iter_summary_sections(results: StudyResults) -> Iterator[SummarySection]:
     for choice in list_explained_choices(results):
         scenario, code, year = choice
         title = f"{results.manifest.country(code)} in {format_year(year)} under {results.scenario_title(scenario)}"
-        yield SummarySection(title, build_choice_explanation(results, choice))
+        yield Section(title, build_choice_explanation(results, choice))
     if has_outcomes:
-        yield SummarySection("Naive baselines", [_describe_naive_baselines(results)])
-    yield SummarySection("How to read this", [list_caveats(results)])
+        yield Section("Naive baselines", [_describe_naive_baselines(results)])
+    yield Section("How to read this", [format_markdown_list(list_caveats(results))])
 
 
-def _iter_outcome_sections(results: StudyResults) -> Iterator[SummarySection]:
+def _iter_outcome_sections(results: StudyResults) -> Iterator[Section]:
     """Yield the sections on the outcomes of a run or comparison."""
     is_comparison = "comparison" in results.tables
     scenarios = results.scenarios[1:] if is_comparison else results.scenarios
-    yield SummarySection("In short", [_format_key_findings_as_bullets(results, scenario) for scenario in scenarios])
+    yield Section("In short", [_format_key_findings_as_bullets(results, scenario) for scenario in scenarios])
 
     assumptions = [part for scenario in scenarios for part in tabulate_key_assumptions(results, scenario)]
     if assumptions:
-        yield SummarySection("Key assumptions", assumptions, figures=("assumptions",))
+        yield Section("Key assumptions", assumptions, figures=("assumptions",))
 
     war_tables = []
     pact_tables = []
@@ -126,48 +104,43 @@ def _iter_outcome_sections(results: StudyResults) -> Iterator[SummarySection]:
         war_tables += tabulate_scripted_war_results(results, scenario)
         pact_tables += build_pact_tables(results, scenario)
     if war_tables:
-        yield SummarySection("The war", war_tables)
+        yield Section("The war", war_tables)
     if pact_tables:
-        yield SummarySection("The pact", pact_tables, figures=("votes", "pact"))
+        yield Section("The pact", pact_tables, figures=("votes", "pact"))
 
     if is_comparison:
         yield from _iter_comparison_sections(results, scenarios)
     else:
         levels = [tabulate_outcome_mean_and_spread(results, scenario) for scenario in scenarios]
-        yield SummarySection("Results", levels, figures=("flashpoints",))
+        yield Section("Results", levels, figures=("flashpoints",))
         yield _build_countries_section(results, scenarios)
 
 
-def _build_countries_section(results: StudyResults, scenarios: Sequence[str]) -> SummarySection:
+def _build_countries_section(results: StudyResults, scenarios: Sequence[str]) -> Section:
     """Build the section on each country's posture, alignment and trust in the last year."""
     tables = []
     for scenario in scenarios:
         tables.append(tabulate_final_country_postures(results, scenario))
         tables.append(tabulate_final_country_alignment(results, scenario))
-    return SummarySection("Countries", tables, figures=("alignment", "sides", "network"))
+    return Section("Countries", tables, figures=("alignment", "sides", "network"))
 
 
-def _iter_comparison_sections(results: StudyResults, scenarios: Sequence[str]) -> Iterator[SummarySection]:
+def _iter_comparison_sections(results: StudyResults, scenarios: Sequence[str]) -> Iterator[Section]:
     """Yield the sections on how the given scenarios differ from the baseline."""
-    changes: list[Sequence[str] | TextTable] = []
-    sensitivity: list[Sequence[str] | TextTable] = []
+    changes: list[Block] = []
+    sensitivity: list[Block] = []
     for scenario in scenarios:
         changes += [
             tabulate_headline_differences(results, scenario),
-            list_top_contributing_countries(results, scenario),
+            *list_top_contributing_countries(results, scenario),
         ]
         sensitivity.append(tabulate_disputed_parameter_effects(results, scenario))
     flashpoints = [build_flashpoint_table(results, scenario) for scenario in scenarios]
 
-    yield SummarySection("What changes", changes)
+    yield Section("What changes", changes)
     yield _build_countries_section(results, scenarios)
-    yield SummarySection("Flashpoints", flashpoints, figures=("flashpoints",))
-    yield SummarySection("Sensitivity to disputed parameters", sensitivity, figures=("disputed",))
-
-
-def table_to_markdown(table: TextTable) -> list[str]:
-    """Return a table as lines of Markdown, or no lines if it has no rows."""
-    return table.to_markdown_lines() if table.rows else []
+    yield Section("Flashpoints", flashpoints, figures=("flashpoints",))
+    yield Section("Sensitivity to disputed parameters", sensitivity, figures=("disputed",))
 
 
 # --- Prose ---
@@ -207,19 +180,16 @@ def describe_study_design(results: StudyResults) -> list[str]:
     if manifest.failures:
         sentences.append(f"{format_count(manifest.failures, 'run')} could not be finished: see the table `failures`.")
 
-    lines = [" ".join(sentences), ""]
-    for override in describe_overrides(manifest, "`"):
-        lines += [f"{override}.", ""]
-    return lines
+    return [" ".join(sentences), *(f"{override}." for override in describe_overrides(manifest, "`"))]
 
 
-def _format_key_findings_as_bullets(results: StudyResults, scenario: str) -> list[str]:
+def _format_key_findings_as_bullets(results: StudyResults, scenario: str) -> str:
     """Format a scenario's answer as a bullet list."""
     sentences = build_scenario_summary_sentences(results, scenario)
     if not sentences:
-        return []
-    heading = [f"**{results.scenario_title(scenario)}**", ""] if len(results.scenarios) > 2 else []
-    return [*heading, *_format_bullets(sentences)]
+        return ""
+    heading = f"**{results.scenario_title(scenario)}**\n\n" if len(results.scenarios) > 2 else ""
+    return heading + format_markdown_list(sentences)
 
 
 def list_top_contributing_countries(results: StudyResults, scenario: str) -> list[str]:
@@ -242,14 +212,14 @@ def list_top_contributing_countries(results: StudyResults, scenario: str) -> lis
             items.append(f"{outcome.label}: {', '.join(contributions)}")
     if not items:
         return []
-    return ["Largest contributions to these differences:", "", *_format_bullets(items)]
+    return ["Largest contributions to these differences:", format_markdown_list(items)]
 
 
-def _describe_naive_baselines(results: StudyResults) -> Sequence[str] | TextTable:
+def _describe_naive_baselines(results: StudyResults) -> Block:
     """Return the table of naive baselines, or a sentence on why the study has none."""
     if "baselines" in results.tables:
         return tabulate_camps_by_model_and_naive_rule(results)
-    return ["The manifest has no country data, so the model cannot be compared with naive rules.", ""]
+    return "The manifest has no country data, so the model cannot be compared with naive rules."
 
 
 def list_caveats(results: StudyResults) -> list[str]:
@@ -270,21 +240,16 @@ def list_caveats(results: StudyResults) -> list[str]:
     if results.world_count < MIN_RELIABLE_RUNS:
         runs = format_count(results.world_count, "run")
         caveats.append(f"{runs}: too few for intervals to be trusted; use at least 100.")
-    return _format_bullets(caveats)
+    return caveats
 
 
 def _list_study_output_files(results: StudyResults, figures: Sequence[Path]) -> list[str]:
     """List the figures and tables in the study's folder, with what each contains."""
     manifest = results.manifest
     stems = dict.fromkeys(path.stem for path in figures)
-    lines = [f"- `figures/{stem}.png` and `.svg`: {get_figure_spec(stem).caption}" for stem in stems]
+    lines = [f"`figures/{stem}.png` and `.svg`: {get_figure_spec(stem).caption}" for stem in stems]
     for name in sorted({*manifest.tables, *results.tables}):
         meaning = replace_roles_with_power_names(get_table_schema(name).meaning, manifest.facts)
-        lines.append(f"- `tables/{name}.{manifest.format}`: {meaning}")
-    lines.append("- `manifest.json`: scenarios as resolved, seeds, versions, checksums; enough to run the study again")
+        lines.append(f"`tables/{name}.{manifest.format}`: {meaning}")
+    lines.append("`manifest.json`: scenarios as resolved, seeds, versions, checksums; enough to run the study again")
     return lines
-
-
-def _format_bullets(items: Iterable[str]) -> list[str]:
-    """Format a Markdown list, followed by a blank line."""
-    return [*(f"- {item}" for item in items), ""]

@@ -10,7 +10,8 @@ from itertools import chain, islice, zip_longest
 from sim.common.schema.labels import replace_roles_with_power_names
 from sim.common.schema.manifest import find_common_year_range
 from sim.common.utils.formatting import format_count, format_number, join_words
-from sim.common.utils.text_table import TextTable, format_markdown_list, format_markdown_page
+from sim.common.utils.page import Block, format_markdown_list, format_markdown_page
+from sim.common.utils.text_table import TextTable
 from sim.output.text.changes import describe_changes
 from sim.output.text.compact_layout import SCREEN_WIDTH, format_compact_table, wrap_lines
 from sim.output.text.sweep_tables import (
@@ -105,8 +106,7 @@ def _format_table(table: TextTable) -> list[str]:
     for first_cell, *cells in table.rows:
         first_lines = textwrap.wrap(first_cell, first_width, subsequent_indent="  ") or [""]
         rows += zip_longest(first_lines, *([cell] for cell in cells), fillvalue="")
-    titles = chain.from_iterable(map(wrap_lines, table.title.split("\n")))
-    return ["", *titles, *format_compact_table(replace(table, rows=rows, title=""))]
+    return ["", *format_compact_table(replace(table, rows=rows))]
 
 
 # --- Content ---
@@ -175,7 +175,7 @@ def render_sweep_summary(results: StudyResults) -> str:
     bases = join_words([manifest.title(name) for name in results.scenarios])
     changes = describe_changes(results)
 
-    parts: list[TextTable | str] = [
+    parts: list[Block] = [
         f"# {options['title']}",
         f"*{options['question']}*" if options["question"] else "",
         f"{bases}: {describe_sweep_size(results)}.",
@@ -200,7 +200,7 @@ def _join_header_lines(table: TextTable) -> TextTable:
     return replace(table, headers=headers, title=table.title.replace("\n", ". "))
 
 
-def _tabulate_dimensions(results: StudyResults) -> TextTable | str:
+def _tabulate_dimensions(results: StudyResults) -> Block:
     """Build the table of what a sweep varies."""
     dimensions = results.rows("dimensions")
     if not dimensions:

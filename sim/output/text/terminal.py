@@ -8,12 +8,13 @@ from typing import Any
 from rich.console import Group, RenderableType
 from rich.text import Text
 
+from sim.common.utils.page import Section, drop_empty_sections
 from sim.output.text import choices
 from sim.output.text.details import build_details_page
 from sim.output.text.overview.page import has_overview, render_overview_answer, render_overview_outcomes
-from sim.output.text.pages import page_to_rich_renderable
 from sim.output.text.sweep_page import format_sweep_page
 from sim.output.text.sweep_tables import tabulate_strongest_effects
+from sim.output.text.terminal_page import TerminalText
 from sim.studies.analysis.results import StudyResults, dataframe_to_dicts
 from sim.studies.sweeps.effects import sweep_effects_to_json
 
@@ -45,7 +46,7 @@ def list_terminal_parts(results: StudyResults, *, details: bool = False) -> list
     need all of them. Other studies have a single part.
     """
     if choices.list_explained_choices(results):
-        return [lambda results: page_to_rich_renderable(choices.build_explanation_sections(results))]
+        return [lambda results: TerminalText(choices.build_explanation_sections(results))]
     if results.manifest.kind == "sweep":
         return [lambda results: _render_sweep(results, details=details)]
     if not has_overview(results):
@@ -55,14 +56,14 @@ def list_terminal_parts(results: StudyResults, *, details: bool = False) -> list
 
 
 def _render_details(results: StudyResults) -> RenderableType:
-    return Group(Text(), page_to_rich_renderable(build_details_page(results)))
+    return Group(Text(), TerminalText(build_details_page(results)))
 
 
 def _render_sweep(results: StudyResults, *, details: bool) -> RenderableType:
     title, *lines = format_sweep_page(results, details=details)
     parts: list[RenderableType] = [Text(title, "bold"), *map(Text, lines)]
     if details:
-        parts += [Text(), page_to_rich_renderable([("", tabulate_strongest_effects(results))])]
+        parts += [Text(), TerminalText(drop_empty_sections([Section("", tabulate_strongest_effects(results))]))]
     return Group(*parts)
 
 

@@ -144,7 +144,7 @@ def test_great_powers_are_named(reported: SimpleNamespace) -> None:
 
 def test_scenario_text_is_escaped(reported: SimpleNamespace) -> None:
     assert "A pact &lt;offered&gt;." in reported.html
-    assert "<script>" not in render_markdown_as_html([["a <script>alert(1)</script> b"]], lambda _: None)
+    assert "<script>" not in render_markdown_as_html(["a <script>alert(1)</script> b"], lambda _: None)
 
 
 @pytest.mark.slow
@@ -248,7 +248,7 @@ def test_only_institutions_that_link_two_countries_are_listed() -> None:
 
 def test_parameter_names_link_to_their_evidence(evidence: InputEvidenceRenderer) -> None:
     html = render_markdown_as_html(
-        [["It hangs on `law.deterrence` and `parameters.deterrence`, not `law.nothing`."]], evidence.find_anchor
+        ["It hangs on `law.deterrence` and `parameters.deterrence`, not `law.nothing`."], evidence.find_anchor
     )
     assert html.count('<a href="#number-law-deterrence">') == html.count("<a ") == 2
 
@@ -270,6 +270,6 @@ def test_country_parameters_show_value_range_provenance_and_source(evidence: Inp
 def test_embedded_pages_lose_title_and_file_lists_and_skip_no_heading_level() -> None:
     lines = ["# Title", "", "Text.", "## Figures", "- `a.png`: a", "## More", "#### Deep"]
     assert strip_title_and_file_lists(lines) == ["", "Text.", "## More", "#### Deep"]
-    html = render_markdown_as_html([strip_title_and_file_lists(lines)], lambda _: None, 4)
+    html = render_markdown_as_html(["\n".join(strip_title_and_file_lists(lines))], lambda _: None, 4)
     assert "<h4>More</h4>" in html
     assert "<h5>Deep</h5>" in html

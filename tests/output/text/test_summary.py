@@ -14,7 +14,6 @@ from sim.common.schema.registry import default_figure_names
 from sim.common.storage.publishing import publish_study
 from sim.common.storage.studies import open_study
 from sim.common.storage.study_writer import stage_study
-from sim.common.utils.text_table import TextTable
 from sim.errors import InputError
 from sim.output.plotting.renderer import ParallelFigureRenderer
 from sim.output.text.choices import describe_posture_choice, format_change_to_flip_choice
@@ -134,16 +133,6 @@ def test_terminal_matches_the_tables(worlds, tmp_path, scenarios) -> None:
         line = next(line for line in text.splitlines() if line.strip().startswith("Pact in force, end"))
         row = results.comparison_rows("pact_in_force.end", "asian_nato")["all"]
         assert f"+33 [{100 * row['ci_low']:+.0f}, {100 * row['ci_high']:+.0f}]    0.67" in line
-
-
-def test_wide_table_is_wrapped_not_truncated() -> None:
-    row = ("Papua New Guinea", "accommodate", "accommodate 100%", "accommodate 100%", "on the brink", "+0.04", "20%")
-    text = print_to_string(
-        TextTable(("Country", "Observed", "A 2045", "B 2045", "Held", "Side", "Pact"), [row]).to_rich()
-    )
-    assert "\N{HORIZONTAL ELLIPSIS}" not in text
-    words = " ".join(row).split()
-    assert sorted(text.split()[-len(words) :]) == sorted(words)
 
 
 def test_explanation_appears_in_terminal_and_summary(worlds, tmp_path) -> None:

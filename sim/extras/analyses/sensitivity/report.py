@@ -7,8 +7,9 @@ from statistics import NormalDist
 
 from sim.common.schema.outcomes import ALL, YEAR_SEPARATOR
 from sim.common.utils.formatting import MISSING_VALUE, format_fixed_decimals, format_percent, join_words
+from sim.common.utils.page import Block, format_markdown_page
 from sim.common.utils.statistics import CONFIDENCE_LEVEL
-from sim.common.utils.text_table import TextTable, format_markdown_page
+from sim.common.utils.text_table import TextTable
 from sim.extras.analyses.sensitivity.analysis import TARGET_HALF_WIDTH
 from sim.extras.analyses.sensitivity.findings import (
     OutcomeSensitivity,
@@ -26,7 +27,6 @@ _MAX_INTERACTIONS = 3
 _MAX_OVERVIEW_SENTENCES = 3
 """The overview adds a sentence per outcome if a scenario has at most this many main outcomes."""
 
-Blocks = list[TextTable | str]
 """Tables and paragraphs, in the order in which they are shown."""
 
 
@@ -38,12 +38,12 @@ def format_sensitivity_heading(results: StudyResults) -> str:
 # --- Terminal ---
 
 
-def format_sensitivity_overview(results: StudyResults, findings: Sequence[OutcomeSensitivity]) -> Blocks:
+def format_sensitivity_overview(results: StudyResults, findings: Sequence[OutcomeSensitivity]) -> list[Block]:
     """Format a table per scenario with the most influential dimension of each main outcome, followed by a legend."""
     dimension_labels = {
         row["path"]: label_parameter_with_unit(results.manifest, row) for row in results.rows("dimensions")
     }
-    blocks: Blocks = []
+    blocks: list[Block] = []
     for scenario, scenario_findings in _group_by_scenario(findings).items():
         main_findings = _select_main_outcome_findings(scenario_findings)
         headers = ("Outcome", "Depends most on", main_findings[0].method.label, "No effect", "Noise", "Enough")
@@ -110,7 +110,7 @@ def format_sensitivity_markdown(results: StudyResults, categories: Mapping[str, 
         categories: Values of each text dimension in the order of their codes, by path.
     """
     findings = collect_outcome_sensitivities(results)
-    blocks: Blocks = [
+    blocks: list[Block] = [
         f"# {format_sensitivity_heading(results)}",
         *_format_methods_introduction(results, findings, categories),
     ]
@@ -197,7 +197,7 @@ def _describe_interactions(finding: OutcomeSensitivity) -> list[str]:
 
 def _format_yearly_sensitivity_table(
     finding: OutcomeSensitivity, scenario_findings: Sequence[OutcomeSensitivity]
-) -> Blocks:
+) -> list[Block]:
     """Tabulate an outcome's largest indices by end year, or return nothing if it has no earlier end years."""
     prefix = f"{finding.outcome.name}{YEAR_SEPARATOR}"
     columns = {

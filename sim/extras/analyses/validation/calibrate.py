@@ -9,7 +9,8 @@ from typing import Annotated, Any
 import numpy as np
 
 from sim.common.utils.formatting import format_with_thousands_separator, join_words
-from sim.common.utils.text_table import TextTable, format_markdown_list, format_markdown_page
+from sim.common.utils.page import format_markdown_list, format_markdown_page
+from sim.common.utils.text_table import TextTable
 from sim.evidence.history_loader import load_alignment_history
 from sim.evidence.loader import Evidence
 from sim.extras.analyses.validation.estimation import (

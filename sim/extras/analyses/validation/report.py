@@ -19,7 +19,8 @@ from sim.common.utils.formatting import (
     format_validation_target,
 )
 from sim.common.utils.messages import capitalize_first
-from sim.common.utils.text_table import TextTable, format_markdown_list, format_markdown_page
+from sim.common.utils.page import format_markdown_list, format_markdown_page
+from sim.common.utils.text_table import TextTable
 from sim.evidence.loader import Evidence
 from sim.evidence.provenance import MODEL_LABELLED
 from sim.extras.analyses.validation import development_checks, hindcast, historical_pacts, observations

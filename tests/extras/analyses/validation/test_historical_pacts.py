@@ -8,7 +8,7 @@ import numpy as np
 import pytest
 
 from sim.common.parsing.yaml_reader import read_yaml
-from sim.common.utils.text_table import format_markdown_page
+from sim.common.utils.page import format_markdown_page
 from sim.evidence.loader import Evidence
 from sim.evidence.paths import find_evidence_folder
 from sim.extras.analyses.validation.historical_pacts import (

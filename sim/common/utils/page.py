@@ -1,0 +1,59 @@
+"""The structure of every page of text, and its Markdown renderer.
+
+`sim.output.text.terminal_page` renders it for the terminal, and `sim.extras.reports.markup` as HTML.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass, replace
+
+from sim.common.utils.text_table import TextTable
+
+Block = str | TextTable
+"""A paragraph or a table. A newline in a paragraph starts a new line, as between the items of a list."""
+
+
+@dataclass(frozen=True)
+class Section:
+    """A part of a page.
+
+    Attributes:
+        title: The heading; may be empty.
+        blocks: The paragraphs and tables. Empty paragraphs are not shown.
+        figures: Names of the figures that the HTML report shows in this section.
+    """
+
+    title: str
+    blocks: Sequence[Block]
+    figures: Sequence[str] = ()
+
+
+def drop_empty_sections(sections: Iterable[Section]) -> list[Section]:
+    """Remove the tables that have no rows, and then the sections that have no text."""
+    kept = []
+    for section in sections:
+        blocks = [block for block in section.blocks if (block if isinstance(block, str) else block.rows)]
+        if blocks:
+            kept.append(replace(section, blocks=blocks))
+    return kept
+
+
+def format_markdown_page(parts: Iterable[Section | Block]) -> str:
+    """Join sections, paragraphs and tables into a Markdown page."""
+    lines: list[str] = []
+    for part in parts:
+        section = part if isinstance(part, Section) else Section("", [part])
+        if section.title:
+            lines += [f"## {section.title}", ""]
+        for block in section.blocks:
+            if isinstance(block, TextTable):
+                lines += block.to_markdown_lines()
+            elif block:
+                lines += [block, ""]
+    return "\n".join(lines).rstrip("\n") + "\n"
+
+
+def format_markdown_list(lines: Iterable[str]) -> str:
+    """Format lines as a Markdown bullet list."""
+    return "\n".join(f"- {line}" for line in lines)
