@@ -7,7 +7,6 @@ from dataclasses import replace
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from sim.common.schema.override_notes import describe_overrides
 from sim.common.schema.registry import all_figure_names, default_figure_names, get_figure_spec
 from sim.common.schema.tables import ANALYSIS_TABLES
 from sim.common.storage.staging import stage_output_files
@@ -80,7 +79,9 @@ def save_answer_as_study(
     if manifest is None:
         manifest = build_answer_manifest(answer.kind or question_name, answer.basis, seconds)
         if not pages:
-            pages = {SUMMARY_FILE: answer.to_markdown(describe_overrides(manifest, "`"))}
+            from sim.output.text.changes import list_all_changes
+
+            pages = {SUMMARY_FILE: answer.to_markdown(list_all_changes(manifest))}
     if not manifest.command:
         manifest = manifest.model_copy(update={"command": tuple(command)})
 

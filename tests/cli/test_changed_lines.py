@@ -31,10 +31,30 @@ def test_changed_line_gives_the_old_and_the_new_value(inside, scenario: str, ove
     assert f"Changed: {line}" in read_text(inside("run", scenario, "--set", override, *QUICK))
 
 
+@pytest.mark.parametrize(
+    ("override", "lines"),
+    [
+        ("Japan.trust_in_us=0.3", ["Japan trust_in_us: 0.48 -> 0.30 (replaces the range 0.15 to 0.65)"]),
+        (
+            "all.trust_in_us=0.3",
+            ["All countries trust_in_us: 0.22 to 0.64 -> 0.30", "Vietnam trust_in_us: 0.38 -> 0.30"],
+        ),
+        ("all.trust_in_us*=0.5", ["Australia trust_in_us: 0.56 -> 0.28", "Vietnam trust_in_us: 0.38 -> 0.19"]),
+        ("tariff=10", ["Tariff on Japan from 2027: 13.1% -> 10%", "Tariff on Vietnam from 2027: 13.8% -> 10%"]),
+    ],
+)
+def test_every_output_lists_each_country_in_the_same_words(inside, tmp_path, override: str, lines: list[str]) -> None:
+    details = read_text(inside("run", "status_quo", "--set", override, *QUICK, "--details"))
+    (summary,) = tmp_path.glob("results/*/summary.md")
+    checked = read_text(inside("check", "status_quo", "--set", override))
+    for text in (details, " ".join(summary.read_text(encoding="utf-8").split()), checked):
+        assert [line for line in lines if f"Changed: {line}" not in text] == []
+
+
 def test_summary_and_manifest_have_the_rate_paid(inside, tmp_path) -> None:
     output = inside("run", "car_tariffs", "--set", "Japan.tariff=25", *QUICK, "--json")
     folder = tmp_path / json.loads(output.out)["path"]
-    assert "tariff paid: 17.35% -> 29.25%" in (folder / "summary.md").read_text(encoding="utf-8")
+    assert "Changed: Tariff on Japan from 2027: 17.35% -> 29.25%" in (folder / "summary.md").read_text(encoding="utf-8")
     overrides = json.loads((folder / "manifest.json").read_text(encoding="utf-8"))["overrides"]["car_tariffs"]
     assert overrides[0]["effect"]["values"] == {"JPN": {"before": [17.35] * 3, "after": [29.25] * 3}}
 

@@ -47,12 +47,11 @@ def test_a_study_is_varied_in_all_its_scenarios(inside: Callable[..., Any], comp
     assert (said.code, said.err) == (0, "")
     made = only(tmp_path / "results")
     told = (
-        f"Varies {compared.folder.name}: parameters.pact_anger 0.8 instead of 0.4, horizon.end 2030 instead of 2045, "
-        "replicates 5 instead of 6, seed 7 instead of 2026"
+        f"Varies {compared.folder.name}: pact_anger: 0.4 -> 0.8; horizon.end: 2045 -> 2030; "
+        "replicates: 6 -> 5; seed: 2026 -> 7"
     )
     assert told in " ".join(said.out.split())
     assert told in (made / "summary.md").read_text(encoding="utf-8").replace("`", "")
-    assert "Changed in" not in said.out
     about = manifest(made)
     assert (about["kind"], about["seed"], about["replicates"]) == ("compare", 7, 5)
     assert about["varies"]["study"] == compared.folder.name != made.name
@@ -82,7 +81,7 @@ def test_variant_is_named_after_its_current_values(inside: Callable[..., Any]) -
     folder = only(Path("first"))
     said = inside("run", "--from", str(folder), "--set", "B:countries.JPN.hub_trust=0.2", "--no-figures", "--details")
     trust = "Status quo, Japan's trust in the US 0.2"
-    told = f"Varies {folder.name} in B ({trust}): countries.JPN.trust_in_us 0.2 instead of 0.3"
+    told = f"Varies {folder.name}: Japan trust_in_us: 0.30 -> 0.20"
     assert "".join(told.split()) in "".join(said.out.split())  # the line may be wrapped within the study's name
     about = manifest(only(Path("results")))["scenarios"]
     assert [*about] == ["status_quo", "status_quo_JPN_hub_trust_0.2"]
@@ -168,20 +167,20 @@ def test_overrides_appear_in_every_output(inside: Callable[..., Any], tmp_path: 
     options = ("--replicates", "2", "--no-figures", "--details")
     said = inside("compare", "status_quo", "us_retreat", "asian_nato", *sets, *options)
     assert (said.code, said.err) == (0, "")
-    every = "Changed in all scenarios: countries.JPN.trust_in_us 0.48 -> 0.3, horizon.end 2045 -> 2029"
-    one = "Changed in C (Asian NATO): policies.pact.quorum 3 -> 2"
-    assert one in said.out.splitlines()
-    assert every in " ".join(said.out.split())
-    assert "Changed in B" not in said.out
+    every = "Changed: Japan trust_in_us: 0.48 -> 0.30 (replaces the range 0.15 to 0.65)"
+    one = "Changed: pact quorum: 3 -> 2 (only in Asian NATO)"
     folder = only(tmp_path / "results")
     page = (folder / "summary.md").read_text(encoding="utf-8").split("\n## ")[0]
-    assert every in page.replace("`", "")
-    assert one in page.replace("`", "")
     listed = inside("results").out
+    for text in (said.out, page, listed):
+        assert [text.count(line) for line in (every, one, "Changed: horizon.end: 2045 -> 2029")] == [1, 1, 1]
     assert max(map(len, listed.splitlines())) <= 80
-    assert "  Changed in all scenarios: countries.JPN.trust_in_us 0.48 -> 0.3" in listed
     (entry,) = json.loads(inside("results", "--json").out)
-    assert entry["changed"] == [every, one]
+    assert entry["changed"] == [
+        "Changed in all scenarios: countries.JPN.trust_in_us 0.48 -> 0.3 (replaces the range 0.15 to 0.65), "
+        "horizon.end 2045 -> 2029",
+        "Changed in C (Asian NATO): policies.pact.quorum 3 -> 2",
+    ]
     again = inside("run", "--from", f"results/{folder.name}", "--no-figures", "--results", "again")
     assert (again.code, again.out.count("Changed: pact quorum: 3 -> 2")) == (0, 1)
     assert digests(only(tmp_path / "again")) == digests(folder)

@@ -153,7 +153,7 @@ def _get_file_readers() -> dict[str, str]:
 def _validate_and_summarise_scenario(name: str, sets: Sequence[str], evidence: Evidence) -> ValidatedFileSummary:
     """Validate a scenario, print its warnings and summarise it."""
     from sim.model.inputs import ScenarioArrays
-    from sim.output.text.country_parameters import format_country_changes, format_tariff_changes
+    from sim.output.text.country_parameters import format_tariff_changes
     from sim.scenario.description import get_or_generate_scenario_texts
     from sim.scenario.input_warnings import describe_scenario_warnings
     from sim.scenario.loader import load_scenario
@@ -177,7 +177,7 @@ def _validate_and_summarise_scenario(name: str, sets: Sequence[str], evidence: E
     ]
     country_notes = evidence.custom_country_notes
     lines.extend(fill(country_notes[code], _LINE_WIDTH) for code in scenario.include if code in country_notes)
-    lines.extend(format_country_changes(scenario))
+    lines.extend(_format_overrides(scenario))
     lines.extend(format_tariff_changes(scenario, scenario.include))
     lines.extend(fill(line, _LINE_WIDTH) for line in _describe_changes(scenario))
     lines.append(fill(f"{description.question} {description.sentence}", _LINE_WIDTH))
@@ -189,7 +189,6 @@ def _validate_and_summarise_scenario(name: str, sets: Sequence[str], evidence: E
 def _validate_and_summarise_country_table(path: Path, sets: Sequence[str], evidence: Evidence) -> ValidatedFileSummary:
     """Validate a country table against the status quo, print its warnings and list what it changes."""
     from sim.common.utils.formatting import format_count
-    from sim.output.text.country_parameters import format_country_changes
     from sim.scenario.input_warnings import describe_input_warnings
     from sim.scenario.loader import load_scenario
     from sim.scenario.table_references import prepend_country_table
@@ -197,8 +196,16 @@ def _validate_and_summarise_country_table(path: Path, sets: Sequence[str], evide
     scenario = load_scenario("status_quo", prepend_country_table(path, sets), evidence)
     print_warnings(describe_input_warnings([scenario], evidence))
     lines = [f"{path} is valid: {format_count(len(scenario.overrides), 'changed value')}"]
-    lines += format_country_changes(scenario)
+    lines += _format_overrides(scenario)
     return ValidatedFileSummary({"changes": [override._asdict() for override in scenario.overrides]}, lines)
+
+
+def _format_overrides(scenario: Scenario) -> list[str]:
+    """Format the old and the new value of everything that a table or `--set` has changed."""
+    from sim.output.text.changes import list_scenario_changes
+    from sim.output.text.compact_layout import wrap_lines
+
+    return [line for change in list_scenario_changes(scenario) for line in wrap_lines(change, indent=2)]
 
 
 def _describe_changes(scenario: Scenario) -> Iterator[str]:

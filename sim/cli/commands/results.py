@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import asdict
+from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated
 
@@ -22,6 +23,7 @@ EXAMPLES = {
 }
 _STATE_COLOURS = {"finished": "", "incomplete": "yellow", "unfinished": "yellow", "broken": "red", "newer": "yellow"}
 _MAX_LISTED_SCENARIOS = 4
+_MAX_LISTED_CHANGES = 3
 
 
 def list_or_show_studies(
@@ -84,8 +86,10 @@ def _list_studies(results_dir: Path, *, as_json: bool) -> None:
     """Print the studies in a folder, newest first."""
     from sim.common.storage.listing import list_studies
     from sim.common.utils.formatting import format_count
+    from sim.output.text.changes import list_all_changes
+    from sim.output.text.changes_json import serialize_changes
 
-    studies = list_studies(results_dir)
+    studies = list_studies(results_dir, serialize_changes if as_json else partial(list_all_changes, each_country=False))
     if as_json:
         print_json([asdict(study) for study in studies])
         return
@@ -102,7 +106,7 @@ def _list_studies(results_dir: Path, *, as_json: bool) -> None:
 
 def _print_study_summary(console: Console, study: StudyFolderSummary) -> None:
     """Print a study's name, state, settings and overrides."""
-    from sim.common.utils.formatting import truncate_text
+    from sim.output.text.compact_layout import shorten_to_width
 
     state = f"{study.state} ({study.about})" if study.about else study.state
     timestamp = study.date[:16].replace("T", " ")  # to the minute
@@ -111,8 +115,10 @@ def _print_study_summary(console: Console, study: StudyFolderSummary) -> None:
     console.print(status_line, style=_STATE_COLOURS[study.state], soft_wrap=True)
     if study.kind:
         console.print(f"  {_describe_study_settings(study)}")
-    if study.changed:
-        console.print(f"  {truncate_text('; '.join(study.changed), console.width - 2)}")
+    for line in study.changed[:_MAX_LISTED_CHANGES]:
+        console.print(f"  {shorten_to_width(line, console.width - 2)}")
+    if len(study.changed) > _MAX_LISTED_CHANGES:
+        console.print(f"  and {len(study.changed) - _MAX_LISTED_CHANGES} more")
 
 
 def _describe_study_settings(study: StudyFolderSummary) -> str:

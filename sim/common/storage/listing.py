@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass, replace
 from datetime import UTC, datetime
 from pathlib import Path
@@ -11,13 +11,13 @@ from typing import Any, Literal
 
 from sim.common.schema.manifest import Manifest, ManifestTableEntry, is_manifest_edited
 from sim.common.schema.migrations import NewerFormatError, read_and_migrate_study_json
-from sim.common.schema.override_notes import describe_overrides
 from sim.common.storage.layout import CHECKPOINT_PARTS_FOLDER, MANIFEST_FILE, UNFINISHED_FILE
 from sim.common.storage.studies import is_sweep_from_other_model_version, is_sweep_running, read_manifest
 from sim.common.utils.formatting import join_words
 from sim.errors import InputError
 
 StudyStatus = Literal["finished", "incomplete", "unfinished", "broken", "newer"]
+ChangeDescriber = Callable[[Manifest], Iterable[str]]
 
 _MAX_LISTED_SETTINGS = 3
 """Number of settings shown to distinguish studies that look alike."""
@@ -53,8 +53,13 @@ class StudyFolderSummary:
     changed: tuple[str, ...] = ()
 
 
-def list_studies(root: Path) -> tuple[StudyFolderSummary, ...]:
-    """Return the studies in a results folder, newest first. Other folders are ignored."""
+def list_studies(root: Path, describe_changes: ChangeDescriber = lambda _: ()) -> tuple[StudyFolderSummary, ...]:
+    """Return the studies in a results folder, newest first. Other folders are ignored.
+
+    Args:
+        root: The results folder.
+        describe_changes: Returns the lines of `StudyFolderSummary.changed` for a study's manifest.
+    """
     if not root.is_dir():
         return ()
     listings = []
@@ -62,7 +67,7 @@ def list_studies(root: Path) -> tuple[StudyFolderSummary, ...]:
         if not folder.is_dir() or folder.name.startswith("."):
             continue
         if (folder / MANIFEST_FILE).is_file():
-            listings.append(_summarise_finished_study(folder))
+            listings.append(_summarise_finished_study(folder, describe_changes))
         elif (folder / UNFINISHED_FILE).is_file():
             listings.append(_summarise_unfinished_sweep(folder))
     listings = _disambiguate_similar_studies(root, listings)
@@ -80,7 +85,7 @@ def folder_size(folder: Path) -> int:
     return sum(path.stat().st_size for path in folder.rglob("*") if path.is_file())
 
 
-def _summarise_finished_study(folder: Path) -> StudyFolderSummary:
+def _summarise_finished_study(folder: Path, describe_changes: ChangeDescriber) -> StudyFolderSummary:
     """Summarise a study that has a manifest."""
     try:
         manifest = read_manifest(folder)
@@ -118,7 +123,7 @@ def _summarise_finished_study(folder: Path) -> StudyFolderSummary:
             "version": manifest.version,
             "options": manifest.options,
         },
-        changed=tuple(describe_overrides(manifest)),
+        changed=tuple(describe_changes(manifest)),
     )
 
 

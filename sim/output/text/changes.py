@@ -1,12 +1,13 @@
-"""Describe the overrides of a study, with their old and new values."""
+"""Describe overrides with their old and new values, in the same words for every command and page."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from functools import partial
 from typing import Any
 
 from sim.common.schema.manifest import Manifest, ManifestOverrideEntry, OverrideEffect
+from sim.common.schema.metadata import StudyReferenceData
 from sim.common.schema.override_groups import (
     find_common_operation,
     format_operation,
@@ -14,7 +15,6 @@ from sim.common.schema.override_groups import (
     list_overrides_not_in,
     list_variant_overrides,
 )
-from sim.common.schema.override_notes import append_remarks, format_span, format_tariff_change, remark_on_effects
 from sim.common.schema.parameter_names import to_display_path
 from sim.common.utils.formatting import attach_unit, format_unit, join_words, truncate_text
 from sim.common.utils.messages import capitalize_first
@@ -23,8 +23,11 @@ from sim.evidence.records import ALL_COUNTRIES
 from sim.policy.base import find_policy_index
 from sim.scenario.country_table.columns import label_parameter_unit
 from sim.scenario.effective import is_range_entry
+from sim.scenario.models import Scenario
+from sim.scenario.override_records import build_override_records
 from sim.studies.analysis.results import StudyResults
 from sim.studies.simulation.parameter_table import get_parameter_unit_and_meaning
+from sim.studies.simulation.provenance import extract_evidence_for_analysis
 
 _MAX_VALUE_LENGTH = 60
 _MAX_TITLE_LENGTH = 24
@@ -59,13 +62,66 @@ def describe_changes(results: StudyResults, *, with_ranges: bool = True) -> list
         results: The study.
         with_ranges: Whether to say what has become of the range that runs draw a parameter from.
     """
+    overrides = {
+        scenario: [override for override in overrides if override.path not in _UNLISTED_PATHS]
+        for scenario, overrides in results.manifest.overrides.items()
+    }
+    return _describe_in_scenarios(results, overrides, with_ranges=with_ranges)
+
+
+def list_all_changes(manifest: Manifest, *, each_country: bool = True) -> list[str]:
+    """Return a labelled line for the differences from a study that this one varies, and one for every override.
+
+    Args:
+        manifest: The study's manifest.
+        each_country: Whether a change in many countries gets a line for each of them.
+    """
+    results = StudyResults(manifest, {})
+    lines = []
+    if manifest.varies is not None:
+        differences = _describe_in_scenarios(results, manifest.varies.changes, each_country=each_country)
+        lines.append(f"Varies {manifest.varies.study}: {'; '.join(differences)}")
+    changes = _describe_in_scenarios(results, manifest.overrides, each_country=each_country)
+    return lines + [f"Changed: {change}" for change in changes]
+
+
+def list_scenario_changes(scenario: Scenario) -> list[str]:
+    """Return the lines of `list_all_changes` for a scenario that has not been simulated."""
+    facts = extract_evidence_for_analysis(scenario.evidence, ())
+    resolved = scenario.resolved()
+    overrides = build_override_records([scenario]).get(scenario.name, ())
+    return [f"Changed: {_describe_group(facts, resolved, group)}" for group in _split_by_country(overrides)]
+
+
+def _split_by_country(overrides: Iterable[ManifestOverrideEntry]) -> Iterator[list[ManifestOverrideEntry]]:
+    """Yield each override as a group of one. One that reaches several countries is followed by its effect on each."""
+    for override in overrides:
+        yield [override]
+        effect = override.effect
+        is_shared_value = override.path.startswith(f"countries.{ALL_COUNTRIES}.")
+        if effect is None or not (is_shared_value or len(effect.values) > 1):
+            continue
+        for code, change in effect.values.items():
+            path = override.path.replace(f".{ALL_COUNTRIES}.", f".{code}.", 1) if is_shared_value else override.path
+            own_effect = OverrideEffect(values={code: change})
+            yield [ManifestOverrideEntry(path=path, before=change.before[1], after=override.after, effect=own_effect)]
+
+
+def _describe_in_scenarios(
+    results: StudyResults,
+    overrides: Mapping[str, Sequence[ManifestOverrideEntry]],
+    *,
+    with_ranges: bool = True,
+    each_country: bool = False,
+) -> list[str]:
+    """Describe the overrides of each scenario. A line that holds in several scenarios is given once."""
     manifest = results.manifest
+    list_groups = _split_by_country if each_country else group_overrides_by_parameter
     scenarios_by_line: dict[str, list[str]] = {}
     paths_by_line: dict[str, str] = {}
-    for scenario, overrides in manifest.overrides.items():
-        listed = [override for override in overrides if override.path not in _UNLISTED_PATHS]
-        for group in group_overrides_by_parameter(listed):
-            line = _describe_group(manifest, scenario, group, with_ranges=with_ranges)
+    for scenario, records in overrides.items():
+        for group in list_groups(records):
+            line = _describe_group(manifest.facts, manifest.scenarios.get(scenario, {}), group, with_ranges=with_ranges)
             if scenario not in scenarios_by_line.setdefault(line, []):
                 scenarios_by_line[line].append(scenario)
             paths_by_line[line] = group[0].path
@@ -89,20 +145,23 @@ def _name_columns(scenarios: Sequence[str]) -> str:
 
 
 def _describe_group(
-    manifest: Manifest, scenario: str, group: Sequence[ManifestOverrideEntry], *, with_ranges: bool
+    facts: StudyReferenceData,
+    resolved: Mapping[str, Any],
+    group: Sequence[ManifestOverrideEntry],
+    *,
+    with_ranges: bool = True,
 ) -> str:
     """Describe one override, or the overrides of one parameter in many countries."""
-    resolved = manifest.scenarios.get(scenario, {})
     first = group[0]
     unit = _find_unit(first.path, resolved)
     if first.effect and first.path.startswith("policies."):
-        text = _describe_tariff(manifest, resolved, first.path, first.effect)
+        text = _describe_tariff(facts, resolved, first.path, first.effect)
     elif first.effect and first.path.startswith(f"countries.{ALL_COUNTRIES}."):
-        text = _describe_shared_value(manifest, resolved, first, unit)
+        text = _describe_shared_value(facts, resolved, first, unit)
     elif len(group) == 1:
-        text = f"{_name_setting(manifest, first.path, resolved)}: {_describe_values(first, unit)}"
+        text = f"{_name_setting(facts, first.path, resolved)}: {_describe_values(first, unit)}"
     else:
-        text = _describe_many_countries(manifest, resolved, group, unit)
+        text = _describe_many_countries(facts, resolved, group, unit)
 
     effects = [override.effect for override in group if override.effect]
     if with_ranges and not is_range_entry(first.after):
@@ -111,9 +170,9 @@ def _describe_group(
 
 
 def _describe_many_countries(
-    manifest: Manifest, resolved: Mapping[str, Any], group: Sequence[ManifestOverrideEntry], unit: str
+    facts: StudyReferenceData, resolved: Mapping[str, Any], group: Sequence[ManifestOverrideEntry], unit: str
 ) -> str:
-    countries = _name_countries(manifest, resolved, [override.path.split(".")[1] for override in group])
+    countries = _name_countries(facts, resolved, [override.path.split(".")[1] for override in group])
     subject = f"{capitalize_first(countries)} {to_display_path(group[0].path).split('.')[2]}"
     operator, operand = find_common_operation(group) or ("=", 0.0)
     if operator != "=":
@@ -122,37 +181,77 @@ def _describe_many_countries(
 
 
 def _describe_shared_value(
-    manifest: Manifest, resolved: Mapping[str, Any], override: ManifestOverrideEntry, unit: str
+    facts: StudyReferenceData, resolved: Mapping[str, Any], override: ManifestOverrideEntry, unit: str
 ) -> str:
     """Describe a value for all countries, naming those that do not take it."""
     assert override.effect is not None
     codes = [code for code in resolved["include"] if code not in override.effect.left_out]
-    countries = capitalize_first(_name_countries(manifest, resolved, codes))
+    countries = capitalize_first(_name_countries(facts, resolved, codes))
     old_values = [change.before[1] for change in override.effect.values.values()]
-    before = format_span(old_values, partial(_format_value, unit=unit)) if old_values else "each country's own"
+    before = _format_bounds(old_values, partial(_format_value, unit=unit)) if old_values else "each country's own"
     after = _format_value(override.after, unit)
     return f"{countries} {to_display_path(override.path).split('.')[2]}: {before} -> {_attach(after, unit)}"
 
 
-def _describe_tariff(manifest: Manifest, resolved: Mapping[str, Any], path: str, effect: OverrideEffect) -> str:
+def _describe_tariff(facts: StudyReferenceData, resolved: Mapping[str, Any], path: str, effect: OverrideEffect) -> str:
     """State who pays an overridden tariff, when, and the old and the new rate."""
     tariff = _find_policy(path.split(".")[1], resolved)
     period = f"from {tariff['start']}" + (f" to {tariff['end']}" if "end" in tariff else "")
     if not effect.values:
         return f"Tariff {period}: no simulated country pays it"
-    payers = _name_countries(manifest, resolved, list(effect.values))
+    payers = _name_countries(facts, resolved, list(effect.values))
     return f"Tariff on {payers} {period}: {format_tariff_change(effect)}"
 
 
-def _name_countries(manifest: Manifest, resolved: Mapping[str, Any], codes: Sequence[str]) -> str:
+def _name_countries(facts: StudyReferenceData, resolved: Mapping[str, Any], codes: Sequence[str]) -> str:
     """Name some of a scenario's countries, or the others if those are fewer."""
     others = [code for code in resolved.get("include", ()) if code not in codes]
     if not codes:
         return "no country"
     if len(others) + len(codes) != len(resolved.get("include", ())) or len(codes) <= max(len(others), 1):
-        return join_words([manifest.country(code) for code in codes])
-    exceptions = f" except {join_words([manifest.country(code) for code in others])}" if others else ""
+        return _join_names(facts, codes)
+    exceptions = f" except {_join_names(facts, others)}" if others else ""
     return f"all countries{exceptions}"
+
+
+def _join_names(facts: StudyReferenceData, codes: Sequence[str]) -> str:
+    return join_words([facts.countries[code].name if code in facts.countries else code for code in codes])
+
+
+def remark_on_effects(effects: Iterable[OverrideEffect | None], format_number: Callable[[float], str]) -> list[str]:
+    """Return what a reader must know besides the central values: the ranges, and when the new values do not hold."""
+    known = [effect for effect in effects if effect]
+    changes = [change for effect in known for change in effect.values.values()]
+    replaced = [change for change in changes if _is_range(change.before) and not _is_range(change.after)]
+    remarks = []
+    if len(changes) == 1 and replaced:
+        remarks.append(f"replaces the range {_format_bounds(changes[0].before, format_number)}")
+    elif len(changes) == 1 and _is_range(changes[0].after):
+        remarks.append(f"range {_format_bounds(changes[0].after, format_number)}")
+    elif replaced:
+        remarks.append("replaces their ranges" if len(replaced) == len(changes) else "replaces some ranges")
+    return list(dict.fromkeys([*remarks, *(remark for effect in known for remark in effect.remarks)]))
+
+
+def append_remarks(text: str, remarks: Sequence[str]) -> str:
+    """Append remarks to a description, in parentheses."""
+    return f"{text} ({'; '.join(remarks)})" if remarks else text
+
+
+def _format_bounds(numbers: Sequence[float], format_number: Callable[[float], str]) -> str:
+    """Format the lowest and the highest of some numbers, as in `0.23 to 0.73`, or one number if they are equal."""
+    return " to ".join(dict.fromkeys(map(format_number, (min(numbers), max(numbers)))))
+
+
+def format_tariff_change(effect: OverrideEffect) -> str:
+    """Format the rates that countries pay before and after an override of a tariff, as in `13.1% -> 10%`."""
+    before = [change.before[1] for change in effect.values.values()]
+    after = [change.after[1] for change in effect.values.values()]
+    return " -> ".join(_format_bounds(rates, lambda rate: f"{round(rate, 3):g}%") for rates in (before, after))
+
+
+def _is_range(values: Sequence[float]) -> bool:
+    return values[0] < values[-1]
 
 
 def _describe_values(override: ManifestOverrideEntry, unit: str) -> str:
@@ -170,9 +269,8 @@ def _describe_values(override: ManifestOverrideEntry, unit: str) -> str:
     return f"set to {after}"
 
 
-def _name_setting(manifest: Manifest, path: str, resolved: Mapping[str, Any]) -> str:
+def _name_setting(facts: StudyReferenceData, path: str, resolved: Mapping[str, Any]) -> str:
     """Name a setting as users write it, with the full name of its country: `South Korea trade_dependence`."""
-    facts = manifest.facts
     names = {code: place.name for code, place in (*facts.countries.items(), *facts.flashpoints.items())}
     names |= {power.code: power.name for power in (facts.hub, facts.challenger) if power}
     section, *keys = to_display_path(path).split(".")
@@ -226,7 +324,7 @@ def _format_span(group: Sequence[ManifestOverrideEntry], side: str, unit: str) -
     values = [value.get("value") if isinstance(value, Mapping) else value for value in values]
     if not all(isinstance(value, int | float) for value in values):
         return truncate_text("/".join(dict.fromkeys(_format_value(value, unit) for value in values)), _MAX_TITLE_LENGTH)
-    return format_span(values, partial(_format_value, unit=unit))
+    return _format_bounds(values, partial(_format_value, unit=unit))
 
 
 def _format_value(value: Any, unit: str = "") -> str:

@@ -7,8 +7,6 @@ from textwrap import wrap
 from typing import Any
 
 from sim.common.schema.labels import fill_power_name_placeholders, label_posture
-from sim.common.schema.manifest import OverrideEffect
-from sim.common.schema.override_notes import append_remarks, remark_on_effects
 from sim.common.schema.parameter_names import to_display_parameter_name
 from sim.common.utils.text_table import TextTable
 from sim.evidence.loader import Evidence
@@ -201,40 +199,6 @@ def _format_definitions(entries: Mapping[str, str], indent: str = "") -> list[st
         first = f"{indent}{name}".ljust(width)
         lines += wrap(text, _LINE_WIDTH, initial_indent=first, subsequent_indent=" " * width, break_on_hyphens=False)
     return [line.replace("\N{NO-BREAK SPACE}", " ") for line in lines]
-
-
-def format_country_changes(scenario: Scenario) -> list[str]:
-    """Format the old and the new value of each country parameter that a table or `--set` has changed."""
-    evidence = scenario.evidence
-    lines = []
-    for path, before, after in scenario.overrides:
-        effect = scenario.effects.get(path)
-        match path.split("."):
-            case ["countries", code, name] if code in evidence.countries and name in STATUS_COLUMNS:
-                lines.append(f"  {code}.{name}: {before} -> {after}")
-            case ["countries", code, name] if code in evidence.countries and name in evidence.definitions:
-                lines += _format_parameter_change(evidence, code, name, (before, after), effect)
-            case ["countries", _, name] if effect:
-                for code, change in effect.values.items():
-                    own_effect = effect.model_copy(update={"values": {code: change}})
-                    lines += _format_parameter_change(evidence, code, name, (change.before[1], after), own_effect)
-    return lines
-
-
-def _format_parameter_change(
-    evidence: Evidence, code: str, name: str, entries: tuple[Any, Any], effect: OverrideEffect | None
-) -> list[str]:
-    before, after = entries
-    unit = label_parameter_unit(name, evidence)
-    text = f"{code}.{to_display_parameter_name(name)}: {_format_entry(before)} -> {_format_entry(after)} [{unit}]"
-    remarks = [] if isinstance(after, Mapping) else remark_on_effects([effect], "{:g}".format)
-    return wrap(append_remarks(text, remarks), _LINE_WIDTH, initial_indent="  ", subsequent_indent="    ")
-
-
-def _format_entry(entry: Any) -> str:
-    if isinstance(entry, Mapping):
-        return "{value:g} ({low:g} to {high:g})".format(**entry)
-    return f"{entry:g}" if isinstance(entry, float) else str(entry)
 
 
 def build_country_json(scenario: Scenario, codes: Sequence[str]) -> dict[str, Any]:

@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
 
-from sim.common.schema.override_notes import describe_overrides
 from sim.common.utils.formatting import format_count
 from sim.common.utils.page import Block, Section, drop_empty_sections
 from sim.common.utils.text_table import TextTable
 from sim.output.text.assumptions import describe_key_assumptions
+from sim.output.text.changes import list_all_changes
 from sim.output.text.country_tables import tabulate_final_country_alignment, tabulate_final_country_postures
 from sim.output.text.headlines import build_scenario_summary_sentences
 from sim.output.text.overview.page import format_overview_answer
@@ -27,7 +27,7 @@ from sim.studies.analysis.results import StudyResults
 def build_details_page(results: StudyResults) -> list[Section]:
     """Build the full list of changes and, for each scenario, the remaining sentences and the full tables."""
     overview = format_overview_answer(results)
-    changes = [*describe_overrides(results.manifest), *describe_calibration_modes(results.manifest.modes)]
+    changes = [*list_all_changes(results.manifest), *describe_calibration_modes(results.manifest.modes)]
     changes += describe_replaced_ranges(results.manifest.replaced_ranges)
     page = [Section("", [_drop_printed_sentences(changes, overview)])]
     for scenario in list_scenarios_needing_own_answer(results):

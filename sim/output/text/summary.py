@@ -10,7 +10,6 @@ from itertools import chain
 from pathlib import Path
 
 from sim.common.schema.labels import replace_roles_with_power_names
-from sim.common.schema.override_notes import describe_overrides
 from sim.common.schema.provenance import format_study_provenance
 from sim.common.schema.registry import get_figure_spec, get_table_schema
 from sim.common.utils.formatting import (
@@ -22,6 +21,7 @@ from sim.common.utils.formatting import (
 )
 from sim.common.utils.page import Block, Section, drop_empty_sections, format_markdown_list, format_markdown_page
 from sim.output.text.assumptions import tabulate_key_assumptions
+from sim.output.text.changes import list_all_changes
 from sim.output.text.choices import build_choice_explanation, list_explained_choices
 from sim.output.text.country_tables import tabulate_final_country_alignment, tabulate_final_country_postures
 from sim.output.text.disputed_table import tabulate_disputed_parameter_effects
@@ -180,7 +180,7 @@ def describe_study_design(results: StudyResults) -> list[str]:
     if manifest.failures:
         sentences.append(f"{format_count(manifest.failures, 'run')} could not be finished: see the table `failures`.")
 
-    return [" ".join(sentences), *(f"{override}." for override in describe_overrides(manifest, "`"))]
+    return [" ".join(sentences), format_markdown_list(list_all_changes(manifest))]
 
 
 def _format_key_findings_as_bullets(results: StudyResults, scenario: str) -> str:

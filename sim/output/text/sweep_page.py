@@ -12,7 +12,7 @@ from sim.common.schema.manifest import find_common_year_range
 from sim.common.utils.formatting import format_count, format_number, join_words
 from sim.common.utils.page import Block, format_markdown_list, format_markdown_page
 from sim.common.utils.text_table import TextTable
-from sim.output.text.changes import describe_changes
+from sim.output.text.changes import describe_changes, list_all_changes
 from sim.output.text.compact_layout import SCREEN_WIDTH, format_compact_table, wrap_lines
 from sim.output.text.sweep_tables import (
     tabulate_main_effects,
@@ -69,8 +69,10 @@ def format_sweep_page(results: StudyResults, *, details: bool = False) -> list[s
 def _format_head(results: StudyResults, *, details: bool) -> list[str]:
     """Format the title, the size of the sweep and its overrides."""
     lines = [*wrap_lines(str(results.manifest.options["title"])), *wrap_lines(describe_sweep_size(results))]
+    if details:
+        return lines + [line for change in list_all_changes(results.manifest) for line in wrap_lines(change, indent=2)]
     changes = describe_changes(results)
-    if not details and len(changes) > _MAX_LISTED_CHANGES:
+    if len(changes) > _MAX_LISTED_CHANGES:
         n_listed = _MAX_LISTED_CHANGES - 1
         changes = [*changes[:n_listed], f"and {len(changes) - n_listed} more"]
     for index, change in enumerate(changes):
@@ -173,13 +175,12 @@ def render_sweep_summary(results: StudyResults) -> str:
     options = manifest.options
     outcomes, responds_most = select_shown_outcomes(results)
     bases = join_words([manifest.title(name) for name in results.scenarios])
-    changes = describe_changes(results)
 
     parts: list[Block] = [
         f"# {options['title']}",
         f"*{options['question']}*" if options["question"] else "",
         f"{bases}: {describe_sweep_size(results)}.",
-        format_markdown_list(f"Changed: {change}" for change in changes),
+        format_markdown_list(list_all_changes(manifest)),
         *_describe_findings(results, outcomes[0], responds_most=responds_most, details=True),
         *map(_join_header_lines, _iter_result_tables(results, outcomes, MAX_DETAILED_ROWS)),
         "All points use the same random draws, so only the varied parameters cause differences. Intervals are 90% "

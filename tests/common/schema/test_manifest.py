@@ -11,8 +11,8 @@ from pydantic import ValidationError
 
 import sim
 from sim.common.schema.manifest import SEAL_KEY, Manifest, is_manifest_edited
-from sim.common.schema.override_notes import describe_overrides
 from sim.common.schema.provenance import format_data_year
+from sim.output.text.changes_json import serialize_changes
 
 
 def round_trip(manifest: Manifest) -> Manifest:
@@ -87,7 +87,7 @@ def test_overrides_are_grouped_by_scenario(small: Any) -> None:
     names = ("calm", "storm", "flood")
     overrides = {"calm": [TRUST], "storm": [TRUST, QUORUM], "flood": [TRUST, ADDED]}
     manifest = small.make_manifest(names, overrides=overrides)
-    assert describe_overrides(manifest) == [
+    assert serialize_changes(manifest) == [
         "Changed in all scenarios: countries.JPN.trust_in_us 0.48 -> 0.3",
         "Changed in B (Storm): policies.pact.quorum 3 -> 2",
         "Changed in C (Flood): add = [BRN, KHM]",
@@ -97,7 +97,7 @@ def test_overrides_are_grouped_by_scenario(small: Any) -> None:
 
 def test_overrides_with_different_old_values_are_listed_separately(small: Any) -> None:
     manifest = small.make_manifest(overrides={"calm": [TRUST], "storm": [{**TRUST, "before": 0.6}]})
-    assert describe_overrides(manifest) == [
+    assert serialize_changes(manifest) == [
         "Changed in A (Calm): countries.JPN.trust_in_us 0.48 -> 0.3",
         "Changed in B (Storm): countries.JPN.trust_in_us 0.6 -> 0.3",
     ]
