@@ -63,13 +63,13 @@ def read_typed_scenario_arguments(values: Mapping[str, Any], manifest: Manifest)
     return TypedScenarioArguments(scenario, changes, context)
 
 
-# --- Runs and comparisons ---
+# --- Runs, comparisons and explanations ---
 
 
 def format_overview_footer(
     results: StudyResults, folder: Path, typed: TypedScenarioArguments | None = None, *, details: bool = False
 ) -> list[str]:
-    """Return at most `overview.page.FOOTER_LINES` lines that follow the overview of a run or comparison.
+    """Return at most `overview.page.FOOTER_LINES` lines that follow an overview, except that of a sweep.
 
     Args:
         results: The study.

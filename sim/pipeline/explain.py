@@ -7,7 +7,6 @@ from typing import Annotated
 import typer
 
 from sim.common.parsing.country_names import to_country_code
-from sim.common.schema.figures import figure_caption
 from sim.errors import InputError
 from sim.pipeline import completion, options
 from sim.pipeline.options import make_cli_value_option
@@ -26,12 +25,8 @@ DEFAULT_SCENARIO = "asian_nato"
     "pactsim explain asian_nato Japan --year 2027",
     "pactsim explain asian_nato JPN --against asian_nato_with_tariffs",
     "pactsim explain asian_nato all --year 2035 --replicates 20",
-    key_files={
-        "figures/choice*.png": figure_caption("choice"),
-        "figures/drift*.png": figure_caption("drift"),
-        "tables/choice_terms.*": "utility terms of every posture",
-    },
     excluded_options=("engine",),
+    has_details=True,
 )
 def explain_country_choice(
     session: QuestionSession,
@@ -79,8 +74,8 @@ def explain_country_choice(
     into terms, in per cent of GDP a year, and lists the interventions that would
     change the choice. Splits the country's drift within its posture into causes
     such as trust, trade and demographics. With --against, shows how all of this
-    differs from another scenario. With `all`, prints an overview and saves the
-    details in the study folder.
+    differs from another scenario. The overview fits on one screen; --details adds
+    the full tables. With `all`, summary.md has the explanation of each country.
     """
     from sim.pipeline.simulate import simulate_and_build_answer
 

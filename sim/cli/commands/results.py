@@ -37,8 +37,8 @@ def list_or_show_studies(
 ) -> int:
     """List the saved studies, or show one again without simulating.
 
-    With STUDY, prints the overview of a run, comparison or sweep; --details adds
-    the full tables. --details alone shows the latest study.
+    With STUDY, prints the overview of a run, comparison, explanation or sweep;
+    --details adds the full tables. --details alone shows the latest study.
 
     The list shows each study's state, size on disk, settings and --set overrides, newest
     first. A study is flagged if its files have changed since it was saved. Use
@@ -58,6 +58,7 @@ def _show_study(name: Path, results_dir: Path, *, details: bool, as_json: bool) 
     from sim.common.parsing.files import display_path
     from sim.common.storage.listing import describe_missing_tables
     from sim.common.storage.studies import find_study_folder, open_study
+    from sim.output.text.choices import list_explained_choices
     from sim.output.text.overview.page import has_overview
     from sim.output.text.terminal import list_terminal_parts, render_study_for_terminal, study_to_dict
     from sim.pipeline.save import SUMMARY_FILE
@@ -76,7 +77,7 @@ def _show_study(name: Path, results_dir: Path, *, details: bool, as_json: bool) 
         print_study_page(render_study_for_terminal(results, details=details))
     elif summary.is_file():
         print_unwrapped_lines(summary.read_text(encoding="utf-8").splitlines())
-    if has_overview(results):
+    if has_overview(results) or list_explained_choices(results):
         print_unwrapped_lines(format_overview_footer(results, study.path, details=details))
     else:
         print_unwrapped_lines([f"Study: {display_path(study.path)}"])

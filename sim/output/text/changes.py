@@ -126,7 +126,7 @@ def _describe_in_scenarios(
                 scenarios_by_line[line].append(scenario)
             paths_by_line[line] = group[0].path
 
-    before_after = is_before_after(results)
+    before_after = is_before_after(results) and manifest.kind != "explain"  # an explanation is about the first
     lines = []
     for line, scenarios in scenarios_by_line.items():
         if before_after:

@@ -13,7 +13,6 @@ from sim.common.utils.formatting import (
     UNEXPLAINED,
     attach_unit,
     describe_posture_margin,
-    format_count,
     format_fixed_decimals,
     format_percent,
     format_signed,
@@ -57,6 +56,11 @@ def list_explained_choices(results: StudyResults) -> list[ChoiceKey]:
         return []
     choices = dict.fromkeys((row["scenario"], row["country"], row["year"]) for row in dataframe_to_dicts(frame))
     return sorted(choices, key=lambda choice: (results.scenarios.index(choice[0]), *choice[1:]))
+
+
+def explains_many_countries(results: StudyResults) -> bool:
+    """Return whether a study explains the choices of more than one country."""
+    return len({country for _, country, _ in list_explained_choices(results)}) > 1
 
 
 def select_rows_of_explained_choice(results: StudyResults, table: str, choice: ChoiceKey) -> pd.DataFrame:
@@ -343,6 +347,15 @@ def build_counterfactual_choices_table(results: StudyResults, choice: ChoiceKey)
     return table.drop_columns("Posture") if is_offer else table
 
 
+def summarise_unhelpful_interventions(results: StudyResults, choice: ChoiceKey) -> str:
+    """Say briefly what `build_counterfactual_choices_table` has found, if that table has no rows."""
+    first = _read_choice_rows(results, "flips", choice)[0]
+    is_legacy = not isinstance(first["sets"], str)
+    if is_legacy or (first["offered"] and first["level_a"] > 1 - MIN_REPORTED_EFFECT):
+        return build_counterfactual_choices_table(results, choice).note
+    return f"No intervention tested makes {'signing' if first['offered'] else 'another posture'} clearly more likely."
+
+
 def _describe_unhelpful_interventions(harmful: Sequence[Row], ineffective: Sequence[Row], *, is_offer: bool) -> str:
     """Compose the note that lists interventions with a negative effect and with none."""
     meanings = {row["knob"]: str(row["meaning"]) for row in ineffective}
@@ -444,18 +457,15 @@ def compare_choice_across_scenarios(results: StudyResults, choice: ChoiceKey, ot
 
 
 def build_explanation_sections(results: StudyResults) -> list[Section]:
-    """Return an explanation in full, for the terminal."""
+    """Return the full explanation, for `--details`."""
     first, *others = list_explained_choices(results)
-    scenario, country, year = first
-    if any(other[1] != country for other in others):
+    if explains_many_countries(results):
         tables = []
         for name in results.scenarios:
             tables.append(tabulate_modal_postures(results, name))
             tables += build_alignment_drift_table(results, [choice for choice in (first, *others) if choice[0] == name])
-        return [Section("", tables)]
+        return [Section("Details", [*tables, "The study's summary.md explains each country's choice."])]
 
-    runs = format_count(select_rows_of_explained_choice(results, "choices", first)["replicate"].nunique(), "run")
-    title = f"{results.manifest.country(country)} {format_year(year)}, {results.scenario_title(scenario)}, {runs}"
     comparisons = []
     for other in others:
         blocks = [
@@ -463,11 +473,11 @@ def build_explanation_sections(results: StudyResults) -> list[Section]:
             *build_drift_comparison(results, first, other),
         ]
         comparisons.append(Section(f"Under {results.scenario_title(other[0])}", blocks))
-    year_note = _describe_explained_year(results, first)
-    return drop_empty_sections([Section(title, [year_note, *build_choice_explanation(results, first)]), *comparisons])
+    title = f"Details: {results.scenario_title(first[0])}"
+    return drop_empty_sections([Section(title, build_choice_explanation(results, first)), *comparisons])
 
 
-def _describe_explained_year(results: StudyResults, choice: ChoiceKey) -> str:
+def describe_explained_year(results: StudyResults, choice: ChoiceKey) -> str:
     """Say what is special about the explained year, if anything, and how to choose another."""
     _, country, year = choice
     advice = "For another year, use --year (year= in Python)."

@@ -1,4 +1,4 @@
-"""The sentences and tables that `--details` prints after the overview of a run or comparison."""
+"""The sentences and tables that `--details` prints after the overview of a run, comparison or explanation."""
 
 from __future__ import annotations
 
@@ -10,6 +10,8 @@ from sim.common.utils.page import Block, Section, drop_empty_sections
 from sim.common.utils.text_table import TextTable
 from sim.output.text.assumptions import describe_key_assumptions
 from sim.output.text.changes import list_all_changes
+from sim.output.text.choices import build_explanation_sections
+from sim.output.text.compact_layout import format_compact_table
 from sim.output.text.country_tables import tabulate_final_country_alignment, tabulate_final_country_postures
 from sim.output.text.headlines import build_scenario_summary_sentences
 from sim.output.text.overview.page import format_overview_answer
@@ -27,9 +29,7 @@ from sim.studies.analysis.results import StudyResults
 def build_details_page(results: StudyResults) -> list[Section]:
     """Build the full list of changes and, for each scenario, the remaining sentences and the full tables."""
     overview = format_overview_answer(results)
-    changes = [*list_all_changes(results.manifest), *describe_calibration_modes(results.manifest.modes)]
-    changes += describe_replaced_ranges(results.manifest.replaced_ranges)
-    page = [Section("", [_drop_printed_sentences(changes, overview)])]
+    page = [_build_changes_section(results, overview)]
     for scenario in list_scenarios_needing_own_answer(results):
         blocks: list[Block] = [
             _drop_printed_sentences(_list_remaining_sentences(results, scenario), overview),
@@ -41,9 +41,28 @@ def build_details_page(results: StudyResults) -> list[Section]:
             tabulate_final_country_alignment(results, scenario),
         ]
         page.append(Section(f"Details: {results.scenario_title(scenario)}", blocks))
-    timing = f"{format_count(results.world_count, 'run')} simulated in {results.manifest.wall_seconds:.0f} s."
-    page.append(Section("", [results.partial_paths_note, timing]))
-    return drop_empty_sections(page)
+    return drop_empty_sections([*page, Section("", [results.partial_paths_note, _describe_timing(results)])])
+
+
+def build_explanation_details_page(results: StudyResults, overview: Sequence[str]) -> list[Section]:
+    """Build the full list of changes and the full explanation, without what the lines of the overview have said."""
+    page = [_build_changes_section(results, overview)]
+    for index, section in enumerate(build_explanation_sections(results)):
+        # The same words can be true of a second scenario, so its section is kept whole.
+        blocks = [block for block in section.blocks if index or not _is_printed(block, overview)]
+        page.append(replace(section, blocks=blocks))
+    return drop_empty_sections([*page, Section("", [_describe_timing(results)])])
+
+
+def _build_changes_section(results: StudyResults, overview: Sequence[str]) -> Section:
+    manifest = results.manifest
+    changes = [*list_all_changes(manifest), *describe_calibration_modes(manifest.modes)]
+    changes += describe_replaced_ranges(manifest.replaced_ranges)
+    return Section("", [_drop_printed_sentences(changes, overview)])
+
+
+def _describe_timing(results: StudyResults) -> str:
+    return f"{format_count(results.world_count, 'run')} simulated in {results.manifest.wall_seconds:.0f} s."
 
 
 def _list_remaining_sentences(results: StudyResults, scenario: str) -> list[str]:
@@ -54,8 +73,13 @@ def _list_remaining_sentences(results: StudyResults, scenario: str) -> list[str]
 
 def _drop_printed_sentences(sentences: Iterable[str], printed_lines: Sequence[str]) -> str:
     """Return the sentences that do not occur in some wrapped lines, one to a line."""
-    printed = " ".join(" ".join(printed_lines).split())
-    return "\n".join(sentence for sentence in sentences if " ".join(sentence.split()) not in printed)
+    return "\n".join(sentence for sentence in sentences if not _is_printed(sentence, printed_lines))
+
+
+def _is_printed(block: Block, printed_lines: Sequence[str]) -> bool:
+    """Return whether a whole paragraph or table occurs in some wrapped lines."""
+    text = block if isinstance(block, str) else " ".join(format_compact_table(block, wrap=True))
+    return " ".join(text.split()) in " ".join(" ".join(printed_lines).split())
 
 
 def _tabulate_outcomes(results: StudyResults, scenario: str) -> TextTable:

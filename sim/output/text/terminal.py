@@ -10,7 +10,8 @@ from rich.text import Text
 
 from sim.common.utils.page import Section, drop_empty_sections
 from sim.output.text import choices
-from sim.output.text.details import build_details_page
+from sim.output.text.details import build_details_page, build_explanation_details_page
+from sim.output.text.overview.explanation import format_explanation_overview
 from sim.output.text.overview.page import has_overview, render_overview_answer, render_overview_outcomes
 from sim.output.text.sweep_page import format_sweep_page
 from sim.output.text.sweep_tables import tabulate_strongest_effects
@@ -46,7 +47,7 @@ def list_terminal_parts(results: StudyResults, *, details: bool = False) -> list
     need all of them. Other studies have a single part.
     """
     if choices.list_explained_choices(results):
-        return [lambda results: TerminalText(choices.build_explanation_sections(results))]
+        return [lambda results: _render_explanation(results, details=details)]
     if results.manifest.kind == "sweep":
         return [lambda results: _render_sweep(results, details=details)]
     if not has_overview(results):
@@ -57,6 +58,14 @@ def list_terminal_parts(results: StudyResults, *, details: bool = False) -> list
 
 def _render_details(results: StudyResults) -> RenderableType:
     return Group(Text(), TerminalText(build_details_page(results)))
+
+
+def _render_explanation(results: StudyResults, *, details: bool) -> RenderableType:
+    overview = format_explanation_overview(results)
+    parts: list[RenderableType] = [Text(overview[0], "bold"), *map(Text, overview[1:])]
+    if details:
+        parts += [Text(), TerminalText(build_explanation_details_page(results, overview))]
+    return Group(*parts)
 
 
 def _render_sweep(results: StudyResults, *, details: bool) -> RenderableType:

@@ -137,7 +137,7 @@ def test_terminal_matches_the_tables(worlds, tmp_path, scenarios) -> None:
 
 def test_explanation_appears_in_terminal_and_summary(worlds, tmp_path) -> None:
     results = load_and_analyse_study(worlds.write_explanation_study(tmp_path).path)
-    text = " ".join(print_to_string(render_study_for_terminal(results)).split())
+    text = " ".join(print_to_string(render_study_for_terminal(results, details=True)).split())
     for part in ("in 100% of runs", "mean utility is 0.90%", "domestic politics", "trust in Hubland 0.60 to 0.20"):
         assert part in text
     assert text.index("Under Asian nato") > text.index("Status quo")

@@ -1,1 +1,1 @@
-"""The overview of a run or comparison, which fits on one screen. `page` assembles it from the other modules."""
+"""Overviews that fit on one screen. `page` assembles that of a run or comparison, `explanation` that of a choice."""

@@ -11,9 +11,9 @@ MIN_RELIABLE_RUNS = 30
 _CAVEAT = "Intervals show Monte Carlo error, not model error. This is not a forecast."
 
 
-def list_caveat_lines(results: StudyResults) -> list[str]:
-    """Say what the intervals cover, and warn if there are too few runs for them."""
+def list_caveat_lines(results: StudyResults, caveat: str = _CAVEAT) -> list[str]:
+    """Return a caveat, by default on what the intervals cover, after a warning if there are too few runs."""
     if results.world_count >= MIN_RELIABLE_RUNS:
-        return [_CAVEAT]
+        return [caveat]
     runs = format_count(results.world_count, "run")
-    return [f"Only {runs}: too few to trust these results; use at least 100.", _CAVEAT]
+    return [f"Only {runs}: too few to trust these results; use at least 100.", caveat]

@@ -1,0 +1,38 @@
+"""Test that `explain` answers on one screen, and gives the rest with `--details`."""
+
+from __future__ import annotations
+
+import pytest
+
+from sim.output.text.compact_layout import SCREEN_WIDTH
+from sim.output.text.overview.page import SCREEN_LINES
+
+QUICK = ("--runs", "4", "--until", "2028", "--no-figures")
+MANY_CHANGES = ("--set", "add=[BRN,KHM,LAO,MMR,MNG,PNG]", "--set", "all.trust_in_us=0.4", "--set", "tariff=20")
+SLOW = pytest.mark.slow
+
+
+@pytest.mark.parametrize(
+    ("arguments", "answer", "detail"),
+    [
+        (("Japan", "--against", "status_quo"), "Japan: ", "choice probability"),
+        pytest.param(("Indonesia",), "Indonesia: Hedging", "Alignment and its drivers", marks=SLOW),
+        pytest.param(
+            ("Japan", "--against", "us_retreat", *MANY_CHANGES), "Japan: ", "Mongolia trust_in_us", marks=SLOW
+        ),
+        pytest.param(("all", "--against", "status_quo", *MANY_CHANGES), "The most common", "Base year", marks=SLOW),
+    ],
+)
+def test_overview_fits_one_screen_and_leads_with_the_answer(inside, arguments, answer: str, detail: str) -> None:
+    output = inside("explain", "asian_nato", *arguments, *QUICK)
+    assert output.code == 0, output.err
+    lines = output.out.splitlines()
+    assert len(lines) <= SCREEN_LINES
+    assert max(len(line) for line in lines if not line.startswith("Saved:")) <= SCREEN_WIDTH
+    assert lines[lines.index("") + 1].startswith(answer)
+    assert detail not in output.out
+    assert inside("results", "latest").out == output.out
+
+    details = inside("results", "latest", "--details").out
+    assert details.startswith(output.out.partition("Saved:")[0])
+    assert detail in details
