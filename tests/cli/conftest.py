@@ -123,9 +123,9 @@ def compared(home: Path) -> CommandStudy:
 
 @pytest.fixture(scope="session")
 def explained(home: Path) -> CommandStudy:
-    """An explanation with `--against`."""
+    """An explanation with `--against` and `--details`."""
     words = ("asian_nato", "japan", "--year", "2030", "--against", "status_quo", "--worlds", "4", "--no-figures")
-    return _make_study(home, "explain", *words)
+    return _make_study(home, "explain", *words, "--details")
 
 
 @pytest.fixture(scope="session")

@@ -18,7 +18,10 @@ SLOW = pytest.mark.slow
         (("Japan", "--against", "status_quo"), "Japan: ", "choice probability"),
         pytest.param(("Indonesia",), "Indonesia: Hedging", "Alignment and its drivers", marks=SLOW),
         pytest.param(
-            ("Japan", "--against", "us_retreat", *MANY_CHANGES), "Japan: ", "Mongolia trust_in_us", marks=SLOW
+            ("Japan", "--against", "asian_nato_with_tariffs", *MANY_CHANGES),
+            "Japan: ",
+            "Mongolia trust_in_us",
+            marks=SLOW,
         ),
         pytest.param(("all", "--against", "status_quo", *MANY_CHANGES), "The most common", "Base year", marks=SLOW),
     ],

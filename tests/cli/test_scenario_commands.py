@@ -21,7 +21,7 @@ Call = Callable[..., Any]
 
 def _named(text: str) -> list[str]:
     """Return the first word of each table row, ignoring wrapped lines."""
-    return [line.split()[0] for line in text.splitlines() if line[:1] == " " and line[1:2].strip()]
+    return [line.split()[0] for line in text.splitlines() if line[:1].strip()]
 
 
 def test_scenarios_sweeps_and_levers_are_listed(inside: Call) -> None:

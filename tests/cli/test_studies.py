@@ -97,9 +97,9 @@ def test_an_explanation_is_varied(inside: Callable[..., Any], explained: Any) ->
 
 def test_the_terms_of_an_explanation_add_up(explained: Any) -> None:
     number = re.compile(r"[+\N{MINUS SIGN}]?\d+\.\d\d")
-    lines = explained.said.out.split("% of GDP a year  ")[1].split("gain from")[0].splitlines()[2:]
+    lines = explained.said.out.split("Utility of each posture, by term")[1].split("gain from")[0].splitlines()
     *terms, total = [
-        [float(n.replace("\N{MINUS SIGN}", "-")) for n in number.findall(line)] for line in lines if line.strip()
+        [float(n.replace("\N{MINUS SIGN}", "-")) for n in number.findall(line)] for line in lines if number.search(line)
     ]
     assert len(terms) == 7
     for column, value in enumerate(total):

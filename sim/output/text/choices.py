@@ -46,6 +46,7 @@ UTILITY_UNIT = "% of GDP a year"
 _SPREAD_NOTE = "\N{PLUS-MINUS SIGN} is half the width of the range that covers 90% of runs."
 _PROBABILITY_LABEL = "choice probability"
 _PROBABILITY_NOTE = "Countries change posture slowly, so choice probabilities favour the current posture."
+_ALWAYS_WILLING_NOTE = "It is willing to sign in nearly every run, under every intervention tested."
 _MAX_DECIMALS = 6
 
 
@@ -327,7 +328,7 @@ def build_counterfactual_choices_table(results: StudyResults, choice: ChoiceKey)
     is_offer = bool(rows and rows[0]["offered"])
 
     if is_offer and not helpful and not harmful and rows[0]["level_a"] > 1 - MIN_REPORTED_EFFECT:
-        note = "It is willing to sign in nearly every run, under every intervention tested."
+        note = _ALWAYS_WILLING_NOTE
     else:
         note = _describe_unhelpful_interventions(harmful, ineffective, is_offer=is_offer)
     body = [
@@ -350,9 +351,10 @@ def build_counterfactual_choices_table(results: StudyResults, choice: ChoiceKey)
 def summarise_unhelpful_interventions(results: StudyResults, choice: ChoiceKey) -> str:
     """Say briefly what `build_counterfactual_choices_table` has found, if that table has no rows."""
     first = _read_choice_rows(results, "flips", choice)[0]
+    note = build_counterfactual_choices_table(results, choice).note
     is_legacy = not isinstance(first["sets"], str)
-    if is_legacy or (first["offered"] and first["level_a"] > 1 - MIN_REPORTED_EFFECT):
-        return build_counterfactual_choices_table(results, choice).note
+    if is_legacy or note == _ALWAYS_WILLING_NOTE:
+        return note
     return f"No intervention tested makes {'signing' if first['offered'] else 'another posture'} clearly more likely."
 
 

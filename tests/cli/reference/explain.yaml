@@ -14,6 +14,7 @@ takes:
 - '--format FORMAT [default: parquet]'
 - '--workers N [default: one per core] [1<=x<=1024]'
 - --no-figures
+- --details
 - --json
 - '--seeds, --evidence DIR [default: built-in]'
 - -h, --help
@@ -227,13 +228,26 @@ pactsim explain asian_nato all --year 2028 --worlds 2 --no-figures --json:
 pactsim explain asian_nato JPN --year 2030 --against status_quo --worlds 4 --no-figures --results plain:
   exit: 0
   text:
-  - 'Japan #, Asian NATO, # runs'
+  - 'Japan in # under Asian NATO: # runs'
   - For another year, use --year (year= in Python).
   - 'Japan: US ally in #% of runs, Pact member in #%.'
   - 'In runs with the posture US ally, its mean utility is #% of GDP a year above'
   - the next best posture (US partner), so this posture is firm.
   - 'Offered the pact, Japan is willing to sign in #% of runs.'
-  - Utility of each posture, by term
+  - 'Under Status quo: US ally in #% of runs.'
+  - 'In runs with the posture US ally, its mean utility is #% of GDP a year above'
+  - the next best posture (US partner), so this posture is firm.
+  - 'Asian NATO: Signing is less likely if members must spend #% of GDP on defence.'
+  - The effect on its willingness to sign is negligible or not statistically
+  - 'significant if internationalists govern the US, members need to spend only #% of'
+  - GDP on defence, the US commits a quarter more forces to the region, its
+  - 'government leans to the US, Japan gives up article #, members do what they deem'
+  - necessary, as in NATO, members only consult each other, members plan and command
+  - together from the first day, China doubles its pressure on its neighbours, China
+  - stops its economic coercion, the US drops its tariffs, the pact replaces the
+  - treaties, the pact replaces the treaties and two are enough, the US doubles its
+  - troops in the region, the US reassures its allies every year or two are enough.
+  - 'Asian NATO: Mean utility of each posture; higher is better'
   - Accommodating
   - '% of GDP a year China Hedging US partner US ally Pact member'
   - 'independence # # # # #'
@@ -244,79 +258,13 @@ pactsim explain asian_nato JPN --year 2030 --against status_quo --worlds 4 --no-
   - 'trade with China # # # # #'
   - 'baseline residual # # # # #'
   - 'total # # # # #'
-  - 'gain from switching # # # #'
-  - '5th percentile # # # #'
-  - '95th percentile # # # #'
-  - 'choice probability <#% <#% <#% #% #%'
-  - Utility terms are means over runs; higher is better. The gain from switching is
-  - a posture's total minus that of US ally, the most common posture. Countries
-  - change posture slowly, so choice probabilities favour the current posture.
-  - 'Signing is less likely if members must spend #% of GDP on defence. The effect'
-  - on its willingness to sign is negligible or not statistically significant if
-  - 'internationalists govern the US, members need to spend only #% of GDP on'
-  - defence, the US commits a quarter more forces to the region, its government
-  - 'leans to the US, Japan gives up article #, members do what they deem necessary,'
-  - as in NATO, members only consult each other, members plan and command together
-  - from the first day, China doubles its pressure on its neighbours, China stops
-  - its economic coercion, the US drops its tariffs, the pact replaces the treaties,
-  - the pact replaces the treaties and two are enough, the US doubles its troops in
-  - the region, the US reassures its allies every year or two are enough.
-  - 'The mean alignment of Japan rises from # in # to # in #; that is'
-  - '# above the usual value for its posture. Pushing it above that value: China''s'
-  - pressure and forces (#); trust in the US (#). Holding it below that
-  - 'value: demographics and own forces (#).'
-  - Alignment and its drivers
-  - 'Mean over runs # #'
-  - 'alignment, # (China) to # (the US) # #'
-  - 'cooperation with the US, % # #'
-  - 'trust in the US, % # #'
-  - 'US reputation, % # #'
-  - 'trade dependence on China, % of exports # #'
-  - 'share of these exports under sanctions, % # #'
-  - 'median age, years # #'
-  - Why its alignment differs from what is usual for its posture
-  - 5th 95th
-  - Gap from the usual value Mean percentile percentile
-  - 'China''s pressure and forces # # #'
-  - 'trust in the US # # #'
-  - 'government and opinion # # #'
-  - 'demographics and own forces # # #'
-  - 'partners # # #'
-  - 'total # # #'
-  - The total is the gap from the posture's usual value, not the change over time.
-  - Causes are changes in conditions since the base year, except that the
-  - government's leaning counts in full. Effects through trust count as trust.
-  - Ageing makes defence more expensive, so an ally relies more on the US and a
-  - hedging country avoids the cost of a partnership. Stronger national forces lower
-  - alignment.
-  - Under Status quo
-  - 'Japan: US ally in #% of runs.'
-  - 'In runs with the posture US ally, its mean utility is #% of GDP a year above'
-  - the next best posture (US partner), so this posture is firm.
-  - Difference in utility, by term
-  - Accommodating
-  - '% of GDP a year China Hedging US partner US ally'
-  - 'defence costs # ±# # ±# # ±# # ±#'
-  - 'domestic politics # ±# # ±# # ±# # ±#'
-  - 'security # ±# # ±# # ±# # ±#'
-  - 'trade with China # ±# # ±# # ±# # ±#'
-  - 'total # ±# # ±# # ±# # ±#'
-  - 'choice probability # points # points # points # points'
-  - Asian NATO − Status quo in paired runs; ± is half the width of the range that
-  - 'covers #% of runs. No difference: US market, baseline residual and'
-  - independence.
-  - Difference in drift, by cause
-  - Gap from the usual alignment Asian NATO Status quo Difference
-  - 'government and opinion # # #'
-  - 'China''s pressure and forces # # #'
-  - 'trust in the US # # #'
-  - 'total # # #'
-  - '# runs simulated in # s.'
-  - 'Study: plain/explain-asian_nato-status_quo-JPN-*'
-  - summary.md summary of the results
-  - tables/choice_terms.parquet utility terms of every posture
+  - 'Asian NATO: The mean alignment of Japan rises from # in # to # in #;'
+  - 'that is # above the usual value for its posture.'
+  - 'Only # runs: too few to trust these results; use at least #.'
+  - Shares and means have Monte Carlo error. This is not a forecast.
+  - 'Saved: plain/explain-asian_nato-status_quo-JPN-* (summary.md, tables)'
   - 'Figures: pactsim plot plain/explain-asian_nato-status_quo-JPN-*'
-  - 'Again: pactsim run --from plain/explain-asian_nato-status_quo-JPN-*/manifest.json'
+  - 'Details: pactsim results plain/explain-asian_nato-status_quo-JPN-* --details'
   files: [plain/explain-asian_nato-status_quo-JPN-*/manifest.json, plain/explain-asian_nato-status_quo-JPN-*/summary.md]
   tables: as in a call above
 pactsim explain status_quo Jappan:

@@ -32,8 +32,8 @@ pactsim history NZL --year 1987 --seeds seeds:
   - 'personnel of the US in the country #'
   - 'depth of security work with the US # # to # at least #'
   - 'depth of security work with China # # to #'
-  - 'depth of the work with the US less that # # to # at least #'
-  - with China
+  - 'depth of the work with the US less that with # # to # at least #'
+  - China
   - 'depth of the tie to a third power #'
   - 'distance of votes to the US less that to #'
   - China

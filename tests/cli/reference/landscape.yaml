@@ -52,7 +52,7 @@ pactsim landscape actors.csv propensities.csv --neutral 3 --no-figures:
   - actors.csv, propensities.csv
   - '# divisions into two camps have # local minimum.'
   - 'energy basin camp # camp #'
-  - '# #% A, B C'
+  - '−# #% A, B C'
   - 'Basin: share of divisions from which steepest descent ends there.'
   - 'Study: results/landscape-actors-propensities-*'
   - summary.md summary of the results

@@ -9,48 +9,45 @@ pactsim levers:
   text:
   - Type Description
   - Pacts and diplomacy
-  - formal_pact A collective-defence pact offered to founders and, once
-  - in force, open to others.
-  - minilateral New security cooperation among countries (Jimbo's
-  - flexible network); with `duty`, an alliance without the
-  - US.
+  - formal_pact A collective-defence pact offered to founders and, once in
+  - force, open to others.
+  - minilateral New security cooperation among countries (Jimbo's flexible
+  - network); with `duty`, an alliance without the US.
   - institution Enlarges, deepens, weakens or dissolves an existing
   - security institution.
   - reassurance Reassurance of China, and steady attention to allies.
   - dialogue Dialogue that lowers the hazard at flashpoints (Rust);
   - several dialogues multiply.
   - Trade
-  - tariff A tariff levied by the US, given as a change from the
-  - base year or as a new rate.
-  - trade_access A change in access to the market of the US or China,
-  - such as a trade agreement or a closure.
+  - tariff A tariff levied by the US, given as a change from the base
+  - year or as a new rate.
+  - trade_access A change in access to the market of the US or China, such
+  - as a trade agreement or a closure.
   - 'The US: security'
   - troop_change A change in US troops stationed in other countries.
-  - commitment A change in the forces that the US commits to the
-  - region.
-  - 'security_guarantee A promise of support outside a treaty: from ambiguity'
-  - (#) towards clarity (#).
-  - treaty_offer A defence treaty with the US, on offer to some
-  - countries; or the end of one.
-  - burden_demand A demand that allies spend a given share of GDP on
-  - defence.
+  - commitment A change in the forces that the US commits to the region.
+  - 'security_guarantee A promise of support outside a treaty: from ambiguity (#)'
+  - towards clarity (#).
+  - treaty_offer A defence treaty with the US, on offer to some countries;
+  - or the end of one.
+  - burden_demand A demand that allies spend a given share of GDP on defence.
   - arms_and_technology Arms and technology for some countries, as in AUKUS; or
   - promised and withheld, which costs trust.
   - credibility_shock A one-time blow to (or boost of) trust in the US from
   - events elsewhere, such as Ukraine abandoned.
-  - grand_bargain A deal between the US and China that lowers tension at
-  - the cost of guarantees and trust.
-  - hub_exit The US withdraws its forces, troops and guarantees from
-  - the region. A complete withdrawal ends all treaties.
+  - grand_bargain A deal between the US and China that lowers tension at the
+  - cost of guarantees and trust.
+  - hub_exit The US withdraws its forces, troops and guarantees from the
+  - region. A complete withdrawal ends all treaties.
   - China
-  - coercion Scales China's economic retaliation against countries
-  - that side with the US.
-  - embargo China blocks exports of some countries for as long as
-  - they side with the US.
-  - inducement Scales China's rewards for countries that move away
-  - from the US (a wedge strategy).
-  - assertiveness Scales China's pressure on its neighbours, regardless
-  - of their posture.
+  - coercion Scales China's economic retaliation against countries that
+  - side with the US.
+  - embargo China blocks exports of some countries for as long as they
+  - side with the US.
+  - inducement Scales China's rewards for countries that move away from
+  - the US (a wedge strategy).
+  - assertiveness Scales China's pressure on its neighbours, regardless of
+  - their posture.
   - war Forces a war at a flashpoint when the policy starts.
   - conquest Forces the permanent conquest of a country by China.
   - Growth and government
@@ -58,14 +55,14 @@ pactsim levers:
   - technology, policy or decline.
   - administration Fixes who governs the US, or lets administrations
   - alternate, instead of random election results.
-  - regime_change Erodes or restores democracy in the US, which changes
-  - its affinity with democratic allies.
-  - government Fixes the leaning of a country's governments, instead
-  - of drawing it at random.
+  - regime_change Erodes or restores democracy in the US, which changes its
+  - affinity with democratic allies.
+  - government Fixes the leaning of a country's governments, instead of
+  - drawing it at random.
   - decision Overrides one government's choice of posture, pact
   - signature or defence spending.
-  - set_parameter Sets a parameter to a value for a period, for example
-  - to model a constitutional amendment.
+  - set_parameter Sets a parameter to a value for a period, for example to
+  - model a constitutional amendment.
   - 'Show a type''s fields, units, example and claims: pactsim levers formal_pact'
 pactsim levers tariff:
   exit: 0

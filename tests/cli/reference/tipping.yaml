@@ -55,7 +55,7 @@ pactsim tipping asian_nato --until "MEAN(trust.mean.JPN) >= 0.4" --set horizon.e
   - '# # # to # no'
   - '# # # to # yes'
   - '# # # to # yes'
-  - 'Changed: horizon.end # -> #'
+  - 'Changed: horizon.end: # -> #'
   - 'Study: plain/tipping-asian_nato-*'
   - summary.md summary of the results
   - tables/thresholds.parquet every threshold, with its interval

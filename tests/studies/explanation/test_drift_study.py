@@ -80,7 +80,7 @@ def test_surprising_parts_get_a_note(study: sim.Explanation, cause: str, value: 
 
 def test_refusal_names_the_part_of_the_government() -> None:
     sets = ["horizon.end=2027", "policies.government.countries=[JPN]", "policies.government.orientation=-0.8"]
-    text = " ".join(str(sim.explain("asian_nato", "JPN", worlds=4, sets=sets)).split())
+    text = repr(build_explanation_sections(sim.explain("asian_nato", "JPN", worlds=4, sets=sets).material))
     assert "its government and public opinion (\N{MINUS SIGN}" in text
 
 

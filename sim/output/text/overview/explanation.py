@@ -128,7 +128,8 @@ def _build_utility_section(results: StudyResults, choice: ChoiceKey, *, with_sce
         values = {results.term_label(term): means.loc[term] for term in terms[:count]}
         if count < len(terms):
             values["other terms"] = means.loc[terms[count:]].sum()
-        values[results.term_label(TOTAL_TERM)] = means.loc[TOTAL_TERM]
+        if TOTAL_TERM in means.index:
+            values[results.term_label(TOTAL_TERM)] = means.loc[TOTAL_TERM]
         rows = [(label, *map(format_signed, row)) for label, row in values.items()]
         title = f"{prefix}Mean utility of each posture; higher is better"
         versions.append(format_compact_table(choices.build_term_by_posture_table(title, rows, labels, ""), wrap=True))
