@@ -168,7 +168,7 @@ def test_overrides_appear_in_every_output(inside: Callable[..., Any], tmp_path: 
     said = inside("compare", "status_quo", "us_retreat", "asian_nato", *sets, *options)
     assert (said.code, said.err) == (0, "")
     every = "Changed: Japan trust_in_us: 0.48 -> 0.30 (replaces the range 0.15 to 0.65)"
-    one = "Changed: pact quorum: 3 -> 2 (only in Asian NATO)"
+    one = "Changed: pact quorum: 3 -> 2 countries (only in Asian NATO)"
     folder = only(tmp_path / "results")
     page = (folder / "summary.md").read_text(encoding="utf-8").split("\n## ")[0]
     listed = inside("results").out

@@ -237,16 +237,7 @@ pactsim explain asian_nato JPN --year 2030 --against status_quo --worlds 4 --no-
   - 'Under Status quo: US ally in #% of runs.'
   - 'In runs with the posture US ally, its mean utility is #% of GDP a year above'
   - the next best posture (US partner), so this posture is firm.
-  - 'Asian NATO: Signing is less likely if members must spend #% of GDP on defence.'
-  - The effect on its willingness to sign is negligible or not statistically
-  - 'significant if internationalists govern the US, members need to spend only #% of'
-  - GDP on defence, the US commits a quarter more forces to the region, its
-  - 'government leans to the US, Japan gives up article #, members do what they deem'
-  - necessary, as in NATO, members only consult each other, members plan and command
-  - together from the first day, China doubles its pressure on its neighbours, China
-  - stops its economic coercion, the US drops its tariffs, the pact replaces the
-  - treaties, the pact replaces the treaties and two are enough, the US doubles its
-  - troops in the region, the US reassures its allies every year or two are enough.
+  - 'Asian NATO: No intervention tested makes signing clearly more likely.'
   - 'Asian NATO: Mean utility of each posture; higher is better'
   - Accommodating
   - '% of GDP a year China Hedging US partner US ally Pact member'
@@ -259,7 +250,9 @@ pactsim explain asian_nato JPN --year 2030 --against status_quo --worlds 4 --no-
   - 'baseline residual # # # # #'
   - 'total # # # # #'
   - 'Asian NATO: The mean alignment of Japan rises from # in # to # in #;'
-  - 'that is # above the usual value for its posture.'
+  - 'that is # above the usual value for its posture. Pushing it above that value:'
+  - China's pressure and forces (#); trust in the US (#). Holding it below
+  - 'that value: demographics and own forces (#).'
   - 'Only # runs: too few to trust these results; use at least #.'
   - Shares and means have Monte Carlo error. This is not a forecast.
   - 'Saved: plain/explain-asian_nato-status_quo-JPN-* (summary.md, tables)'
