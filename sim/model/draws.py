@@ -10,6 +10,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property, lru_cache
 from hashlib import blake2b
+from itertools import chain
 from typing import Literal
 
 import numpy as np
@@ -85,27 +86,19 @@ class RandomDraws:
     def generate(cls, evidence: EvidenceArrays, seed: int, worlds: Sequence[int], steps: int) -> RandomDraws:
         """Generate the draws for the given world numbers."""
         world_numbers = np.asarray(worlds)
-        units = {"flashpoint": evidence.flashpoints, "country": evidence.countries}
-
-        def draw(name: str, drawn_for: DrawnFor, count: int) -> Floats:
-            """Return the first `count` draws of a stream, along the first axis."""
-            if drawn_for == "region":
-                return np.asarray(uniform_draws(seed, [name], world_numbers, count)[0])
-            streams = [f"{name} {unit}" for unit in units[drawn_for]]
-            return uniform_draws(seed, streams, world_numbers, count).swapaxes(0, 1)
-
         coefficient_streams = [f"law.{name}" for name in evidence.coefficient_ranges]
         parameter_streams = []
         for name in evidence.parameter_ranges:
             parameter_streams += [f"countries.{code}.{name}" for code in evidence.countries]
         parameter_shape = (len(evidence.parameter_ranges), len(evidence.countries), -1)
+        permanent = _draw_streams(PERMANENT_STREAMS, evidence, seed, world_numbers, steps=1)
         return cls(
             seed=seed,
             worlds=worlds,
             coefficients=uniform_draws(seed, coefficient_streams, world_numbers)[:, 0],
             parameters=uniform_draws(seed, parameter_streams, world_numbers).reshape(parameter_shape),
-            yearly={name: draw(name, drawn_for, steps) for name, drawn_for in YEARLY_STREAMS.items()},
-            permanent={name: draw(name, drawn_for, 1)[0] for name, drawn_for in PERMANENT_STREAMS.items()},
+            yearly=_draw_streams(YEARLY_STREAMS, evidence, seed, world_numbers, steps),
+            permanent={name: draws[0] for name, draws in permanent.items()},
         )
 
     @cached_property
@@ -150,6 +143,25 @@ class RandomDraws:
     def trade_trend(self) -> Floats:
         """The draw for the common trend in export shares, then each country's; shape (1 + countries, worlds)."""
         return np.vstack([self.permanent["trade trend all"], self.permanent["trade trend"]])
+
+
+def _draw_streams(
+    streams: Mapping[str, DrawnFor], evidence: EvidenceArrays, seed: int, worlds: NDArray[np.int64], steps: int
+) -> dict[str, Floats]:
+    """Return the draws for a table of streams by name, in the shapes of `RandomDraws.yearly`."""
+    units = {"flashpoint": evidence.flashpoints, "country": evidence.countries}
+    full_names = {
+        name: [name] if drawn_for == "region" else [f"{name} {unit}" for unit in units[drawn_for]]
+        for name, drawn_for in streams.items()
+    }
+
+    # One large array is measurably faster than one for each stream, because the model then causes fewer page faults.
+    rows = uniform_draws(seed, list(chain.from_iterable(full_names.values())), worlds, steps)
+    draws = {}
+    for name, names in full_names.items():
+        own_rows, rows = np.split(rows, [len(names)])
+        draws[name] = own_rows[0] if streams[name] == "region" else own_rows.swapaxes(0, 1)
+    return draws
 
 
 def uniform_draws(seed: int, names: Sequence[str], worlds: Sequence[int] | NDArray[np.int64], steps: int = 1) -> Floats:
