@@ -107,7 +107,8 @@ def test_many_values_fit_the_screen_and_details_show_all(inside: Callable[..., A
     assert "The outcome that responds most: Alignment, end (Japan)." in overview
     assert "Showing 21 of 41 points." in overview
     details = inside(*command, "--outcome", "trust of Japan", "--details").out
-    assert sum(row[0].startswith("0.") for row in read_rows(details) if row) == 41
+    points = read_rows(details.partition("Largest effect on each outcome")[0])
+    assert sum(row[0].startswith("0.") for row in points if row) == 41
     assert "responds most" not in details
 
 

@@ -11,7 +11,7 @@ from typing import NamedTuple
 
 from rich.cells import cell_len, set_cell_size
 
-from sim.common.utils.formatting import MINUS, MISSING_VALUE, protect_number_spaces
+from sim.common.utils.formatting import MINUS, MISSING_VALUE, NO_DIFFERENCE, protect_number_spaces
 from sim.common.utils.text_table import TextTable
 
 SCREEN_WIDTH = 80
@@ -21,6 +21,7 @@ ARROW = " \N{RIGHTWARDS ARROW} "
 
 _NO_BREAK_SPACE = "\N{NO-BREAK SPACE}"
 _NARROW_HEADER_WIDTH = 10
+_MAX_NUMBER_WIDTH = 32
 _STARTS_LIKE_NUMBER = re.compile(rf" *([<>+{MINUS}]?\d|{MISSING_VALUE})")
 _ROW_STYLES = {"group": "bold cyan", "strong": "bold", "faint": "dim", "better": "green", "worse": "red"}
 
@@ -83,11 +84,10 @@ def lay_out_table(table: TextTable, width: int = SCREEN_WIDTH, *, wrap: bool = T
         wrap: Whether to wrap the cells of a table that is too wide. Otherwise they are cut, and each row is one line.
     """
     columns = _list_columns(table)
-    is_numeric = [
-        all(_STARTS_LIKE_NUMBER.match(cell) for cell in column if cell or not wrap)
-        or (wrap and table.numeric_columns[index])
-        for index, column in enumerate(columns)
-    ]
+    if wrap:
+        is_numeric = [_holds_only_numbers(column) for column in columns]
+    else:
+        is_numeric = [all(map(_STARTS_LIKE_NUMBER.match, column)) for column in columns]
     headers = table.headers
     if wrap:
         widths, gap = _fit_columns(table, width, _list_wrapping_steps(table, is_numeric))
@@ -161,6 +161,12 @@ def _narrow_header(header: str) -> str:
 
 def _fits(widths: Sequence[int], gap: int, width: int) -> bool:
     return sum(widths) + gap * (len(widths) - 1) <= width
+
+
+def _holds_only_numbers(column: Sequence[str]) -> bool:
+    """Return whether a column holds numbers, and neither words nor long phrases that start with a number."""
+    cells = [cell.replace("-", MINUS) for cell in column if cell not in ("", NO_DIFFERENCE)]
+    return _measure_lines(cells) <= _MAX_NUMBER_WIDTH and all(map(_STARTS_LIKE_NUMBER.match, cells))
 
 
 def _is_heading_row(row: Sequence[str], style: str) -> bool:
