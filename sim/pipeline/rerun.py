@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from pathlib import Path
 from typing import Any
@@ -16,8 +16,9 @@ from sim.evidence.loader import Evidence
 from sim.pipeline.question import QuestionSession
 from sim.pipeline.simulate import count_requested_worlds, select_options_for_manifest
 from sim.scenario.loader import scenario_from_resolved_dict
-from sim.scenario.models import Scenario
+from sim.scenario.models import DESCRIPTIVE_KEYS, Scenario
 from sim.scenario.override_records import restore_override_records
+from sim.scenario.study import restrict_overrides_to_second_scenario
 from sim.scenario.variants import sync_variant_names_with_overrides
 from sim.studies.simulation.provenance import list_changed_plugin_warnings
 from sim.studies.simulation.request import RunKind, RunRequest
@@ -82,6 +83,10 @@ def apply_cli_overrides_to_request(
         return request, {}
 
     changed_scenarios = session.load_scenarios(*request.scenarios, replicates=replicates)
+    if _are_alike(changed_scenarios) and not _are_alike(request.scenarios):
+        session.warn(["--set changes only the second scenario, because the two would otherwise be the same"])
+        sets = restrict_overrides_to_second_scenario(session.sets)
+        changed_scenarios = session.load_scenarios(*request.scenarios, replicates=replicates, sets=sets)
     scenarios = sync_variant_names_with_overrides(request.scenarios, changed_scenarios)
     year = request.year
     if year is not None and year >= scenarios[0].end + 1:
@@ -105,6 +110,15 @@ def apply_cli_overrides_to_request(
     for original, changed in zip(request.scenarios, scenarios, strict=True):
         changes[changed.name] = (*_list_new_overrides(original, changed), *study_changes)
     return new_request, changes
+
+
+def _are_alike(scenarios: Sequence[Scenario]) -> bool:
+    """Return whether a study has two scenarios that differ only in their names and descriptions."""
+    settings = [
+        {key: value for key, value in scenario.resolved().items() if key not in DESCRIPTIVE_KEYS}
+        for scenario in scenarios
+    ]
+    return len(settings) == 2 and settings[0] == settings[1]
 
 
 def _list_new_overrides(original: Scenario, changed: Scenario) -> list[ManifestOverrideEntry]:

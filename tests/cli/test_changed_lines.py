@@ -67,6 +67,14 @@ def test_run_and_sweep_report_the_mode_and_the_replaced_range(inside, tmp_path) 
         assert "Set to one value instead of a range: countries.JPN.trust_in_us" in text
 
 
+def test_repeat_with_another_value_keeps_before_and_after_apart(inside) -> None:
+    read_text(inside("compare", "status_quo", "--set", "Japan.trust_in_us=0.3", *QUICK))
+    output = inside("run", "--from", "latest", "--set", "Japan.trust_in_us=0.1", "--no-figures")
+    assert "changes only the second scenario" in output.err
+    assert "before and after: 12 countries" in read_text(output)
+    assert "Japan trust_in_us: 0.48 -> 0.10" in read_text(output)
+
+
 def test_countries_shows_todays_tariff(inside) -> None:
     assert " tariff 13.1 fixed % " in read_text(inside("countries", "Japan"))
     assert "US tariffs in 2027: Japan 13.1% -> 10%" in read_text(inside("countries", "--set", "Japan.tariff=10"))

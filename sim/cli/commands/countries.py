@@ -86,7 +86,7 @@ def show_country_parameters(
         return EXIT_OK
 
     if output is not None:
-        lines = _describe_next_steps(output, len(codes))
+        lines = _describe_next_steps(output, len(codes), country_parameters.choose_example_scenario(scenario))
     elif names:
         lines = country_parameters.format_country_details(scenario, codes, with_meanings=list_all)
     elif list_all:
@@ -118,11 +118,11 @@ def _write_country_table(path: Path, scenario: Scenario, codes: Sequence[str]) -
     write_output_file(path, render(columns))
 
 
-def _describe_next_steps(path: Path, country_count: int) -> list[str]:
+def _describe_next_steps(path: Path, country_count: int, scenario_name: str) -> list[str]:
     from sim.common.utils.formatting import format_count
     from sim.common.utils.quoting import format_shell_command
 
-    command = format_shell_command(["pactsim", "compare", "asian_nato", "--countries", str(path)])
+    command = format_shell_command(["pactsim", "compare", scenario_name, "--countries", str(path)])
     return [
         f"Wrote {path}: {format_count(country_count, 'row')}, with the units in the header.",
         "Only cells that you change have an effect. Write a range as 0.3..0.5.",

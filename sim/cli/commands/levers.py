@@ -125,7 +125,10 @@ def _build_policy_types_table(policy_types: Mapping[str, type[Policy]], name_pow
 def _build_policy_fields_table(policy_type: type[Policy], name_powers: Callable[[str], str]) -> TextTable:
     """Build a table of a policy type's fields from its JSON Schema."""
     properties: Mapping[str, Mapping[str, Any]] = policy_type.model_json_schema()["properties"]
-    specific_fields = [name for name in properties if name not in (*_COMMON_FIELDS, "type")]
+    skipped = (*_COMMON_FIELDS, "type")
+    specific_fields = [
+        name for name, field in properties.items() if name not in skipped and not field.get("deprecated")
+    ]
     rows = []
     for name in (*specific_fields, *_COMMON_FIELDS):
         field = policy_type.model_fields[name]

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from copy import deepcopy
 from typing import Any
 
@@ -47,7 +48,11 @@ def _compose_before_after_question(results: StudyResults) -> str:
 
 def describe_proposal(results: StudyResults) -> list[str]:
     """Say what happens in each scenario of a run or comparison, and list the overrides with old and new values."""
-    scenarios = results.scenarios[:1] if is_before_after(results) else list_scenarios_needing_own_answer(results)
+    scenarios: Sequence[str] = list_scenarios_needing_own_answer(results)
+    if is_before_after(results):
+        before, after = results.scenarios
+        overrides = list_own_overrides(results.manifest, after)
+        scenarios = [after if any(override.path.startswith("policies") for override in overrides) else before]
     paragraphs = []
     for scenario in scenarios:
         description = get_or_generate_scenario_texts(_remove_overridden_parameters(results.manifest, scenario))

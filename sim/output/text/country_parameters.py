@@ -78,8 +78,8 @@ def format_country_overview(scenario: Scenario) -> list[str]:
     return [
         *lines,
         "",
-        f"Tweak: pactsim compare {_choose_example_scenario(scenario)} --set {example}.trust_in_us=0.3",
-        "Edit:  pactsim countries -o mine.csv      (or .xlsx; then --countries mine.csv)",
+        f"Tweak: pactsim compare {choose_example_scenario(scenario)} --set {example}.trust_in_us=0.3",
+        "Edit:  pactsim countries -o mine.csv",
         f"More:  pactsim countries {example}              pactsim countries --all",
     ]
 
@@ -155,11 +155,11 @@ def format_country_details(scenario: Scenario, codes: Sequence[str], *, with_mea
         "Each run draws its value from the range. Estimates and built-in ranges are",
         "model-labelled and not reviewed by a subject expert.",
         f"Sources: pactsim evidence {codes[0]}.trust_in_us    Meanings: pactsim countries --all",
-        f'Tweak:   pactsim compare {_choose_example_scenario(scenario)} --set "{codes[0]}.trade_dependence*=0.5"',
+        f'Tweak:   pactsim compare {choose_example_scenario(scenario)} --set "{codes[0]}.trade_dependence*=0.5"',
     ]
 
 
-def _choose_example_scenario(scenario: Scenario) -> str:
+def choose_example_scenario(scenario: Scenario) -> str:
     """Return the scenario for a suggested command: the one shown, or the main use if it is only the baseline."""
     if scenario.name == "status_quo":
         return "asian_nato"

@@ -44,7 +44,7 @@ pactsim countries:
   - defence_effort defence spending [% of GDP]
   - tariff average rate that the US levies in the base year [%]
   - 'Tweak: pactsim compare asian_nato --set JPN.trust_in_us=#'
-  - 'Edit: pactsim countries -o mine.csv (or .xlsx; then --countries mine.csv)'
+  - 'Edit: pactsim countries -o mine.csv'
   - 'More: pactsim countries JPN pactsim countries --all'
 pactsim countries Korea:
   exit: 0

@@ -10,6 +10,7 @@ from sampling import slow_except_every
 
 import sim
 from sim.extras.reports.brief import MAX_WORDS, ComparisonBrief, build_brief
+from sim.extras.reports.proposal import describe_proposal
 from sim.output.text.scorecard import describe_model_limitations, load_validation_scores
 from sim.studies.analysis.results import StudyResults
 
@@ -39,6 +40,13 @@ def test_brief_opens_with_proposal_answer_and_chart(before_after: sim.Comparison
         positions = [text.index(part) for part in (*opening, chart, "On other terms")]
         assert positions == sorted(positions)
         assert "Assumed" not in text
+
+
+def test_brief_describes_a_policy_that_an_override_adds() -> None:
+    study = sim.compare("status_quo", sets=["tariff=25"], replicates=3, until=2029)
+    sentence, changes = describe_proposal(study.material)
+    assert "sets its tariffs" in sentence
+    assert changes.startswith("Changed: Tariff on all countries")
 
 
 def test_alignment_chart_matches_the_table(before_after: sim.Comparison) -> None:
