@@ -14,7 +14,6 @@ from sim.common.schema import migrations
 from sim.common.schema.columns import ExtraColumnInfo
 from sim.common.schema.environment import collect_environment_info
 from sim.common.schema.manifest import MODEL_VERSION, SEAL_KEY, Manifest, hash_json, is_manifest_edited
-from sim.common.schema.replaceable import find_columns_replaced_by_rule
 from sim.common.storage.kept_copies import have_same_content, keep_copies
 from sim.common.storage.layout import (
     LATEST_STUDY,
@@ -179,6 +178,7 @@ class StoredStudy:
 
     def table(self, name: str) -> pd.DataFrame:
         """Return a table as a DataFrame. Raise `InputError` if it is missing or its file is corrupt."""
+        from sim.common.schema.replaceable import find_columns_replaced_by_rule
         from sim.common.storage.tables import read_study_table
 
         if not self.has_table(name):

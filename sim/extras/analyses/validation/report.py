@@ -19,7 +19,7 @@ from sim.common.utils.formatting import (
     format_validation_target,
 )
 from sim.common.utils.messages import capitalize_first
-from sim.common.utils.page import format_markdown_list, format_markdown_page
+from sim.common.utils.page import Block, format_markdown_list, format_markdown_page
 from sim.common.utils.text_table import TextTable
 from sim.evidence.loader import Evidence
 from sim.evidence.provenance import MODEL_LABELLED
@@ -31,7 +31,6 @@ from sim.extras.analyses.validation.tables import count_scorecard_verdicts, sele
 from sim.output.text.scorecard import format_nato_backtest_rates, format_validation_scorecard
 from sim.studies.simulation.provenance import extract_evidence_for_analysis
 
-Section = list[TextTable | str]
 """The paragraphs and tables of a part of the page."""
 
 MISSED_VERDICTS: tuple[Verdict, ...] = ("wrong sign", "too small", "too large")
@@ -93,7 +92,7 @@ def _format_lead_over_benchmark(finding: ValidationTestStatistic) -> str:
 def format_validation_page(
     findings: Sequence[ValidationTestStatistic],
     by_year: Sequence[Mapping[str, Any]],
-    backtest: Section,
+    backtest: list[Block],
     evidence: Evidence,
     method_note: str,
 ) -> str:
@@ -140,7 +139,7 @@ def format_pact_backtest_section(
     pacts: Sequence[HistoricalOfferResponse],
     treaties: Sequence[HistoricalOfferResponse],
     findings: Sequence[ValidationTestStatistic],
-) -> Section:
+) -> list[Block]:
     """Format the part of validation.md on NATO and the other pacts of 1949 to 1955."""
     return [
         format_nato_backtest_rates(**historical_pacts.summarise_nato_and_pacific_pact_rates(findings)),
@@ -204,7 +203,7 @@ def _format_forecaster_score_table(pacts: Sequence[HistoricalOfferResponse]) -> 
     return TextTable(("forecaster", "log score", "out of sample", "Brier score", "correct"), rows)
 
 
-def _format_hindcast_section(by_year: Sequence[Mapping[str, Any]], evidence: Evidence) -> Section:
+def _format_hindcast_section(by_year: Sequence[Mapping[str, Any]], evidence: Evidence) -> list[Block]:
     """Format each forecaster's log score by the number of years ahead."""
     forecasters = list(dict.fromkeys(row["forecaster"] for row in by_year))
     scores = {(row["ahead"], row["forecaster"]): row["value"] for row in by_year}
@@ -225,7 +224,7 @@ def _format_hindcast_section(by_year: Sequence[Mapping[str, Any]], evidence: Evi
     ]
 
 
-def _format_development_checks(findings: Sequence[ValidationTestStatistic], evidence: Evidence) -> Section:
+def _format_development_checks(findings: Sequence[ValidationTestStatistic], evidence: Evidence) -> list[Block]:
     """Format the number of development checks that are met, and a table of the missed ones."""
     checks = [finding for finding in findings if finding.test == development_checks.TEST_NAME]
     missed = [check for check in checks if check.verdict in MISSED_VERDICTS]
@@ -256,7 +255,7 @@ def _describe_check(check: ValidationTestStatistic, evidence: Evidence) -> tuple
     return label_validation_text(experiment), f"{label} ({place.name})" if place else label
 
 
-def _format_checks_on_alignment(checks: Sequence[ValidationTestStatistic], evidence: Evidence) -> Section:
+def _format_checks_on_alignment(checks: Sequence[ValidationTestStatistic], evidence: Evidence) -> list[Block]:
     """Format the gains and losses from scoring the checks of `side` on alignment, and those that are then missed."""
     pairs = [(check, check.on_alignment) for check in checks if check.on_alignment]
     gained = sum(check.verdict != "met" and rescored.verdict == "met" for check, rescored in pairs)
@@ -290,7 +289,7 @@ def _format_expected_range(check: ValidationTestStatistic) -> str:
     return f"{format_signed(check.expected_low, 3)} to {format_signed(check.expected_high, 3)}"
 
 
-def _format_essay_statistics_check(findings: Sequence[ValidationTestStatistic]) -> Section:
+def _format_essay_statistics_check(findings: Sequence[ValidationTestStatistic]) -> list[Block]:
     """Format the comparison of the essays' numbers with public statistics."""
     rows = []
     for finding in findings:
