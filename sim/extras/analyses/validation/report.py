@@ -31,8 +31,6 @@ from sim.extras.analyses.validation.tables import count_scorecard_verdicts, sele
 from sim.output.text.scorecard import format_nato_backtest_rates, format_validation_scorecard
 from sim.studies.simulation.provenance import extract_evidence_for_analysis
 
-"""The paragraphs and tables of a part of the page."""
-
 MISSED_VERDICTS: tuple[Verdict, ...] = ("wrong sign", "too small", "too large")
 VERDICT_LABELS = {"behind": "worse", "unproved": "unclear", "ahead": "better"}
 LEAD_COLUMN = "lead (90% CI)"
