@@ -90,10 +90,9 @@ def test_without_a_significant_trend_there_is_a_reason_instead(results: StudyRes
     assert plot_results_by_disputed_parameter(noise) == {}
     reason = "none of 8 disputed parameters has a significant effect on the main result of any scenario in 300 runs"
     assert get_figure_spec("disputed").explain_absence(noise) == reason
-    assert tabulate_disputed_parameter_effects(noise, "asian_nato") == [
-        "Asian NATO: none of 8 disputed parameters has a significant effect on the main outcomes in 300 runs.",
-        "",
-    ]
+    assert tabulate_disputed_parameter_effects(noise, "asian_nato") == (
+        "Asian NATO: none of 8 disputed parameters has a significant effect on the main outcomes in 300 runs."
+    )
 
 
 def test_asking_for_the_figure_of_noise_succeeds_and_says_why(
