@@ -90,7 +90,7 @@ def apply_cli_overrides_to_request(
     scenarios = sync_variant_names_with_overrides(request.scenarios, changed_scenarios)
     year = request.year
     if year is not None and year >= scenarios[0].end + 1:
-        year = None  # the explained year is past the new horizon, so explain the last year
+        year = scenarios[0].end  # the explained year is past the new horizon
     options = replace(request.options, **run_options)
     new_request = replace(request, scenarios=scenarios, worlds=replicates or request.worlds, options=options, year=year)
     if _request_equality_key(new_request) == _request_equality_key(request):

@@ -118,12 +118,13 @@ def _add_override_sections(
         "flashpoints": _build_flashpoints_schema(evidence),
         "institutions": _build_institutions_schema(evidence),
         "postures": _build_postures_schema(evidence),
-        "parameters": _build_coefficients_schema(evidence),
     }
     fields: FieldDefinitions = {}
     for section, entries in sections.items():
         model = _build_section_schema(section.capitalize(), entries)
         fields[section] = _build_optional_field(model, f"{section} that differ from the evidence")
+    coefficients = _build_coefficients_model(evidence.without_custom_actors)
+    fields["parameters"] = _build_optional_field(coefficients, "parameters that differ from the evidence")
     return create_model("ScenarioForm", __base__=base, **fields)
 
 
@@ -198,12 +199,14 @@ def _build_postures_schema(evidence: Evidence) -> FieldDefinitions:
     return {name: _build_optional_field(model, posture.meaning) for name, posture in evidence.postures.items()}
 
 
-def _build_coefficients_schema(evidence: Evidence) -> FieldDefinitions:
+@lru_cache(maxsize=_CACHE_SIZE)
+def _build_coefficients_model(evidence: Evidence) -> type[ScenarioSectionSchema]:
+    """Build the model of the section `parameters`. Scenarios with different custom actors share it."""
     fields = _build_number_fields(evidence, "parameters", evidence.law)
     for name, coefficient in evidence.law.items():
         if coefficient.is_sampled:
             fields[name] = _build_number_or_range_field(_get_unit_with_bounds(evidence, coefficient), fields[name][1])
-    return fields | _build_deprecated_fields(evidence, "parameters", fields)
+    return _build_section_schema("Parameters", fields | _build_deprecated_fields(evidence, "parameters", fields))
 
 
 def _build_number_fields(

@@ -152,7 +152,7 @@ def test_repeat_from_a_manifest_keeps_the_original(
 @pytest.mark.slow
 def test_stored_options_have_posix_quotes_on_all_platforms() -> None:
     options = sim.explain("asian_nato", "JPN", 2030, replicates=2, until=2031).table("flips")["sets"]
-    assert "--set 'policies.pact.duty=article 5'" in options.tolist()
+    assert "--set 'pact.duty=article 5'" in options.tolist()
 
 
 def test_unknown_table_lists_the_tables(inside: Call, comparison: Path) -> None:

@@ -203,7 +203,7 @@ def test_every_country_can_be_explained_at_once(inside: Any) -> None:
     words = ("explain", "asian_nato", "all", "--until", "2028", "--worlds", "2", "--no-figures")
     said = inside(*words)
     assert said.code == 0, said.err
-    table = said.out[: said.out.index("Study:")]
+    table = said.out[: said.out.index("Saved:")]
     assert all(name in table for name in ("Japan", "South Korea", "Vietnam"))
     assert max(map(len, table.splitlines())) <= 80
     told = json.loads(inside(*words, "--json").out)

@@ -92,7 +92,13 @@ def test_all_routes_give_the_same_numbers(settings, tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     (tmp_path / "scenarios").mkdir()
     (tmp_path / "scenarios" / "parent.yaml").write_text(yaml.safe_dump(base))
-    child = as_child_scenario(values, "parent")
+    # A file lists all claims to a flashpoint, whereas an override keeps those that it does not name.
+    claims = {
+        f"flashpoints.{key}.claims.{code}": weight
+        for key, flashpoint in scenario.flashpoints.items()
+        for code, weight in flashpoint.get("claims", {}).items()
+    }
+    child = as_child_scenario(claims | values, "parent")
     assert try_load_scenario(child) == scenario, "YAML"
 
     # The compared point comes last, so that it would inherit whatever a sweep takes from an earlier point.

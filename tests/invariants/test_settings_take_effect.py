@@ -93,6 +93,8 @@ def test_setting_changes_a_result_or_is_reported(setting):
     assert changes or warnings or waits_for_chance(setting), "silently ignored in the status quo"
     if changes or any("any more" in line or "single event" in line for line in warnings):
         return
+    if any("no other tariff" in line for line in warnings):
+        return  # test_tariff_overrides.py combines several tariffs
 
     changes, warnings = probe(setting, PACT)
     assert changes or warnings or waits_for_chance(setting), "silently ignored beside a pact"

@@ -9,8 +9,6 @@ from dataclasses import replace
 from itertools import zip_longest
 from typing import NamedTuple
 
-from rich.cells import cell_len, set_cell_size
-
 from sim.common.utils.formatting import MINUS, MISSING_VALUE, NO_DIFFERENCE, protect_number_spaces
 from sim.common.utils.text_table import TextTable
 
@@ -36,6 +34,15 @@ class StyledLine(NamedTuple):
     style: str = ""
 
 
+def _count_columns(text: str) -> int:
+    """Return the number of terminal columns that a text takes."""
+    if text.isascii():
+        return len(text)
+    from rich.cells import cell_len  # slow to import, and `check` needs nothing else of Rich
+
+    return cell_len(text)
+
+
 def format_change(before: str, after: str) -> str:
     """Join two formatted values with an arrow, or return one of them if they are equal."""
     return after if before == after else f"{before}{ARROW}{after}"
@@ -49,12 +56,12 @@ def keep_together(text: str) -> str:
 def wrap_lines(text: str, prefix: str = "", indent: int | None = None, *, width: int = SCREEN_WIDTH) -> list[str]:
     """Wrap a paragraph that follows a prefix. Further lines are indented, by default to the width of the prefix."""
     text = protect_number_spaces(_replace_control_characters(text))
-    margin = " " * (cell_len(prefix) if indent is None else indent)
+    margin = " " * (_count_columns(prefix) if indent is None else indent)
     lines: list[str] = []
     # `textwrap` counts characters, but East Asian characters take two columns each.
     for length in range(width, len(margin), -1):
         lines = textwrap.wrap(text, length, initial_indent=prefix, subsequent_indent=margin, break_on_hyphens=False)
-        if all(cell_len(line) <= width for line in lines):
+        if all(_count_columns(line) <= width for line in lines):
             break
     return [line.replace(_NO_BREAK_SPACE, " ") for line in lines]
 
@@ -62,15 +69,17 @@ def wrap_lines(text: str, prefix: str = "", indent: int | None = None, *, width:
 def shorten_to_width(text: str, width: int = SCREEN_WIDTH) -> str:
     """Shorten a text to a number of terminal columns, ending in an ellipsis if anything is cut."""
     text = _replace_control_characters(text)
-    if cell_len(text) <= width:
+    if _count_columns(text) <= width:
         return text
+    from rich.cells import set_cell_size
+
     return set_cell_size(text, width - 1).rstrip(", ") + "\N{HORIZONTAL ELLIPSIS}"
 
 
 def pad_to_width(text: str, width: int, *, align_right: bool = False) -> str:
     """Shorten or pad a text to exactly `width` terminal columns."""
     text = shorten_to_width(text, width)
-    padding = " " * (width - cell_len(text))
+    padding = " " * (width - _count_columns(text))
     return padding + text if align_right else text + padding
 
 
@@ -146,7 +155,7 @@ def split_header(header: str) -> str:
     if len(words) < 2:
         return header
     splits = [(" ".join(words[:index]), " ".join(words[index:])) for index in range(1, len(words))]
-    return "\n".join(min(splits, key=lambda lines: max(map(cell_len, lines))))
+    return "\n".join(min(splits, key=lambda lines: max(map(_count_columns, lines))))
 
 
 def _narrow_header(header: str) -> str:
@@ -182,7 +191,7 @@ def _list_columns(table: TextTable) -> list[list[str]]:
 
 
 def _measure_lines(texts: Sequence[str]) -> int:
-    return max((cell_len(line) for text in texts for line in text.split("\n")), default=0)
+    return max((_count_columns(line) for text in texts for line in text.split("\n")), default=0)
 
 
 def _measure_words(texts: Sequence[str]) -> int:
@@ -238,7 +247,7 @@ def _wrap_cell(cell: str, width: int, indent: int) -> list[str]:
         indent = 0
     lines = []
     for text in cell.split("\n"):
-        lines += [text] if cell_len(text) <= width else wrap_lines(text, indent=indent, width=width)
+        lines += [text] if _count_columns(text) <= width else wrap_lines(text, indent=indent, width=width)
     return lines
 
 

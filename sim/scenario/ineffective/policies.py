@@ -9,7 +9,7 @@ from functools import singledispatch
 import numpy as np
 
 from sim.policy import builtin
-from sim.policy.base import Policy
+from sim.policy.base import IMPLIED_TARIFF_ID, Policy
 from sim.policy.levers import Levers
 from sim.scenario.ineffective.coefficients import NO_PACT
 from sim.scenario.ineffective.context import IneffectiveSetting, IneffectiveSettingContext, format_no_effect_warning
@@ -175,6 +175,9 @@ def _check_institution_has_effect(policy: builtin.Institution, context: Ineffect
 
 @_find_ineffective_fields.register
 def _check_tariff_has_effect(policy: builtin.Tariff, context: IneffectiveSettingContext) -> FieldMessages:
+    is_only_tariff = sum(isinstance(other, builtin.Tariff) for other in context.scenario.policies) == 1
+    if policy.exclusive is not None and is_only_tariff and not IMPLIED_TARIFF_ID.fullmatch(str(policy.id)):
+        yield "exclusive", format_no_effect_warning("the scenario has no other tariff")
     concerned = set(policy.countries or context.grid.countries)
     for posture in policy.exempt:
         if context.evidence.postures[posture].needs == "pact" and not concerned & context.pact_candidates:
