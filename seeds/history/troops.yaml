@@ -4,12 +4,12 @@
 unit: thousand_persons
 source: [allen-flynn-machain-2022, dmdc-troops]
 provenance: published
-note: "Vietnam is the government in Hanoi, which hosted none: the counts of the Republic in Saigon are not its own. For South Korea the source gives the same count for every year of the war."
+note: "Vietnam is the government in Hanoi, which hosted none: the counts of the Republic in Saigon are not its own. For South Korea the source gives the same count for every year of the war. Japan's entry for 2015 is the count of 2014: the source gives the highest quarter of each year, which in 2015 was 71.7 thousand, between 54.1 and 47.7, with no rise in the Army, the Air Force or the Marine Corps. The year 2008 is not used, because the source added up two reports for it. From 2008, ships' crews count at their home port."
 absent: {}
 years: [1951, 1953, 1955, 1960, 1962, 1965, 1968, 1970, 1973, 1975, 1976, 1978, 1979, 1980, 1984, 1985, 1986, 1990, 1991, 1992, 1995, 2000, 2005, 2010, 2015, 2020, 2024]
 counts:
   AUS: [0.018, 0.017, 0.031, 0.03, 0.083, 0.167, 0.493, 0.559, 0.735, 0.686, 0.678, 0.676, 0.653, 0.644, 0.746, 0.741, 0.746, 0.713, 0.707, 0.518, 0.314, 0.175, 0.196, 0.163, 1.244, 1.085, 0.732]
-  JPN: [172.861, 209.451, 190.294, 83.586, 91.805, 64.243, 83.069, 82.264, 56.24, 55.739, 46.794, 45.939, 46.207, 46.004, 45.761, 46.923, 48.104, 46.593, 44.566, 45.946, 39.134, 40.159, 37.271, 46.428, 71.652, 56.748, 55.154]
+  JPN: [172.861, 209.451, 190.294, 83.586, 91.805, 64.243, 83.069, 82.264, 56.24, 55.739, 46.794, 45.939, 46.207, 46.004, 45.761, 46.923, 48.104, 46.593, 44.566, 45.946, 39.134, 40.159, 37.271, 46.428, 54.086, 56.748, 55.154]
   KOR: [326.863, 326.863, 75.328, 55.864, 60.947, 58.636, 62.416, 52.283, 41.864, 41.186, 39.133, 41.565, 39.018, 38.78, 40.785, 41.718, 43.133, 41.344, 40.062, 35.743, 36.016, 36.565, 31.283, 27.912, 29.184, 26.615, 24.515]
   TWN: [0.411, 0.811, 7.093, 4.147, 4.121, 4.175, 8.874, 8.813, 8.267, 2.584, 2.09, 0.753, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0.008, 0.015, 0.021, 0.047]
   PHL: [12.755, 15.466, 10.819, 11.334, 13.936, 17.916, 28.444, 23.44, 14.399, 23.067, 15.483, 14.433, 14.101, 13.387, 15.319, 15.374, 16.068, 13.863, 7.761, 1.929, 0.126, 0.079, 0.055, 0.603, 0.237, 0.196, 0.311]

@@ -40,6 +40,7 @@ from sim.evidence.records import (
     country_pair_key,
 )
 from sim.evidence.region_builder import MAP_PARAMETERS, RegionT
+from sim.evidence.retired import VALUELESS_PARAMETERS, describe_deprecated_parameter
 from sim.evidence.schemas import (
     CountryFileSchema,
     CountryPairEvidenceSchema,
@@ -77,6 +78,7 @@ class EvidenceFolderReader(Generic[RegionT]):
         self.problems = problems
         self._defaults = CountryDefaultsProvider(base.definitions)
         self._short_files: dict[str, YamlNode] = {}
+        self._ignored_parameters: set[str] = set()
 
     def read_region(self) -> RegionT:
         """Return the base region with the folder's countries, powers, pairs and flashpoints in place of its own."""
@@ -91,8 +93,18 @@ class EvidenceFolderReader(Generic[RegionT]):
             powers={code: power for code, power in powers.items() if power},
             dyads=self._read_dyads(countries),
             flashpoints=flashpoints,
-            notes=(*self.base.notes, *self._defaults.format_warnings(display_path(self.folder))),
+            notes=(*self.base.notes, *self._format_warnings()),
         )
+
+    def _format_warnings(self) -> list[str]:
+        """Return the warnings about the folder's missing and retired parameters."""
+        folder = display_path(self.folder)
+        warnings = self._defaults.format_warnings(folder)
+        for name in sorted(self._ignored_parameters):
+            if not any(f"values of {name}," in note for note in self.base.notes):  # an edition need not repeat it
+                advice = describe_deprecated_parameter(f"countries.{name}")
+                warnings.append(f"{folder} has values of {name}, which {advice}")
+        return warnings
 
     def add_short_countries(self, region: RegionT) -> RegionT:
         """Add the countries whose files have `like`, which `read_region` has set aside, to a valid region."""
@@ -131,7 +143,11 @@ class EvidenceFolderReader(Generic[RegionT]):
         definitions = self.base.definitions
         parameters = self._read_actor_parameters(file, definitions, base)
         parameters |= self._defaults.supply_defaults(code, {*parameters, *file.node.get_mapping("parameters")})
-        self._require_parameters(file, parameters, definitions, required=definitions)
+        required = [name for name in definitions if name not in VALUELESS_PARAMETERS]
+        self._require_parameters(file, parameters, definitions, required)
+        for name in VALUELESS_PARAMETERS:
+            if parameters.pop(name, None):
+                self._ignored_parameters.add(name)
 
         posture = _read_observation(file.get_entry("posture"), self.base.postures)
         treaty = _read_observation(file.get_entry("treaty"), TREATY_STATES)

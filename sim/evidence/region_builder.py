@@ -38,6 +38,7 @@ from sim.evidence.records import (
     SourcedParameter,
     country_pair_key,
 )
+from sim.evidence.retired import VALUELESS_PARAMETERS
 from sim.evidence.what_if import defines_new_actor_or_flashpoint, list_new_entity_codes
 
 RegionT = TypeVar("RegionT", bound=RegionActorsAndRelations)
@@ -67,8 +68,8 @@ SCALED_WITH_GDP = ("gdp_ppp",)
 NOT_INHERITED = ("dispute", "other_threat", "guarantee", "hub_troops", "government_orientation")
 """Parameters of a country's own disputes and relations, which `like` sets to zero instead of copying."""
 
-UNUSED_PARAMETERS = ("control_sensitivity", "hub_tariff")
-"""Country parameters that are in the evidence for reference only, so that a custom country need not state them."""
+UNUSED_PARAMETERS = ("hub_tariff", *VALUELESS_PARAMETERS)
+"""Country parameters that the model does not read, so that a custom country need not state them."""
 
 MIN_TRUST = 0.001
 """The lowest trust in the base year. The model compares later trust with it, and applies the same lower bound."""
@@ -342,7 +343,8 @@ class CustomRegionBuilder(Generic[RegionT]):
             self._report_missing(entry, path, values, (*definitions, *COORDINATES), advice)
 
         latitude, longitude = self._select_parameters(entry, values, COORDINATES).values()
-        parameters = self._select_parameters(entry, values, definitions)
+        valued = {name: definition for name, definition in definitions.items() if name not in VALUELESS_PARAMETERS}
+        parameters = self._select_parameters(entry, values, valued)
         parameters["hub_trust"] = _clamp_to_min_trust(parameters["hub_trust"])
         posture, treaty = self._choose_initial_alignment(entry, None if like else existing)
         name = _choose_display_name(code, entry, existing)
@@ -355,7 +357,8 @@ class CustomRegionBuilder(Generic[RegionT]):
         if has_moved:
             self._add_distances(country, entry, None if stated_coordinates else near)
         self._add_exposure(code, entry, near, has_moved=has_moved)
-        if note := _describe_custom_country_source(country, tuple(stated), like, near):
+        own_names = tuple(name for name in stated if name in parameters)
+        if note := _describe_custom_country_source(country, own_names, like, near):
             self._country_notes[code] = note
 
     def _find_referenced_country(self, entry: YamlNode, path: str, key: str) -> CountryRecord | None:

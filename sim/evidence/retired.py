@@ -15,6 +15,9 @@ from sim.evidence.records import SourcedParameter
 COEFFICIENTS_SECTION = "parameters"
 """The section of a scenario that sets coefficients of the equations."""
 
+VALUELESS_PARAMETERS = ("control_sensitivity",)
+"""Retired country parameters that are defined, so that files may name them, but for which countries have no value."""
+
 
 @dataclass(frozen=True, slots=True)
 class DeprecatedParameterName:

@@ -14,6 +14,7 @@ from typing import Any
 from sim.evidence.loader import Evidence
 from sim.evidence.records import SourcedParameter
 from sim.evidence.region_builder import RANGE_KEYS
+from sim.evidence.retired import VALUELESS_PARAMETERS
 from sim.evidence.what_if import WHAT_IF
 from sim.scenario.models import Scenario
 
@@ -118,6 +119,8 @@ class EffectiveValues:
         match path.split("."):
             case ["parameters", name]:
                 return self._apply_draws(EffectiveValue.from_parameter(evidence.law[name]))
+            case ["countries", _, name] if name in VALUELESS_PARAMETERS:
+                return EffectiveValue.from_entry(0)
             case ["countries", code, name]:
                 return self._apply_draws(EffectiveValue.from_parameter(evidence.countries[code].parameters[name]))
             case ["powers", code, name]:

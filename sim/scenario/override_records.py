@@ -13,6 +13,7 @@ from sim.common.schema.manifest import ManifestOverrideEntry, OverrideEffect, Va
 from sim.common.schema.parameter_names import to_display_path
 from sim.common.utils.formatting import format_year, join_words
 from sim.evidence.records import ALL_COUNTRIES
+from sim.evidence.retired import VALUELESS_PARAMETERS
 from sim.policy.builtin import SetParameter, Tariff
 from sim.scenario.defaults import complete_scenario_tree
 from sim.scenario.effective import EffectiveValue, EffectiveValues, is_range_entry
@@ -178,6 +179,8 @@ class _EffectRecorder:
         match override.path.split("."):
             case ["parameters", name] if name in evidence.law:
                 return self._compare_parameters(override, {"": override.path})
+            case ["countries", _, name] if name in VALUELESS_PARAMETERS:
+                return None
             case ["countries", code, name] if code == ALL_COUNTRIES and self._is_country_value(name):
                 codes = [code for code in self.scenario.include if self._takes_value(code, name, override.after)]
                 paths = {code: f"countries.{code}.{name}" for code in codes if name not in _STATUS_KEYS}

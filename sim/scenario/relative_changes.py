@@ -19,6 +19,7 @@ from sim.errors import InputError, InputProblem, SourceLocation
 from sim.evidence.loader import Evidence
 from sim.evidence.records import ALLIES, COUNTRY_GROUPS, SourcedParameter
 from sim.evidence.region_builder import RANGE_KEYS
+from sim.evidence.retired import VALUELESS_PARAMETERS
 from sim.policy.base import get_field_unit
 from sim.policy.builtin import TARIFF_LIMITS, Tariff, find_policy_class, registry
 from sim.scenario.defaults import complete_scenario_tree
@@ -125,6 +126,8 @@ class _RelativeChange:
         """Return the entry that the scenario runs with so far, as a range if runs draw it; None if it is unset."""
         is_drawn = path[0] == "parameters" or (path[0] == "countries" and len(path) == 3)
         if is_drawn and find_entry_before_override(self.tree, path) is None:
+            if path[-1] in VALUELESS_PARAMETERS:
+                return 0.5  # any valid value will do, because the result is reported as having no effect
             parameter = find_evidence_value(path, self.evidence)
             if isinstance(parameter, SourcedParameter):
                 return EffectiveValue.from_parameter(parameter).to_entry()

@@ -17,6 +17,7 @@ from sim.errors import InputError
 from sim.evidence.loader import Evidence, load_evidence
 from sim.evidence.paths import find_evidence_folder
 from sim.evidence.records import country_pair_key
+from sim.evidence.retired import VALUELESS_PARAMETERS
 from sim.scenario.evidence_checks import validate_evidence_folder
 
 SEEDS = Path(__file__).parents[2] / "seeds"
@@ -58,10 +59,10 @@ def test_colonies_are_absent() -> None:
 @each
 def test_edition_states_time_bound_parameters_and_inherits_the_rest(edition: Evidence) -> None:
     for code, country in edition.countries.items():
-        assert list(country.parameters).sort() == list(edition.definitions).sort()
-        for name, definition in edition.definitions.items():
-            own = f"editions/{edition.year}/countries/{code}.yaml" in with_slashes(country.parameters[name].address)
-            assert own == definition.time_bound, (code, name)
+        assert set(country.parameters) == set(edition.definitions) - set(VALUELESS_PARAMETERS)
+        for name, parameter in country.parameters.items():
+            own = f"editions/{edition.year}/countries/{code}.yaml" in with_slashes(parameter.address)
+            assert own == edition.definitions[name].time_bound, (code, name)
     for name, figure in edition.law.items():
         assert figure is TODAY.law[name] or f"editions/{edition.year}/law.yaml" in with_slashes(figure.address)
         assert not (TODAY.law[name].time_bound and figure is TODAY.law[name])

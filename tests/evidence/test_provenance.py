@@ -49,7 +49,7 @@ def test_derived_values_explain_their_calculation_and_unchecked_ones_are_estimat
         ("JPN.gdp", "published", "A"),
         ("JPN.distance_challenger", "derived", "B"),
         ("JPN.hub_trust", "estimated", "C"),
-        ("JPN.government_turnover", "estimated", "D"),
+        ("JPN.government_spread", "estimated", "D"),
     ],
 )
 def test_json_reports_provenance_and_the_older_grade(

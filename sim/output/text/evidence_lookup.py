@@ -24,7 +24,7 @@ from sim.evidence.records import (
     SpendingPlan,
     country_pair_key,
 )
-from sim.evidence.retired import describe_deprecated_parameter, load_deprecated_parameters
+from sim.evidence.retired import VALUELESS_PARAMETERS, describe_deprecated_parameter, load_deprecated_parameters
 from sim.model.utility import TERMS
 from sim.policy.base import parameter_name_to_path
 from sim.scenario.calibration_mode import TRUST_IS_A_BELIEF
@@ -170,7 +170,7 @@ def _get_evidence_items_of_kind(evidence: Evidence, kind: str) -> Mapping[str, A
     """Return the evidence's items of one kind, by name."""
     match kind:
         case "parameters":
-            return evidence.definitions
+            return {name: item for name, item in evidence.definitions.items() if name not in VALUELESS_PARAMETERS}
         case "coefficients":
             return evidence.law
         case "terms":
@@ -374,7 +374,8 @@ def _describe_coefficient(evidence: Evidence, name: str) -> EvidenceEntry:
 
 def _describe_mechanism(evidence: Evidence, name: str) -> EvidenceEntry:
     coefficients = {key: coefficient for key, coefficient in evidence.law.items() if coefficient.mechanism == name}
-    parameters = [definition.name for definition in evidence.definitions.values() if definition.mechanism == name]
+    definitions = _get_evidence_items_of_kind(evidence, "parameters")
+    parameters = [definition.name for definition in definitions.values() if definition.mechanism == name]
     return {
         "kind": "mechanism",
         "id": name,
@@ -528,7 +529,7 @@ def _look_up_single_parameter(evidence: Evidence, name: str) -> EvidenceEntry | 
     key = to_stored_parameter_name(key)
     if key in parameters:
         return {"kind": "figure", "id": f"{owner}.{key}", **_describe_parameter_value(evidence, parameters[key])}
-    if describe_deprecated_parameter(parameter_name_to_path(name)):
+    if key in VALUELESS_PARAMETERS or describe_deprecated_parameter(parameter_name_to_path(name)):
         return None
     related = [other for other in find_parameters_by_search_word(key) if to_stored_parameter_name(other) in parameters]
     section = "powers" if owner in evidence.powers else "countries"
@@ -563,7 +564,9 @@ def _look_up_country_pair(evidence: Evidence, name: str) -> EvidenceEntry | None
 def _look_up_retired_name(evidence: Evidence, name: str) -> EvidenceEntry | None:
     """Look up a name from an earlier version of the model, and report what has replaced it."""
     name = name.removeprefix("parameters.").removeprefix("law.")
-    if name in evidence.law or name in evidence.definitions:
+    if (key := name.rpartition(".")[2]) in VALUELESS_PARAMETERS:
+        name = key
+    elif name in evidence.law or name in evidence.definitions:
         return None
     for retired_names in load_deprecated_parameters().values():
         if name in retired_names:

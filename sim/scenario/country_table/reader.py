@@ -15,6 +15,7 @@ from sim.common.parsing.table_numbers import has_plus_sign
 from sim.common.schema.parameter_names import to_display_parameter_name
 from sim.errors import InputError, InputProblem, SourceLocation
 from sim.evidence.records import CountryRecord
+from sim.evidence.retired import VALUELESS_PARAMETERS, describe_deprecated_parameter
 from sim.scenario.country_table.cells import (
     EMPTY_CELLS,
     find_country_code,
@@ -165,6 +166,7 @@ class CountryTableReader:
                 unknown_columns.append(index)
 
         has_parameters = bool(self._columns)
+        self._drop_retired_columns(header)
         if reasons := diagnose_table_layout(
             self.table, self._country_columns, unknown_columns, has_parameters, self._countries
         ):
@@ -173,6 +175,14 @@ class CountryTableReader:
         if self._problems and not has_parameters:
             raise InputError(group_repeated_problems(self._problems, lambda _: None))
         self._header_problems = self._problems
+
+    def _drop_retired_columns(self, header: TableRow) -> None:
+        """Ignore the columns of parameters that have no values any more, with a warning."""
+        for index, column in list(self._columns.items()):
+            if column.name in VALUELESS_PARAMETERS:
+                del self._columns[index]
+                message = f"{column.name} {describe_deprecated_parameter(f'countries.{column.name}')}"
+                self.table.notes.append(str(InputProblem(self._locate(header, index), "", message)))
 
     def _add_column(self, header: TableRow, index: int) -> None:
         text = self.table.header[index]

@@ -45,8 +45,6 @@ parameters:
   # Politics and law at home
   nonalignment: {value: 0.85, low: 0.69, high: 1, unit: share, year: 1951, provenance: estimated,
                  note: "Judged by declared policy."}
-  control_sensitivity: {value: 0.8, low: 0.6, high: 1, unit: share, year: 1951, provenance: estimated,
-                        note: "Judged by quarrels over bases, forces and command."}
   duty_ceiling: {value: 0.35, low: 0.2, high: 0.5, unit: share, year: 1951, provenance: estimated,
                  note: "Judged by constitution, law and practice."}
   government_orientation: {value: 0.2, low: -0.05, high: 0.45, unit: signed_share, year: 1951, provenance: estimated,

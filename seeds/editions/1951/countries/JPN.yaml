@@ -45,8 +45,6 @@ parameters:
   # Politics and law at home
   nonalignment: {value: 0.15, low: 0, high: 0.31, unit: share, year: 1951, provenance: estimated,
                  note: "Judged by declared policy."}
-  control_sensitivity: {value: 0.6, low: 0.4, high: 0.8, unit: share, year: 1951, provenance: estimated,
-                        note: "Judged by quarrels over bases, forces and command."}
   duty_ceiling: {value: 0.98, low: 0.83, high: 1, unit: share, year: 1951, provenance: estimated,
                  note: "Article 9 and no army."}
   government_orientation: {value: 0.3, low: 0.05, high: 0.55, unit: signed_share, year: 1951, provenance: estimated,

@@ -45,8 +45,6 @@ parameters:
   # Politics and law at home
   nonalignment: {value: 0.03, low: 0, high: 0.19, unit: share, year: 1951, provenance: estimated,
                  note: "Judged by declared policy."}
-  control_sensitivity: {value: 0.15, low: 0, high: 0.35, unit: share, year: 1951, provenance: estimated,
-                        note: "Judged by quarrels over bases, forces and command."}
   duty_ceiling: {value: 0.05, low: 0, high: 0.2, unit: share, year: 1951, provenance: estimated,
                  note: "Judged by constitution, law and practice."}
   government_orientation: {value: 0.4, low: 0.15, high: 0.65, unit: signed_share, year: 1951, provenance: estimated,

@@ -45,8 +45,6 @@ parameters:
   # Politics and law at home
   nonalignment: {value: 0.06, low: 0, high: 0.22, unit: share, year: 1951, provenance: estimated,
                  note: "Judged by declared policy."}
-  control_sensitivity: {value: 0.35, low: 0.15, high: 0.55, unit: share, year: 1951, provenance: estimated,
-                        note: "Judged by quarrels over bases, forces and command."}
   duty_ceiling: {value: 0.1, low: 0, high: 0.25, unit: share, year: 1951, provenance: estimated,
                  note: "Judged by constitution, law and practice."}
   government_orientation: {value: 0.3, low: 0.05, high: 0.55, unit: signed_share, year: 1951, provenance: estimated,

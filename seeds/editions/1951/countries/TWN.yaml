@@ -45,8 +45,6 @@ parameters:
   # Politics and law at home
   nonalignment: {value: 0.02, low: 0, high: 0.18, unit: share, year: 1951, provenance: estimated,
                  note: "Judged by declared policy."}
-  control_sensitivity: {value: 0.2, low: 0, high: 0.4, unit: share, year: 1951, provenance: estimated,
-                        note: "Judged by quarrels over bases, forces and command."}
   duty_ceiling: {value: 0.15, low: 0, high: 0.3, unit: share, year: 1951, provenance: estimated,
                  note: "Judged by constitution, law and practice."}
   government_orientation: {value: 0.3, low: 0.05, high: 0.55, unit: signed_share, year: 1951, provenance: estimated,

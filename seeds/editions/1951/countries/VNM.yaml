@@ -46,8 +46,6 @@ parameters:
   # Politics and law at home
   nonalignment: {value: 0.08, low: 0, high: 0.24, unit: share, year: 1951, provenance: estimated,
                  note: "Judged by declared policy."}
-  control_sensitivity: {value: 0.95, low: 0.75, high: 1, unit: share, year: 1951, provenance: estimated,
-                        note: "Fights foreigners for its independence."}
   duty_ceiling: {value: 0.15, low: 0, high: 0.3, unit: share, year: 1951, provenance: estimated,
                  note: "Judged by constitution, law and practice."}
   government_orientation: {value: 0, low: -0.25, high: 0.25, unit: signed_share, year: 1951, provenance: estimated,

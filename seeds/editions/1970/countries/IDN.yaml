@@ -45,8 +45,6 @@ parameters:
   # Politics and law at home
   nonalignment: {value: 0.8, low: 0.64, high: 0.96, unit: share, year: 1970, provenance: estimated,
                  note: "Judged by declared policy."}
-  control_sensitivity: {value: 0.65, low: 0.45, high: 0.85, unit: share, year: 1970, provenance: estimated,
-                        note: "Judged by quarrels over bases, forces and command."}
   duty_ceiling: {value: 0.3, low: 0.15, high: 0.45, unit: share, year: 1970, provenance: estimated,
                  note: "Judged by constitution, law and practice."}
   government_orientation: {value: 0.4, low: 0.15, high: 0.65, unit: signed_share, year: 1970, provenance: estimated,

@@ -44,8 +44,6 @@ parameters:
   # Politics and law at home
   nonalignment: {value: 0.9, low: 0.74, high: 1, unit: share, year: 1970, provenance: estimated,
                  note: "Judged by declared policy."}
-  control_sensitivity: {value: 0.8, low: 0.6, high: 1, unit: share, year: 1970, provenance: estimated,
-                        note: "Judged by quarrels over bases, forces and command."}
   duty_ceiling: {value: 0.2, low: 0.05, high: 0.35, unit: share, year: 1970, provenance: estimated,
                  note: "Judged by constitution, law and practice."}
   government_orientation: {value: -0.3, low: -0.55, high: -0.05, unit: signed_share, year: 1970, provenance: estimated,

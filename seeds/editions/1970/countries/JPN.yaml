@@ -44,8 +44,6 @@ parameters:
   # Politics and law at home
   nonalignment: {value: 0.15, low: 0, high: 0.31, unit: share, year: 1970, provenance: estimated,
                  note: "Judged by declared policy."}
-  control_sensitivity: {value: 0.7, low: 0.5, high: 0.9, unit: share, year: 1970, provenance: estimated,
-                        note: "Judged by quarrels over bases, forces and command."}
   duty_ceiling: {value: 0.98, low: 0.83, high: 1, unit: share, year: 1970, provenance: estimated,
                  note: "Article 9, read to bar any duty abroad."}
   government_orientation: {value: 0.4, low: 0.15, high: 0.65, unit: signed_share, year: 1970, provenance: estimated,

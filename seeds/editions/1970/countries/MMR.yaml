@@ -44,8 +44,6 @@ parameters:
   # Politics and law at home
   nonalignment: {value: 0.98, low: 0.82, high: 1, unit: share, year: 1970, provenance: estimated,
                  note: "Judged by declared policy."}
-  control_sensitivity: {value: 0.9, low: 0.7, high: 1, unit: share, year: 1970, provenance: estimated,
-                        note: "Judged by quarrels over bases, forces and command."}
   duty_ceiling: {value: 0.5, low: 0.35, high: 0.65, unit: share, year: 1970, provenance: estimated,
                  note: "Judged by constitution, law and practice."}
   government_orientation: {value: 0, low: -0.25, high: 0.25, unit: signed_share, year: 1970, provenance: estimated,

@@ -44,8 +44,6 @@ parameters:
   # Politics and law at home
   nonalignment: {value: 0.1, low: 0, high: 0.26, unit: share, year: 1970, provenance: estimated,
                  note: "Judged by declared policy."}
-  control_sensitivity: {value: 0.6, low: 0.4, high: 0.8, unit: share, year: 1970, provenance: estimated,
-                        note: "Student revolt of 1970 against the bases."}
   duty_ceiling: {value: 0.12, low: 0, high: 0.27, unit: share, year: 1970, provenance: estimated,
                  note: "Judged by constitution, law and practice."}
   government_orientation: {value: 0.2, low: -0.05, high: 0.45, unit: signed_share, year: 1970, provenance: estimated,

@@ -44,8 +44,6 @@ parameters:
   # Politics and law at home
   nonalignment: {value: 0.4, low: 0.24, high: 0.56, unit: share, year: 1970, provenance: estimated,
                  note: "Judged by declared policy."}
-  control_sensitivity: {value: 0.25, low: 0.05, high: 0.45, unit: share, year: 1970, provenance: estimated,
-                        note: "Judged by quarrels over bases, forces and command."}
   duty_ceiling: {value: 0.1, low: 0, high: 0.25, unit: share, year: 1970, provenance: estimated,
                  note: "Judged by constitution, law and practice."}
   government_orientation: {value: 0.1, low: -0.15, high: 0.35, unit: signed_share, year: 1970, provenance: estimated,

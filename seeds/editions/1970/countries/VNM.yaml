@@ -46,8 +46,6 @@ parameters:
   # Politics and law at home
   nonalignment: {value: 0.2, low: 0.04, high: 0.36, unit: share, year: 1970, provenance: estimated,
                  note: "In the socialist camp, between its two heads."}
-  control_sensitivity: {value: 0.95, low: 0.75, high: 1, unit: share, year: 1970, provenance: estimated,
-                        note: "Fights for the US to go."}
   duty_ceiling: {value: 0.2, low: 0.05, high: 0.35, unit: share, year: 1970, provenance: estimated,
                  note: "Judged by constitution, law and practice."}
   government_orientation: {value: -0.1, low: -0.35, high: 0.15, unit: signed_share, year: 1970, provenance: estimated,

@@ -48,8 +48,6 @@ parameters:
   # Politics and law at home
   nonalignment: {value: 0.08, low: 0, high: 0.24, unit: share, year: 1990, provenance: estimated,
                  note: "Judged by declared policy."}
-  control_sensitivity: {value: 0.5, low: 0.3, high: 0.7, unit: share, year: 1990, provenance: estimated,
-                        note: "Judged by quarrels over bases, forces and command."}
   duty_ceiling: {value: 0.95, low: 0.8, high: 1, unit: share, year: 1990, provenance: estimated,
                  note: "Article 9; the bill to send troops abroad failed in November 1990."}
   government_orientation: {value: 0.3, low: 0.05, high: 0.55, unit: signed_share, year: 1990, provenance: estimated,

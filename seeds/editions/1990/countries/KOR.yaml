@@ -46,8 +46,6 @@ parameters:
   # Politics and law at home
   nonalignment: {value: 0.08, low: 0, high: 0.24, unit: share, year: 1990, provenance: estimated,
                  note: "Judged by declared policy."}
-  control_sensitivity: {value: 0.55, low: 0.35, high: 0.75, unit: share, year: 1990, provenance: estimated,
-                        note: "Judged by quarrels over bases, forces and command."}
   duty_ceiling: {value: 0.2, low: 0.05, high: 0.35, unit: share, year: 1990, provenance: estimated,
                  note: "Judged by constitution, law and practice."}
   government_orientation: {value: 0.1, low: -0.15, high: 0.35, unit: signed_share, year: 1990, provenance: estimated,

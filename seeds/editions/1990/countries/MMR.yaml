@@ -46,8 +46,6 @@ parameters:
   # Politics and law at home
   nonalignment: {value: 0.9, low: 0.74, high: 1, unit: share, year: 1990, provenance: estimated,
                  note: "Judged by declared policy."}
-  control_sensitivity: {value: 0.85, low: 0.65, high: 1, unit: share, year: 1990, provenance: estimated,
-                        note: "Judged by quarrels over bases, forces and command."}
   duty_ceiling: {value: 0.4, low: 0.25, high: 0.55, unit: share, year: 1990, provenance: estimated,
                  note: "Judged by constitution, law and practice."}
   government_orientation: {value: -0.2, low: -0.45, high: 0.05, unit: signed_share, year: 1990, provenance: estimated,

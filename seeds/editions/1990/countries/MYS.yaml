@@ -48,8 +48,6 @@ parameters:
   # Politics and law at home
   nonalignment: {value: 0.65, low: 0.49, high: 0.81, unit: share, year: 1990, provenance: estimated,
                  note: "Judged by declared policy."}
-  control_sensitivity: {value: 0.5, low: 0.3, high: 0.7, unit: share, year: 1990, provenance: estimated,
-                        note: "Judged by quarrels over bases, forces and command."}
   duty_ceiling: {value: 0.15, low: 0, high: 0.3, unit: share, year: 1990, provenance: estimated,
                  note: "Judged by constitution, law and practice."}
   government_orientation: {value: -0.1, low: -0.35, high: 0.15, unit: signed_share, year: 1990, provenance: estimated,

@@ -46,8 +46,6 @@ parameters:
   # Politics and law at home
   nonalignment: {value: 0.3, low: 0.14, high: 0.46, unit: share, year: 1990, provenance: estimated,
                  note: "Judged by declared policy."}
-  control_sensitivity: {value: 0.75, low: 0.55, high: 0.95, unit: share, year: 1990, provenance: estimated,
-                        note: "Judged by quarrels over bases, forces and command."}
   duty_ceiling: {value: 0.25, low: 0.1, high: 0.4, unit: share, year: 1990, provenance: estimated,
                  note: "Judged by constitution, law and practice."}
   government_orientation: {value: -0.25, low: -0.5, high: 0, unit: signed_share, year: 1990, provenance: estimated,

@@ -46,8 +46,6 @@ parameters:
   # Politics and law at home
   nonalignment: {value: 0.25, low: 0.09, high: 0.41, unit: share, year: 1990, provenance: estimated,
                  note: "Judged by declared policy."}
-  control_sensitivity: {value: 0.85, low: 0.65, high: 1, unit: share, year: 1990, provenance: estimated,
-                        note: "The bases dominate politics: the Senate will vote them out in September 1991."}
   duty_ceiling: {value: 0.25, low: 0.1, high: 0.4, unit: share, year: 1990, provenance: estimated,
                  note: "Judged by constitution, law and practice."}
   government_orientation: {value: -0.05, low: -0.3, high: 0.2, unit: signed_share, year: 1990, provenance: estimated,

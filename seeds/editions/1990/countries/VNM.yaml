@@ -44,8 +44,6 @@ parameters:
   # Politics and law at home
   nonalignment: {value: 0.6, low: 0.44, high: 0.76, unit: share, year: 1990, provenance: estimated,
                  note: "Leaving the Soviet camp: friends with all is declared in 1991."}
-  control_sensitivity: {value: 0.85, low: 0.65, high: 1, unit: share, year: 1990, provenance: estimated,
-                        note: "Judged by quarrels over bases, forces and command."}
   duty_ceiling: {value: 0.35, low: 0.2, high: 0.5, unit: share, year: 1990, provenance: estimated,
                  note: "Judged by constitution, law and practice."}
   government_orientation: {value: 0.1, low: -0.15, high: 0.35, unit: signed_share, year: 1990, provenance: estimated,

@@ -48,8 +48,6 @@ parameters:
   # Politics and law at home
   nonalignment: {value: 0.8, low: 0.64, high: 0.96, unit: share, year: 2000, provenance: estimated,
                  note: "Judged by declared policy."}
-  control_sensitivity: {value: 0.7, low: 0.5, high: 0.9, unit: share, year: 2000, provenance: estimated,
-                        note: "Judged by quarrels over bases, forces and command."}
   duty_ceiling: {value: 0.2, low: 0.05, high: 0.35, unit: share, year: 2000, provenance: estimated,
                  note: "Judged by constitution, law and practice."}
   government_orientation: {value: 0.2, low: -0.05, high: 0.45, unit: signed_share, year: 2000, provenance: estimated,

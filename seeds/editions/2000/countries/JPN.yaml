@@ -48,8 +48,6 @@ parameters:
   # Politics and law at home
   nonalignment: {value: 0.06, low: 0, high: 0.22, unit: share, year: 2000, provenance: estimated,
                  note: "Judged by declared policy."}
-  control_sensitivity: {value: 0.55, low: 0.35, high: 0.75, unit: share, year: 2000, provenance: estimated,
-                        note: "Judged by quarrels over bases, forces and command."}
   duty_ceiling: {value: 0.9, low: 0.75, high: 1, unit: share, year: 2000, provenance: estimated,
                  note: "Article 9; rear support in areas around Japan allowed since 1999."}
   government_orientation: {value: 0.3, low: 0.05, high: 0.55, unit: signed_share, year: 2000, provenance: estimated,

@@ -48,8 +48,6 @@ parameters:
   # Politics and law at home
   nonalignment: {value: 0.85, low: 0.69, high: 1, unit: share, year: 2000, provenance: estimated,
                  note: "Judged by declared policy."}
-  control_sensitivity: {value: 0.85, low: 0.65, high: 1, unit: share, year: 2000, provenance: estimated,
-                        note: "Judged by quarrels over bases, forces and command."}
   duty_ceiling: {value: 0.38, low: 0.23, high: 0.53, unit: share, year: 2000, provenance: estimated,
                  note: "Judged by constitution, law and practice."}
   government_orientation: {value: -0.2, low: -0.45, high: 0.05, unit: signed_share, year: 2000, provenance: estimated,

@@ -48,8 +48,6 @@ parameters:
   # Politics and law at home
   nonalignment: {value: 0.3, low: 0.14, high: 0.46, unit: share, year: 2000, provenance: estimated,
                  note: "Judged by declared policy."}
-  control_sensitivity: {value: 0.6, low: 0.4, high: 0.8, unit: share, year: 2000, provenance: estimated,
-                        note: "Judged by quarrels over bases, forces and command."}
   duty_ceiling: {value: 0.2, low: 0.05, high: 0.35, unit: share, year: 2000, provenance: estimated,
                  note: "Judged by constitution, law and practice."}
   government_orientation: {value: -0.1, low: -0.35, high: 0.15, unit: signed_share, year: 2000, provenance: estimated,

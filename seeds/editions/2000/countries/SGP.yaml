@@ -48,8 +48,6 @@ parameters:
   # Politics and law at home
   nonalignment: {value: 0.4, low: 0.24, high: 0.56, unit: share, year: 2000, provenance: estimated,
                  note: "Judged by declared policy."}
-  control_sensitivity: {value: 0.2, low: 0, high: 0.4, unit: share, year: 2000, provenance: estimated,
-                        note: "Judged by quarrels over bases, forces and command."}
   duty_ceiling: {value: 0.08, low: 0, high: 0.23, unit: share, year: 2000, provenance: estimated,
                  note: "Judged by constitution, law and practice."}
   government_orientation: {value: 0.1, low: -0.15, high: 0.35, unit: signed_share, year: 2000, provenance: estimated,

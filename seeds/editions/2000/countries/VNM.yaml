@@ -49,8 +49,6 @@ parameters:
   # Politics and law at home
   nonalignment: {value: 0.7, low: 0.54, high: 0.86, unit: share, year: 2000, provenance: estimated,
                  note: "Judged by declared policy."}
-  control_sensitivity: {value: 0.8, low: 0.6, high: 1, unit: share, year: 2000, provenance: estimated,
-                        note: "Judged by quarrels over bases, forces and command."}
   duty_ceiling: {value: 0.45, low: 0.3, high: 0.6, unit: share, year: 2000, provenance: estimated,
                  note: "Judged by constitution, law and practice."}
   government_orientation: {value: 0, low: -0.25, high: 0.25, unit: signed_share, year: 2000, provenance: estimated,

@@ -44,8 +44,6 @@ parameters:
   # Politics and law at home
   nonalignment: {value: 0.04, low: 0, high: 0.2, unit: share, year: 2015, provenance: estimated,
                  note: "Judged by declared policy."}
-  control_sensitivity: {value: 0.25, low: 0.05, high: 0.45, unit: share, year: 2015, provenance: estimated,
-                        note: "Judged by quarrels over bases, forces and command."}
   duty_ceiling: {value: 0.03, low: 0, high: 0.18, unit: share, year: 2015, provenance: estimated,
                  note: "Judged by constitution, law and practice."}
   government_orientation: {value: 0.3, low: 0.05, high: 0.55, unit: signed_share, year: 2015, provenance: estimated,

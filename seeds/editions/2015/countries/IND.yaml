@@ -44,8 +44,6 @@ parameters:
   # Politics and law at home
   nonalignment: {value: 0.78, low: 0.62, high: 0.94, unit: share, year: 2015, provenance: estimated,
                  note: "Judged by declared policy."}
-  control_sensitivity: {value: 0.65, low: 0.45, high: 0.85, unit: share, year: 2015, provenance: estimated,
-                        note: "Judged by quarrels over bases, forces and command."}
   duty_ceiling: {value: 0.15, low: 0, high: 0.3, unit: share, year: 2015, provenance: estimated,
                  note: "Judged by constitution, law and practice."}
   government_orientation: {value: 0.3, low: 0.05, high: 0.55, unit: signed_share, year: 2015, provenance: estimated,

@@ -27,8 +27,8 @@ parameters:
   hub_tariff: {value: 1.7, low: 0.85, high: 2.9, unit: tariff_percent, year: 2015, source: [usitc-tariffs], provenance: estimated,
                note: "US duties averaged 1.5% of all imports and 5% of dutiable ones; the country's by the mix of its goods, judged."}
   # Presence and threats
-  hub_troops: {value: 50, low: 47, high: 72, unit: thousand_persons, year: 2015, source: [dmdc-troops], provenance: estimated,
-               note: "The count of 71.7 thousand holds crews afloat; 47.7 a year later."}
+  hub_troops: {value: 50, low: 47, high: 57, unit: thousand_persons, year: 2015, source: [dmdc-troops], provenance: estimated,
+               note: "Between the counts of 2014 and 2016, 54.1 and 47.7 thousand. The source's 71.7 is the highest quarter of 2015 and an outlier."}
   dispute: {value: 0.42, low: 0.3, high: 0.54, unit: share, year: 2015, provenance: estimated,
             note: "Senkaku bought in 2012, ships in their waters every month since, an air zone in 2013."}
   other_threat: {value: 0.4, low: 0.2, high: 0.64, unit: ratio, year: 2015, provenance: estimated,
@@ -44,8 +44,6 @@ parameters:
   # Politics and law at home
   nonalignment: {value: 0.05, low: 0, high: 0.21, unit: share, year: 2015, provenance: estimated,
                  note: "Judged by declared policy."}
-  control_sensitivity: {value: 0.55, low: 0.35, high: 0.75, unit: share, year: 2015, provenance: estimated,
-                        note: "Judged by quarrels over bases, forces and command."}
   duty_ceiling: {value: 0.85, low: 0.7, high: 1, unit: share, year: 2015, provenance: estimated,
                  note: "Article 9; the law on collective self-defence passed in September 2015."}
   government_orientation: {value: 0.4, low: 0.15, high: 0.65, unit: signed_share, year: 2015, provenance: estimated,

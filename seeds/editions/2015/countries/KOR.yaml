@@ -44,8 +44,6 @@ parameters:
   # Politics and law at home
   nonalignment: {value: 0.12, low: 0, high: 0.28, unit: share, year: 2015, provenance: estimated,
                  note: "Judged by declared policy."}
-  control_sensitivity: {value: 0.5, low: 0.3, high: 0.7, unit: share, year: 2015, provenance: estimated,
-                        note: "Judged by quarrels over bases, forces and command."}
   duty_ceiling: {value: 0.15, low: 0, high: 0.3, unit: share, year: 2015, provenance: estimated,
                  note: "Judged by constitution, law and practice."}
   government_orientation: {value: -0.15, low: -0.4, high: 0.1, unit: signed_share, year: 2015, provenance: estimated,

@@ -44,8 +44,6 @@ parameters:
   # Politics and law at home
   nonalignment: {value: 0.75, low: 0.59, high: 0.91, unit: share, year: 2015, provenance: estimated,
                  note: "Judged by declared policy."}
-  control_sensitivity: {value: 0.8, low: 0.6, high: 1, unit: share, year: 2015, provenance: estimated,
-                        note: "Judged by quarrels over bases, forces and command."}
   duty_ceiling: {value: 0.35, low: 0.2, high: 0.5, unit: share, year: 2015, provenance: estimated,
                  note: "Judged by constitution, law and practice."}
   government_orientation: {value: 0.15, low: -0.1, high: 0.4, unit: signed_share, year: 2015, provenance: estimated,

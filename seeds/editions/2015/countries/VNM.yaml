@@ -44,8 +44,6 @@ parameters:
   # Politics and law at home
   nonalignment: {value: 0.72, low: 0.56, high: 0.88, unit: share, year: 2015, provenance: estimated,
                  note: "Judged by declared policy."}
-  control_sensitivity: {value: 0.7, low: 0.5, high: 0.9, unit: share, year: 2015, provenance: estimated,
-                        note: "Judged by quarrels over bases, forces and command."}
   duty_ceiling: {value: 0.42, low: 0.27, high: 0.57, unit: share, year: 2015, provenance: estimated,
                  note: "Judged by constitution, law and practice."}
   government_orientation: {value: 0.1, low: -0.15, high: 0.35, unit: signed_share, year: 2015, provenance: estimated,

@@ -24,6 +24,7 @@ from sim.extras.analyses.validation.scoring import (
     get_validation_target,
     judge_model_against_benchmarks,
 )
+from sim.model.inputs import list_country_parameter_names
 from sim.model.numerics import Floats, Ints
 from sim.scenario.loader import load_scenario
 from sim.studies.simulation.factory import ModelFactory
@@ -138,7 +139,7 @@ def replace_survey_inputs_with_means(evidence: Evidence) -> tuple[str, ...]:
         survey_sources.update(evidence.targets[target_name].source)
 
     overrides = []
-    for name in evidence.definitions:
+    for name in list_country_parameter_names(evidence):
         survey_based = []
         other_values = []
         for code, country in evidence.countries.items():
