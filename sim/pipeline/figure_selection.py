@@ -55,16 +55,22 @@ def _make_unknown_country_error(manifest: Manifest, name: str) -> InputError:
     return InputError.at("country", message, suggestion)
 
 
-def add_missing_pact_postures(study: StoredStudy, results: StudyResults) -> StudyResults:
-    """Return the results with the table `pact_postures`, which is computed if the study was saved without it."""
+def add_missing_figure_tables(study: StoredStudy, results: StudyResults) -> StudyResults:
+    """Return the results with the tables that figures need, computing those that an older study was saved without."""
+    from sim.studies.analysis import trajectories
     from sim.studies.analysis.stored_worlds import StoredWorldTrajectories
-    from sim.studies.analysis.trajectories import build_pact_posture_shares_table
 
-    has_pact = any(row["kind"] == "pact" for row in results.rows("links"))
-    if "pact_postures" in results.tables or not has_pact or not study.has_table("countries"):
+    if "paths" not in results.tables or not study.has_table("countries"):
         return results
-    table = build_pact_posture_shares_table(StoredWorldTrajectories(study))
-    return replace(results, tables={**results.tables, "pact_postures": table})
+    worlds = StoredWorldTrajectories(study)
+    tables = dict(results.tables)
+    paths = results.frame("paths")
+    if results.is_comparison and ("difference" not in paths or paths["difference"].isna().all()):
+        tables["paths"] = trajectories.build_time_series_table(worlds)
+        tables["pact_runs"] = trajectories.build_pact_runs_table(worlds)
+    if "pact_postures" not in tables and any(row["kind"] == "pact" for row in results.rows("links")):
+        tables["pact_postures"] = trajectories.build_pact_posture_shares_table(worlds)
+    return replace(results, tables=tables)
 
 
 def load_selected_outcome(study: StoredStudy, results: StudyResults, outcome: str) -> tuple[StudyResults, str]:

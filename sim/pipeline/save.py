@@ -213,7 +213,7 @@ def redraw_study_figures(
         variants: Each figure is drawn once with each of these options.
         folder: Where to save the files. By default, the study's own folder of figures.
     """
-    from sim.pipeline.figure_selection import add_missing_pact_postures, load_selected_outcome
+    from sim.pipeline.figure_selection import add_missing_figure_tables, load_selected_outcome
 
     study = open_study(study_dir)
     names = names or all_figure_names(study.manifest.kind, study.manifest.tables)
@@ -223,7 +223,7 @@ def redraw_study_figures(
         # The analysis is slow, so repeat it only if the stored tables may lack something that the figures need.
         is_current = study.manifest.version == program_version() and study.has_table("paths")
         results = load_stored_study_results(study) if is_current else analyse_stored_worlds(study)
-        results = add_missing_pact_postures(study, results)
+        results = add_missing_figure_tables(study, results)
         resolved_variants = []
         for options in variants:
             outcome = options.outcome

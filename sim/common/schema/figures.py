@@ -47,6 +47,16 @@ class FigureSpec:
 
 CORE_FIGURES = (
     FigureSpec(
+        "overview",
+        "sim.output.plotting.figures.overview:plot_overview",
+        "the result of a comparison of two scenarios: who moves, and what changes in the region",
+    ),
+    FigureSpec(
+        "war",
+        "sim.output.plotting.figures.war:plot_war_outcomes",
+        "whether a country that the scenario has attacked holds out, and who helps it",
+    ),
+    FigureSpec(
         "alignment",
         "sim.output.plotting.figures.alignment:plot_alignment_over_time",
         "each country's alignment over time",

@@ -51,6 +51,7 @@ EDGE_COORDS: Any = ("axes fraction", "data")
 
 # Average width of one character.
 _TITLE_CHAR_WIDTH = 0.116
+_HEADING_CHAR_WIDTH = 0.091
 _SOURCE_CHAR_WIDTH = 0.0605
 _LABEL_CHAR_WIDTH = 0.085
 _LEGEND_CHAR_WIDTH = 0.067
@@ -61,6 +62,7 @@ _PATTERN_WIDTH = 0.4
 _PATTERN_HANDLE_LENGTH = 4.6
 """The whole length of such a handle, in font sizes."""
 _LEGEND_LINE_HEIGHT = 0.2
+_HEADING_LINE_HEIGHT = 0.19
 _PANEL_TITLE_HEIGHT = 0.3
 _VALUE_AXIS_HEIGHT = 0.38
 _MIN_COLUMN_WIDTH = 0.45
@@ -155,9 +157,23 @@ class FigureLayout:
         position = (FIGURE_MARGIN / self._width, self._to_figure_y(self._plot_top + top))
         self.figure.text(*position, text, size=8, color=MUTED_COLOUR, va="top", linespacing=1.25)
 
+    def add_panel_heading(self, heading: str, caption: str, left: float, width: float, n_lines: int = 1) -> None:
+        """Write a panel's heading at the top of the plot area, and its caption below `n_lines` lines of heading."""
+        x = (FIGURE_MARGIN + left) / self._width
+        heading = wrap_to_width(heading, width, _HEADING_CHAR_WIDTH)
+        top = self._plot_top + 0.05
+        self.figure.text(x, self._to_figure_y(top), heading, size=10.5, weight="bold", va="top", linespacing=1.2)
+        caption_top = top + _HEADING_LINE_HEIGHT * n_lines + 0.02
+        self.figure.text(x, self._to_figure_y(caption_top), caption, size=9, color=MUTED_COLOUR, va="top")
+
     def _to_figure_y(self, distance_from_top: float) -> float:
         """Convert a distance from the top edge to a figure coordinate."""
         return 1 - distance_from_top / self._height
+
+
+def count_heading_lines(heading: str, width: float) -> int:
+    """Return the number of lines that `FigureLayout.add_panel_heading` needs for a heading."""
+    return count_wrapped_text_lines(wrap_to_width(heading, width, _HEADING_CHAR_WIDTH))
 
 
 def draw_note_in_place_of_figure(reason: str, source: str) -> CaptionedFigure:
@@ -191,11 +207,12 @@ def _count_legend_lines(labels: Sequence[str], width: float, handle_width: float
 
 
 def _wrap_title(title: str, width: float) -> str:
-    """Wrap a title into as few lines as possible. Break it at a colon if that fits, and otherwise balance the lines."""
+    """Wrap a title into as few lines as possible. Break it between clauses if that fits, or else balance the lines."""
     wrapped = wrap_to_width(title, width, _TITLE_CHAR_WIDTH)
-    subject, colon, rest = title.partition(": ")
-    if colon and "\n" in wrapped and (max(len(subject), len(rest)) + 1) * _TITLE_CHAR_WIDTH <= width:
-        return f"{subject}:\n{rest}"
+    for mark in ";:":
+        start, found, rest = title.partition(f"{mark} ")
+        if found and "\n" in wrapped and (max(len(start), len(rest)) + 1) * _TITLE_CHAR_WIDTH <= width:
+            return f"{start}{mark}\n{rest}"
     while True:
         width -= _TITLE_CHAR_WIDTH
         narrower = wrap_to_width(title, width, _TITLE_CHAR_WIDTH)

@@ -40,6 +40,7 @@ from sim.studies.analysis.terciles import (
 from sim.studies.analysis.trajectories import (
     build_alliance_links_table,
     build_pact_posture_shares_table,
+    build_pact_runs_table,
     build_posture_shares_table,
     build_time_series_table,
 )
@@ -70,6 +71,7 @@ def build_study_analysis_tables(
         tables["trends"] = build_disputed_trends_table(worlds)
         tables["postures"] = build_posture_shares_table(worlds)
         tables["pact_postures"] = build_pact_posture_shares_table(worlds)
+        tables["pact_runs"] = build_pact_runs_table(worlds)
         tables["paths"] = build_time_series_table(worlds)
         tables["links"] = build_alliance_links_table(worlds)
         wars = ScriptedWarStatistics(worlds.panel("countries"), worlds.panel("theatre"))

@@ -1,4 +1,4 @@
-"""Build the `postures`, `pact_postures`, `paths` and `links` tables, which summarise the saved yearly trajectories."""
+"""Build the `postures`, `pact_postures`, `pact_runs`, `paths` and `links` tables from the stored worlds."""
 
 from __future__ import annotations
 
@@ -7,9 +7,13 @@ from itertools import combinations
 
 import numpy as np
 import pandas as pd
+from numpy.typing import NDArray
 
-from sim.common.utils.statistics import percentiles_5_and_95
-from sim.studies.analysis.stored_worlds import StoredWorldTrajectories
+from sim.common.schema.outcomes import Array
+from sim.common.utils.statistics import mean_with_confidence_interval, percentiles_5_and_95
+from sim.studies.analysis.pact_runs import compare_runs_with_pact
+from sim.studies.analysis.results import StudyResults
+from sim.studies.analysis.stored_worlds import StoredWorldTrajectories, open_outcome_source
 
 PATH_COLUMNS = {
     "theatre": (
@@ -59,7 +63,7 @@ def build_pact_posture_shares_table(worlds: StoredWorldTrajectories) -> pd.DataF
 def build_time_series_table(
     worlds: StoredWorldTrajectories, columns_by_table: Mapping[str, Sequence[str]] = PATH_COLUMNS
 ) -> pd.DataFrame:
-    """Return the mean and spread over worlds of columns of the yearly tables, by scenario, year and scope."""
+    """Return the mean, spread and paired difference of columns of the yearly tables, by scenario, year and scope."""
     frames = []
     for table, columns in columns_by_table.items():
         if not worlds.study.has_table(table):
@@ -68,13 +72,18 @@ def build_time_series_table(
         row_count = len(panel.years) * len(panel.units)
         statistics = []
         for column in columns:
-            for all_values, present in zip(panel.to_array(column), panel.present, strict=True):
+            by_scenario = panel.to_array(column)
+            for index, (all_values, present) in enumerate(zip(by_scenario, panel.present, strict=True)):
                 # One row for each year and unit, and one column for each finished world.
-                values = np.compress(present, np.moveaxis(all_values, 0, -1), axis=-1).reshape(row_count, -1)
+                values = _select_worlds(all_values, present, row_count)
                 mean = np.asfortranarray(values).mean(axis=-1)  # adds the worlds one by one, in order
-                statistics.append((mean, *percentiles_5_and_95(values)))
+                # The baseline has no pairs, which makes its difference NaN.
+                paired = present & panel.present[0] & (index > 0)
+                differences = _select_worlds(all_values - by_scenario[0], paired, row_count)
+                estimate = mean_with_confidence_interval(np.ascontiguousarray(differences))
+                statistics.append((mean, *percentiles_5_and_95(values), *estimate))
 
-        mean, low, high = np.concatenate(statistics, axis=1)
+        mean, low, high, difference, ci_low, ci_high = np.concatenate(statistics, axis=1)
         shape = (len(columns), len(panel.scenarios), len(panel.years), len(panel.units))
         quantity, scenario, year, unit = np.indices(shape).reshape(len(shape), -1)
         frame = {
@@ -86,9 +95,23 @@ def build_time_series_table(
             "scenario": np.array(panel.scenarios)[scenario],
             "quantity": np.array([f"{table}.{column}" for column in columns])[quantity],
             "worlds": panel.present.sum(axis=1)[scenario],
+            "difference": difference,
+            "ci_low": ci_low,
+            "ci_high": ci_high,
         }
         frames.append(pd.DataFrame(frame))
     return pd.concat(frames, ignore_index=True)
+
+
+def _select_worlds(values: Array, selected: NDArray[np.bool_], row_count: int) -> Array:
+    """Turn shape (worlds, years, units) into a row for each year and unit, and a column for each selected world."""
+    return np.compress(selected, np.moveaxis(values, 0, -1), axis=-1).reshape(row_count, int(selected.sum()))
+
+
+def build_pact_runs_table(worlds: StoredWorldTrajectories) -> pd.DataFrame:
+    """Return the differences between two scenarios in the worlds in which the second one's pact forms."""
+    results = StudyResults(worlds.study.manifest, {}, open_outcome_source(worlds))
+    return pd.DataFrame(list(compare_runs_with_pact(results)))
 
 
 def build_alliance_links_table(worlds: StoredWorldTrajectories) -> pd.DataFrame:

@@ -34,7 +34,7 @@ STUDIES = {
     "half years": {"years": [2026.5, 2027.0, 2027.5, 2028.0]},
 }
 EXPECTED = {
-    "two": {"alignment", "postures", "sides", "votes", "pact", "network", "flashpoints"},
+    "two": {"overview", "alignment", "postures", "sides", "votes", "pact", "network", "flashpoints"},
     "three": {
         "postures",
         "sides",
@@ -164,7 +164,7 @@ def test_equal_studies_give_identical_files_without_importing_mesa_or_pyplot(wor
         for figure in default_figure_names("compare")
         for file in render_figure_to_folder(local_study, figure, results)
     ]
-    assert len(written) == 12
+    assert len(written) == 14
     assert not any(get_figure_spec(file.stem).supplementary for file in written)
     assert {file.name: file.read_bytes() for file in written} == {
         file.name: file.read_bytes() for file in (subprocess_study / "figures").iterdir()

@@ -13,7 +13,7 @@ import sim
 from sim.output.plotting.colours import POSTURE_COLOURS
 from sim.output.plotting.renderer import draw_figure_by_name
 from sim.output.plotting.style import LOSS_COLOUR, use_figure_style
-from sim.pipeline.figure_selection import add_missing_pact_postures
+from sim.pipeline.figure_selection import add_missing_figure_tables
 
 FULL_WIDTH = 4.5
 
@@ -77,5 +77,5 @@ def test_only_selected_countries_are_drawn(study, countries: list[str]) -> None:
 def test_postures_with_a_pact_are_computed_for_studies_saved_without_them(study) -> None:
     tables = dict(study.material.tables)
     stored = tables.pop("pact_postures").set_index(["country", "posture"])["share"]
-    computed = add_missing_pact_postures(study.store, replace(study.material, tables=tables)).frame("pact_postures")
+    computed = add_missing_figure_tables(study.store, replace(study.material, tables=tables)).frame("pact_postures")
     assert computed.set_index(["country", "posture"])["share"].to_dict() == pytest.approx(stored.to_dict())

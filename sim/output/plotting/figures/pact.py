@@ -209,10 +209,10 @@ def plot_pact_probability_over_time(results: StudyResults) -> dict[str, Figure]:
     axes = layout.add_axes(0.25, _CURVE_HEIGHT, 0.5, layout.inner_width - 0.7)
     highest = 0.05
     for scenario, style in styles.items():
-        highest = max(highest, _draw_pact_probability_curve(axes, results, scenario, style, len(styles)))
+        highest = max(highest, draw_pact_probability_curve(axes, results, scenario, style, len(styles)))
     y_max = min(1.02, highest * 1.12)
     for year in marked[likeliest]:
-        _mark_pact_shares(axes, year, [(shares[year], styles[name].colour) for name, shares in marked.items()], y_max)
+        mark_pact_shares(axes, year, [(shares[year], styles[name].colour) for name, shares in marked.items()], y_max)
     axes.set_ylim(0, 100 * y_max)
     format_value_axis(axes)
     format_year_axis(axes, results.years)
@@ -220,7 +220,7 @@ def plot_pact_probability_over_time(results: StudyResults) -> dict[str, Figure]:
     return {"pact": layout.figure}
 
 
-def _mark_pact_shares(axes: Axes, year: float, points: Sequence[tuple[float, str]], y_max: float) -> None:
+def mark_pact_shares(axes: Axes, year: float, points: Sequence[tuple[float, str]], y_max: float) -> None:
     """Mark one or two shares, each with its colour, in one year. The lower of two is labelled below if it can be."""
     ordered = sorted(points, reverse=True)
     for index, (share, colour) in enumerate(ordered):
@@ -234,7 +234,7 @@ def _mark_pact_shares(axes: Axes, year: float, points: Sequence[tuple[float, str
         add_text_annotation(axes, format_percent(share), point, offset, **style)
 
 
-def _draw_pact_probability_curve(
+def draw_pact_probability_curve(
     axes: Axes, results: StudyResults, scenario: str, style: ScenarioStyle, n_curves: int
 ) -> float:
     """Draw one scenario's curve in per cent, and return the highest share that its interval reaches."""
