@@ -104,7 +104,7 @@ def _iter_outcome_sections(results: StudyResults) -> Iterator[Section]:
         war_tables += tabulate_scripted_war_results(results, scenario)
         pact_tables += build_pact_tables(results, scenario)
     if war_tables:
-        yield Section("The war", war_tables)
+        yield Section("The war", war_tables, figures=("war",))
     if pact_tables:
         yield Section("The pact", pact_tables, figures=("votes", "pact"))
 

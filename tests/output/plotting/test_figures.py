@@ -138,9 +138,9 @@ def test_default_figures_have_distinct_titles_and_labelled_axes(worlds, tmp_path
         panels = [axes for axes in figure.axes if axes.axison]
         assert bool(panels) == (stem != "network")
         assert not panels or any(axes.get_xlabel() and len(axes.get_xticks()) > 1 for axes in panels), stem
-        if any(label.get_text()[-1:].isdigit() for axes in panels for label in axes.get_yticklabels()):
-            shared_labels = [text for text in figure.texts if text.get_gid() == SHARED_Y_LABEL_ID]
-            assert shared_labels or all(axes.get_ylabel() for axes in panels), stem
+        numeric = [axes for axes in panels if any(label.get_text()[-1:].isdigit() for label in axes.get_yticklabels())]
+        shared_labels = [text for text in figure.texts if text.get_gid() == SHARED_Y_LABEL_ID]
+        assert shared_labels or all(axes.get_ylabel() for axes in numeric), stem
 
 
 @pytest.mark.end_to_end
