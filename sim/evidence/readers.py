@@ -173,7 +173,8 @@ def read_edition_coefficients(
             unit = retired.unit if retired and retired.unit == entry.node.get_text("unit") else current.unit
             definition = ParameterDefinition(current.name, unit, current.meaning, current.mechanism)
             if value := read_evidence_parameter(entry, units, definition):
-                coefficients[current.name] = convert_deprecated_coefficient(value, current)
+                draw = value.draw if entry.node.get_text("draw") else current.draw
+                coefficients[current.name] = replace(convert_deprecated_coefficient(value, current), draw=draw)
         elif retired:
             warnings.append(f"{entry.location}: {entry.name} {retired.advice}")
         else:

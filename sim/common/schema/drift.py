@@ -13,12 +13,16 @@ TOTAL_DRIFT = "total"
 DRIFT_CAUSES: Mapping[str, str] = {
     "trust": "trust in {hub}",
     "hub_forces": "{hubs} forces, promises and demands",
+    "bases": "neighbours' bases",
+    "military_balance": "the military balance",
     "challenger_pressure": "{challengers} pressure and forces",
     "challenger_trade": "trade with {challenger}, and sanctions",
+    "inducements": "{challengers} inducements",
     "hub_market": "{hubs} tariffs and market",
     "own_forces": "demographics and own forces",
     "politics": "government and opinion",
     "partners": "partners",
+    "transition": "a recent change of posture",
     OTHER_CAUSE: "other causes",
 }
 """The label of each cause, by its name in result tables."""

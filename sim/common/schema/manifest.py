@@ -14,7 +14,7 @@ from sim.common.schema.metadata import ManifestBaseModel, StudyReferenceData
 from sim.common.schema.migrations import FORMAT_VERSION
 from sim.common.utils.local_paths import make_paths_relative
 
-MODEL_VERSION = 4
+MODEL_VERSION = 5
 """Version of the model, stored as `law`. Increase it when the same scenario, evidence and seed give new results."""
 
 SEAL_KEY = "seal"

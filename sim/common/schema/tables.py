@@ -123,7 +123,7 @@ RUN_TABLES = _index_by_name(
         ),
         define_required_float_column(
             "alignment",
-            "side plus the country's drift within its posture: -1 with the challenger, +1 with the hub",
+            "side plus the country's drift, following a new posture gradually: -1 with the challenger, +1 with the hub",
             "signed_share",
             -1,
             1,
@@ -175,6 +175,9 @@ RUN_TABLES = _index_by_name(
         define_required_float_column(
             "hub_fights", "1 where the hub fights an invasion", "share", 0, 1, added_later=True
         ),
+        define_fraction_column(
+            "hub_blocks", "1 where countries are ready to join the pact, but the hub refuses", added_later=True
+        ),
     ),
     define_table(
         "flashpoints",
@@ -186,7 +189,7 @@ RUN_TABLES = _index_by_name(
         define_text_column("flashpoint", "name of the flashpoint"),
         define_probability_column("deterrence", "probability that the defenders prevail"),
         define_required_float_column(
-            "provocation", "how provoking the defenders' alignment is to the adversary", "ratio", 0
+            "provocation", "how far the defenders' stances provoke the challenger; 0 for other adversaries", "ratio", 0
         ),
         define_required_float_column("hazard", "crisis hazard", "per_year", 0),
         define_integer_column("severity", "worst crisis of the step: 0 none, 1 minor, 2 serious, 3 war", 0, 3),

@@ -20,7 +20,7 @@ def desired_defence_effort(base_effort: Floats, threat: Floats, uncovered_share:
     Args:
         base_effort: effort in the base year.
         threat: threat divided by the cost of effort, relative to the base year. Countries respond to it in part.
-        uncovered_share: share of the threat that the hub does not cover, relative to the base year. Countries make up
+        uncovered_share: share of the threat that others do not cover, relative to the base year. Countries make up
             for it in full.
         elasticity: elasticity of effort to the threat.
     """
@@ -43,7 +43,7 @@ def update_defence_effort(batch: WorldBatch) -> None:
     state.wish = desired_defence_effort(
         planned_effort(compute_base_defence_effort(batch), projected.spending_target, plan_progress, coef.compliance),
         threat=compute_threat_per_cost(batch) / batch.base_threat,
-        uncovered_share=compute_uncovered_threat_share(batch) / batch.base_uncovered_share,
+        uncovered_share=_compute_relative_uncovered_share(batch),
         elasticity=coef.arming,
     )
     target = state.wish
@@ -79,6 +79,21 @@ def _compute_buildup_factor(batch: WorldBatch) -> Floats:
 def compute_uncovered_threat_share(batch: WorldBatch) -> Floats:
     """Return the share of the threat to each country that the hub does not cover."""
     return 1 - select_by_posture(batch.effects.hub_cover, batch.state.posture)
+
+
+def compute_unaided_threat_share(batch: WorldBatch) -> Floats:
+    """Return the share of the threat to each country that neither the hub nor its partners cover."""
+    return select_by_posture(batch.effects.unaided_share, batch.state.posture)
+
+
+def _compute_relative_uncovered_share(batch: WorldBatch) -> Floats:
+    """Return the share of the threat that countries must meet themselves, relative to the base year.
+
+    They free-ride on the hub and, by the share `partner_cover`, on their partners and fellow members.
+    """
+    left_by_hub = compute_uncovered_threat_share(batch) / batch.base_uncovered_share
+    left_by_all = compute_unaided_threat_share(batch) / batch.base_unaided_share
+    return left_by_hub + batch.coefficients.partner_cover * (left_by_all - left_by_hub)
 
 
 def update_nuclear_status(batch: WorldBatch) -> None:

@@ -1,7 +1,8 @@
 """Graded cooperation with the hub: base access, exercises and joint planning within a posture.
 
 Each posture has a usual level of cooperation. A country drifts above or below it when siding with the hub has become
-more or less attractive than in the base year. An ally can therefore move away without leaving its treaty.
+more or less attractive than in the base year. An ally can therefore move away without leaving its treaty. A change of
+posture shows in alignment only over some years.
 """
 
 from __future__ import annotations
@@ -12,13 +13,14 @@ from typing import TYPE_CHECKING
 import numpy as np
 
 from sim.model.equations import help_success_probability
-from sim.model.numerics import Floats, is_zero, relax_towards, replace_where
+from sim.model.numerics import Floats, Ints, is_zero, rate_to_probability, relax_towards, replace_where
+from sim.model.subset import EVERYTHING, Subset
 
 if TYPE_CHECKING:
     from sim.model.batch import WorldBatch
 
 USUAL_COOPERATION_LIMITS = (0.05, 0.95)
-"""Keeps the log odds finite for hedgers and for pact members."""
+"""Keeps the log odds finite for countries that side with the challenger, and for pact members."""
 
 MAX_DRIFT = 30
 """Drift beyond this makes no difference, and its exponential could overflow."""
@@ -31,15 +33,17 @@ class Cooperation:
     Attributes:
         side: the alignment of the posture, from -1 (challenger) to 1 (hub).
         drift: the departure from the usual level, in log odds.
+        hedging_level: the usual level of a country that sides with neither power.
         usual: the level of cooperation that is usual for the posture, 0 to 1.
         above_usual: `expit(logit(usual) + drift) - usual`, in a form that is exactly zero without drift.
     """
 
-    def __init__(self, side: Floats, drift: Floats) -> None:
-        usual = side.clip(*USUAL_COOPERATION_LIMITS)
+    def __init__(self, side: Floats, drift: Floats, hedging_level: Floats) -> None:
+        usual = np.maximum(side, hedging_level * (side >= 0)).clip(*USUAL_COOPERATION_LIMITS)
         added_odds = np.expm1(drift.clip(-MAX_DRIFT, MAX_DRIFT))
         self.side = side
         self.drift = drift
+        self.hedging_level = hedging_level
         self.usual: Floats = usual
         self.above_usual: Floats = usual * (1 - usual) * added_odds / (1 + usual * added_odds)
 
@@ -57,7 +61,7 @@ class Cooperation:
         """Return the cooperation that the countries would give if no posture had a `side` beyond the limit."""
         if is_zero(self.side > limit):
             return self
-        return Cooperation(self.side.clip(-np.inf, limit), self.drift)
+        return Cooperation(self.side.clip(-np.inf, limit), self.drift, self.hedging_level)
 
 
 def help_success_with_cooperation(help_success: Floats, cooperation: Cooperation, presence_floor: Floats) -> Floats:
@@ -69,7 +73,25 @@ def help_success_with_cooperation(help_success: Floats, cooperation: Cooperation
     return help_success_probability(help_success, 1 + (1 - presence_floor) * relative_change)
 
 
-# --- Phase --------------------------------------------------------------------------------------------------------
+# --- Values of the current step -----------------------------------------------------------------------------------
+def compute_cooperation(batch: WorldBatch, posture: Ints | None = None, subset: Subset = EVERYTHING) -> Cooperation:
+    """Return the cooperation of a subset of countries and worlds, in their current postures or in the given ones."""
+    side = batch.side_of(subset.take(batch.state.posture) if posture is None else posture)
+    return Cooperation(side, subset.take(batch.state.drift), subset.take(batch.coefficients.hedger_cooperation))
+
+
+def compute_alignment_and_cooperation(batch: WorldBatch) -> tuple[Floats, Floats]:
+    """Return each country's alignment, -1 to 1, and its cooperation with the hub, 0 to 1."""
+    state = batch.state
+    cooperation = compute_cooperation(batch)
+    alignment = np.where(state.fallen, cooperation.side, (cooperation.alignment + state.transition).clip(-1, 1))
+
+    # Without a treaty, nothing ties a country to a hub that has left.
+    is_cut_off = state.fallen | (batch.hub_has_left & ~state.treaty)
+    return np.where(is_cut_off, alignment.clip(-1, 0), alignment), np.where(is_cut_off, 0, cooperation.level)
+
+
+# --- Phases -------------------------------------------------------------------------------------------------------
 def compute_gains_over_hedging(batch: WorldBatch, utility: Floats) -> Floats:
     """Return the utility of a partnership and of an alliance minus that of hedging; shape (2, countries, worlds)."""
     evidence = batch.inputs.evidence
@@ -89,3 +111,14 @@ def adjust_cooperation(batch: WorldBatch) -> None:
     target = compute_cooperation_drift_target(batch, batch.utility)
     drift = relax_towards(state.drift, target, batch.coefficients.adjustment, batch.dt)
     state.drift = replace_where(state.fallen, 0.0, drift)
+
+
+def follow_posture_changes(batch: WorldBatch) -> None:
+    """Hold back the jump in alignment that a new posture brings, and release it at the rate `adjustment`."""
+    state = batch.state
+    coef = batch.coefficients
+    if batch.t > 0:
+        jump = compute_cooperation(batch).alignment - compute_cooperation(batch, state.previous_posture).alignment
+        held_back = state.transition - coef.gradual_moves * jump
+        state.transition = held_back * (1 - rate_to_probability(coef.adjustment, batch.dt))
+    state.previous_posture = state.posture.copy()

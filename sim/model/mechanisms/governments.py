@@ -1,4 +1,4 @@
-"""Changes of government in the countries, and elections in the hub."""
+"""Changes of government in the countries, and the hub's elections and consent to a pact."""
 
 from __future__ import annotations
 
@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 import numpy as np
 
 from sim.model.numerics import (
+    Flags,
     approx_normal_ppf,
     rate_to_probability,
     replace_where,
@@ -43,6 +44,16 @@ def update_hub_administration(batch: WorldBatch) -> None:
     next_inauguration = first_inauguration + np.ceil((batch.year - first_inauguration) / cycle - 1e-9) * cycle
     if next_inauguration >= first_inauguration and batch.year <= next_inauguration < batch.year + batch.dt:
         state.internationalist = (batch.draws.yearly["election"][batch.t] >= coef.america_first_wins).astype(float)
+        state.consent_draw = batch.draws.yearly["consent"][batch.t]
 
     fixed = batch.levers.administration[batch.t]
     state.internationalist = np.where(fixed >= 0, fixed, state.internationalist)
+
+
+def find_hub_consent(batch: WorldBatch) -> Flags:
+    """Return whether the hub would admit members to a pact that it leads; shape (worlds,).
+
+    An internationalist administration always would. An America First one decides once for its whole term.
+    """
+    state = batch.state
+    return np.asarray((state.internationalist >= 0.5) | (state.consent_draw < batch.coefficients.america_first_consent))

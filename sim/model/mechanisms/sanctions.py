@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 import numpy as np
 
 from sim.model.equations import Coefficients
-from sim.model.mechanisms.cooperation import Cooperation
+from sim.model.mechanisms.cooperation import compute_cooperation
 from sim.model.numerics import Flags, Floats, Ints, is_zero, positive_part, rate_to_probability
 from sim.model.subset import Subset
 
@@ -83,7 +83,7 @@ def _choose_sanction_target(batch: WorldBatch, subset: Subset, targets: Flags) -
     state = subset.view(batch.state)
     conditions = subset.view(batch.conditions)
     side = batch.side_of(state.posture)
-    cooperation = Cooperation(side, state.drift).level
+    cooperation = compute_cooperation(batch, subset=subset).level
     priority = sanction_priority(conditions.own_forces, conditions.exports_challenger, side, cooperation)
     return _find_highest_scoring_country(priority, subset.take(targets))
 

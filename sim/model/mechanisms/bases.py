@@ -1,0 +1,43 @@
+"""Shared bases: the hub's help to a country depends on the bases that its neighbours keep open.
+
+A war for a state's existence has its own rule for bases (`war.py`), so this factor does not apply there.
+"""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+import numpy as np
+
+from sim.model.equations import Coefficients
+from sim.model.mechanisms.cooperation import compute_cooperation
+from sim.model.numerics import Floats, positive_part
+
+if TYPE_CHECKING:
+    from sim.model.batch import WorldBatch
+
+
+def regional_access_factor(coef: Coefficients, change_nearby: Floats, base_bases_in_reach: Floats) -> Floats:
+    """Return the factor by which a change in the neighbours' open bases multiplies the hub's forces for a country.
+
+    Both arguments are in thousands of troops. `presence_half` stands for the hub's own territory, so that a distant
+    country depends little on any host.
+    """
+    relative_change = change_nearby / np.maximum(coef.presence_half + base_bases_in_reach, 1e-9)
+    return 1 + coef.shared_bases * (1 - coef.presence_floor) * relative_change
+
+
+def compute_open_bases(batch: WorldBatch) -> Floats:
+    """Return the thousands of troops that each host lets the hub use for others. A pact opens no more than a treaty."""
+    troops = batch.parameters.countries["hub_troops"] * batch.levers.troops[batch.t]
+    cooperation = compute_cooperation(batch).limit_side(batch.posture_table.ally_side)
+    return troops * positive_part(cooperation.alignment)
+
+
+def compute_regional_access(batch: WorldBatch) -> Floats:
+    """Return each country's `regional_access_factor`; 1 in the base year."""
+    base_bases = batch.base_open_bases
+    if base_bases is None:  # the base year is being calibrated
+        return np.ones(1)
+    change_nearby = batch.sum_nearby(compute_open_bases(batch) - base_bases)
+    return regional_access_factor(batch.coefficients, change_nearby, base_bases + batch.sum_nearby(base_bases))

@@ -1,0 +1,37 @@
+"""A country's stance: the side that it last took by its own choice, which is what the challenger reacts to.
+
+The stance is usually the `side` of the posture. It differs in two cases. A country that loses the hub's backing has
+conceded nothing to the challenger. A country that joins a pact without the hub has not moved towards the hub.
+"""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+import numpy as np
+
+from sim.model.numerics import Floats, Ints, is_zero, replace_where
+
+if TYPE_CHECKING:
+    from sim.model.batch import WorldBatch
+
+
+def change_postures(batch: WorldBatch, posture: Ints, *, keeps_stance: bool) -> None:
+    """Give the countries new postures. Those that move take the stance of their new posture, unless `keeps_stance`."""
+    state = batch.state
+    moves = posture != state.posture
+    if is_zero(moves):
+        return
+    gap = state.stance_gap + batch.side_of(state.posture) - batch.side_of(posture) if keeps_stance else 0.0
+    state.stance_gap = replace_where(moves, gap, state.stance_gap)
+    state.posture = posture
+
+
+def compute_stance(batch: WorldBatch, posture: Ints | None = None) -> Floats:
+    """Return each country's stance, from -1 (challenger) to 1 (hub): now, or if it chose the given posture."""
+    state = batch.state
+    stance: Floats = batch.side_of(state.posture) + state.stance_gap
+    if posture is None or posture is state.posture:
+        return stance
+    joins_hubless_pact = (posture == batch.inputs.evidence.member) & batch.has_hubless_pact
+    return np.where((posture == state.posture) | joins_hubless_pact, stance, batch.side_of(posture))
