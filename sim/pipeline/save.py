@@ -165,8 +165,9 @@ def analyse_and_report_simulation(
 
 def _analyse_new_study(study_dir: Path, kept_worlds: InMemoryOutcomes | None) -> StudyResults:
     """Compute the analysis tables of a study that has just been simulated, and the assumptions behind its headlines."""
-    from sim.output.text.assumptions import choose_headline_results
+    from sim.output.text.assumptions import choose_headline_results, choose_main_differences
     from sim.studies.analysis.assumptions import build_influential_parameters_table
+    from sim.studies.analysis.reversals import build_reversals_table
     from sim.studies.analysis.stored_worlds import StoredWorldTrajectories
 
     study = open_study(study_dir)
@@ -174,10 +175,11 @@ def _analyse_new_study(study_dir: Path, kept_worlds: InMemoryOutcomes | None) ->
     results = analyse_stored_worlds(study, worlds)
     if "levels" not in results.tables:
         return results
-    assumptions = build_influential_parameters_table(worlds, choose_headline_results(results))
-    if assumptions.empty:
-        return results
-    return replace(results, tables={**results.tables, "assumptions": assumptions})
+    tables = {
+        "assumptions": build_influential_parameters_table(worlds, choose_headline_results(results)),
+        "reversals": build_reversals_table(worlds, choose_main_differences(results)),
+    }
+    return replace(results, tables={**results.tables, **{name: rows for name, rows in tables.items() if len(rows)}})
 
 
 def rebuild_figures_and_summary(study_dir: Path, *, figures: bool) -> None:

@@ -238,7 +238,9 @@ def _run_scenarios(
             extra_tables["choice_shifts"] = shift_rows
         has_votes = bool(extra_tables["pact_votes"])
         deferred_tables = (
-            DeferredTableStep(("pact_changes", "pact_effects") if has_votes else (), partial(next, pact_stages)),
+            DeferredTableStep(
+                ("pact_changes", "pact_effects", "pact_reversals") if has_votes else (), partial(next, pact_stages)
+            ),
             DeferredTableStep(("flips",) if has_votes else (), partial(next, refusal_stages)),
         )
 

@@ -358,6 +358,35 @@ B = define_text_column("b", "scenario compared")
 DIFFERENCE = define_float_column("difference", "mean over paired runs of B minus A", "outcome")
 CI_LOW, CI_HIGH = define_interval_columns("ci", "the 90% interval of that mean", "outcome")
 
+ALL_RUNS = "all"
+WHERE_FORMED = "formed"
+IF_IMPOSED = "imposed"
+
+SIGN_ERROR_RATE = 0.05
+"""The greatest chance that noise makes the sign of an effect appear to reverse, or to hold."""
+
+_REVERSAL_COLUMNS = (
+    SCENARIO,
+    define_text_column("basis", "'all' runs, those that end with a pact ('formed'), or with the pact 'imposed'"),
+    OUTCOME,
+    define_text_column("scope", "all, or the country meant"),
+    define_float_column("difference", "mean over paired runs", "outcome"),
+    CI_LOW,
+    CI_HIGH,
+    define_integer_column("sign", "usual sign of the difference; 0 if none can be shown", -1, 1),
+    define_text_column("verdict", "the sign 'holds', 'reverses' or is 'undecided'; or there is 'no_effect' to be seen"),
+    define_text_column("parameter", "the entry that reverses the sign or leaves it in doubt, as --set takes it"),
+    define_text_column("unit", "unit of the parameter"),
+    define_text_column("meaning", "what the parameter measures"),
+    define_text_column("side", "whether that is so 'below' or 'above' some value of the parameter"),
+    define_float_column("turning_point", "estimated value of the parameter at which the sign reverses", missing=True),
+    define_fraction_column("reversed_share", "share of runs beyond the turning point", missing=True),
+    define_float_column("reversed_difference", "mean difference in those runs", "outcome", missing=True),
+    define_text_column("other_parameters", "further entries that reverse the sign, separated by spaces"),
+    define_integer_column("candidates", "number of sampled parameters"),
+    WORLDS,
+)
+
 ANALYSIS_TABLES = _index_by_name(
     define_table(
         "levels",
@@ -514,6 +543,12 @@ ANALYSIS_TABLES = _index_by_name(
         *define_interval_columns("high_ci", "the 90% interval of that mean", "outcome"),
         define_integer_column("candidates", "number of sampled parameters that were tested", 1),
         WORLDS,
+    ),
+    define_table(
+        "reversals",
+        "whether the sign of a scenario's effect on a main outcome holds across the sampled parameters",
+        "scenario basis outcome scope",
+        *_REVERSAL_COLUMNS,
     ),
     define_table(
         "postures",
@@ -795,6 +830,12 @@ PACT_TABLES = _index_by_name(
         CI_LOW,
         CI_HIGH,
         WORLDS,
+    ),
+    define_table(
+        "pact_reversals",
+        "whether the sign of an imposed pact's effect on a main outcome holds across the sampled parameters",
+        "scenario basis outcome scope",
+        *_REVERSAL_COLUMNS,
     ),
 )
 

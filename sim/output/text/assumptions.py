@@ -24,12 +24,13 @@ from sim.common.utils.messages import capitalize_first
 from sim.common.utils.page import Block
 from sim.common.utils.text_table import TextTable
 from sim.output.text.headlines import find_leading_effect
+from sim.output.text.overview.outcomes import list_main_outcomes
 from sim.output.text.pacts import get_pact_formation_outcome
 from sim.output.text.pages import list_scenarios_needing_own_answer
 from sim.output.text.phrases import format_country_name, format_posture_as_verb_phrase
 from sim.policy.base import path_to_parameter_name
 from sim.studies.analysis.assumptions import MAX_ASSUMPTIONS, ScenarioHeadlineQuantity
-from sim.studies.analysis.results import Row, StudyResults
+from sim.studies.analysis.results import OutcomeAndScope, Row, StudyResults
 from sim.studies.analysis.trends import FALSE_DISCOVERY_RATE
 
 ENDS = ("low", "high")
@@ -67,6 +68,19 @@ def choose_headline_results(results: StudyResults) -> dict[str, ScenarioHeadline
     """Return the result that each scenario's headline leads with. A run has one only if it offers a pact."""
     chosen = {name: _choose_headline_result(results, name) for name in list_scenarios_needing_own_answer(results)}
     return {name: headline for name, headline in chosen.items() if headline is not None}
+
+
+def choose_main_differences(results: StudyResults) -> dict[str, list[OutcomeAndScope]]:
+    """Return the differences whose sign is tested in each scenario: its leading effect and those of the overview."""
+    if not results.is_comparison:
+        return {}
+    shown = [(row.outcome.name, row.scope) for row in list_main_outcomes(results)]
+    chosen = {}
+    for scenario in results.scenarios[1:]:
+        headline = _choose_headline_result(results, scenario)
+        leading = [(headline.outcome, headline.scope)] if headline and headline.measure == "difference" else []
+        chosen[scenario] = list(dict.fromkeys([*leading, *shown]))
+    return chosen
 
 
 def _choose_headline_result(results: StudyResults, scenario: str) -> ScenarioHeadlineQuantity | None:

@@ -29,6 +29,8 @@ _JSON_TABLES = (
     "conditional",
     "sensitivity",
     "assumptions",
+    "reversals",
+    "pact_reversals",
     "baselines",
     "choice_postures",
     "choice_gaps",

@@ -2,9 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
-from functools import partial
 from typing import Any
 
 import numpy as np
@@ -16,7 +15,7 @@ from sim.common.utils.statistics import mean_with_confidence_interval, wilson_in
 from sim.model.draws import sample_parameter_values
 from sim.policy.base import path_to_parameter_name
 from sim.studies.analysis.results import Row, dataframe_to_dicts
-from sim.studies.analysis.stored_worlds import StoredWorldTrajectories, open_outcome_source
+from sim.studies.analysis.stored_worlds import StoredWorldTrajectories, StudyOutcomeSource, open_outcome_source
 from sim.studies.analysis.trends import assess_trends, correlate_with_parameter_ranks
 
 MAX_ASSUMPTIONS = 3
@@ -64,11 +63,7 @@ def build_influential_parameters_table(
 
     rows = []
     for scenario, headline in headlines.items():
-        (measured,) = source.read([headline.outcome])
-        by_scenario = measured.total
-        if headline.scope != ALL:
-            units = source.units(source.outcomes[headline.outcome].table)
-            by_scenario = measured.by_unit[:, units.index(headline.scope)]
+        by_scenario = read_outcome_by_scenario(source, headline.outcome, headline.scope)
         values = by_scenario[study.scenarios.index(scenario)]
         scenarios = [scenario]
         if headline.measure == "difference":
@@ -76,15 +71,23 @@ def build_influential_parameters_table(
             scenarios.append(study.scenarios[0])
 
         finished = ~np.isnan(values)
-        read_draws = partial(_recompute_draws, study.manifest.seed, source.replicates[finished].astype(np.int64))
-        candidates = _list_sampled_parameters(numbers, scenarios)
+        read_draws = make_draw_reader(study.manifest.seed, source.replicates[finished])
+        candidates = list_sampled_parameters(numbers, scenarios)
         key = {"scenario": scenario, "outcome": headline.outcome, "scope": headline.scope, "measure": headline.measure}
         ranked = rank_assumptions(values[finished], candidates, read_draws, is_event=headline.measure == "level")
         rows += [{**key, **row} for row in ranked]
     return pd.DataFrame(rows)
 
 
-def _list_sampled_parameters(numbers: Sequence[Row], scenarios: Sequence[str]) -> list[Row]:
+def read_outcome_by_scenario(source: StudyOutcomeSource, outcome: str, scope: str) -> Array:
+    """Return an outcome of the region or of one country, with shape (scenarios, runs). Unfinished runs are NaN."""
+    (measured,) = source.read([outcome])
+    if scope == ALL:
+        return measured.total
+    return measured.by_unit[:, source.units(source.outcomes[outcome].table).index(scope)]
+
+
+def list_sampled_parameters(numbers: Sequence[Row], scenarios: Sequence[str]) -> list[Row]:
     """Return a row of the `numbers` table for each parameter, from the first of `scenarios` that samples it."""
     by_path: dict[str, Row] = {}
     for scenario in scenarios:
@@ -94,10 +97,21 @@ def _list_sampled_parameters(numbers: Sequence[Row], scenarios: Sequence[str]) -
     return [by_path[path] for path in sorted(by_path)]
 
 
-def _recompute_draws(seed: int, replicates: NDArray[np.int64], parameters: Sequence[Row]) -> Array:
-    """Return the values that runs drew for rows of the `numbers` table, with shape (parameters, runs)."""
-    ranges = [(path_to_parameter_name(row["path"]), (row["low"], row["value"], row["high"])) for row in parameters]
-    return sample_parameter_values(seed, replicates, ranges).T
+def make_draw_reader(seed: int, replicates: NDArray[Any]) -> DrawReader:
+    """Return a function that recomputes the values that some runs drew for rows of the `numbers` table."""
+
+    def read_draws(parameters: Sequence[Row]) -> Array:
+        ranges = [(path_to_parameter_name(row["path"]), (row["low"], row["value"], row["high"])) for row in parameters]
+        return sample_parameter_values(seed, replicates.astype(np.int64), ranges).T
+
+    return read_draws
+
+
+def iter_draw_chunks(candidates: Sequence[Row], read_draws: DrawReader, runs: int) -> Iterator[Array]:
+    """Yield the values of all candidates in order, a few at a time, each chunk with shape (parameters, runs)."""
+    chunk_size = max(1, MAX_CHUNK_DRAWS // runs)
+    for start in range(0, len(candidates), chunk_size):
+        yield read_draws(candidates[start : start + chunk_size])
 
 
 def rank_assumptions(
@@ -116,9 +130,8 @@ def rank_assumptions(
     """
     if not candidates or not len(values):
         return []
-    chunk_size = max(1, MAX_CHUNK_DRAWS // len(values))
-    chunks = [candidates[start : start + chunk_size] for start in range(0, len(candidates), chunk_size)]
-    correlations = np.concatenate([correlate_with_parameter_ranks(values, read_draws(chunk)) for chunk in chunks])
+    chunks = iter_draw_chunks(candidates, read_draws, len(values))
+    correlations = np.concatenate([correlate_with_parameter_ranks(values, draws) for draws in chunks])
     tests = assess_trends(correlations, len(values))
 
     rows = []

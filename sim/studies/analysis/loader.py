@@ -79,6 +79,7 @@ def _raw_table_names(manifest: Manifest) -> tuple[str, ...]:
         "politics",
         "choice_shifts",
         "assumptions",
+        "reversals",
         *select_question_tables(manifest.tables),
         *PACT_TABLES,
         *list_tables_for_sweep_figures(manifest),

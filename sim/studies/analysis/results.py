@@ -29,6 +29,9 @@ if TYPE_CHECKING:
 Row = Mapping[str, Any]
 """One row of a table, by column name."""
 
+OutcomeAndScope = tuple[str, str]
+"""The name of an outcome, and `all` or the code of a country."""
+
 WorldMask = NDArray[np.bool_]
 """Selection of worlds, shape (worlds,)."""
 

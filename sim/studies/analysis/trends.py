@@ -44,14 +44,18 @@ def correlate_with_parameter_ranks(values: Array, draws: Array) -> Array:
     The result itself is not ranked, because its mean is what is reported.
 
     Args:
-        values: The result in each run, shape (runs,).
+        values: The result in each run, shape (runs,), or several results, shape (results, runs).
         draws: The values of the parameters, shape (parameters, runs).
+
+    Returns:
+        Shape (parameters,) or (results, parameters).
     """
-    correlations = np.zeros(len(draws))
-    if np.ptp(values) > 0:
-        centred = values - values.mean()
-        varying = np.ptp(draws, axis=1) > 0
-        correlations[varying] = centred_unit_length_ranks(draws[varying]) @ (centred / np.linalg.norm(centred))
+    centred = values - values.mean(axis=-1, keepdims=True)
+    is_constant = np.ptp(values, axis=-1, keepdims=True) == 0
+    lengths = np.where(is_constant, np.inf, np.linalg.norm(centred, axis=-1, keepdims=True))
+    varying = np.ptp(draws, axis=1) > 0
+    correlations = np.zeros((*values.shape[:-1], len(draws)))
+    correlations[..., varying] = (centred / lengths) @ centred_unit_length_ranks(draws[varying]).T
     return np.round(correlations, CORRELATION_DECIMALS)
 
 

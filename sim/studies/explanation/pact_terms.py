@@ -58,6 +58,16 @@ PACT_EFFECT_OUTCOMES = (
 PACT_CHANGE_OUTCOMES = (SAFETY_OUTCOME, CRISES_OUTCOME)
 """The outcomes of the table `pact_changes`."""
 
+PACT_REVERSAL_OUTCOMES = (
+    *PACT_CHANGE_OUTCOMES,
+    "wars.sum",
+    "effort.mean",
+    "trust.mean",
+    "trade_loss.mean",
+    "nuclear.end",
+)
+"""The regional outcomes of the table `pact_reversals`."""
+
 MAX_PACT_WORLDS = 1000
 """The greatest number of worlds that are rerun for the tables on a pact."""
 
@@ -127,7 +137,7 @@ def scenario_offers_pact(scenario: Scenario) -> bool:
 def iter_pact_tables(
     factory: ModelFactory, ids: WorldIds, recorded: RecordedWorlds | None = None
 ) -> Iterator[dict[str, list[dict[str, Any]]]]:
-    """Yield the rows of `pact_votes`, and then those of the slower tables `pact_changes` and `pact_effects`.
+    """Yield the rows of `pact_votes`, and then those of `pact_changes`, `pact_effects` and `pact_reversals`.
 
     Args:
         factory: the factory of the study's scenarios.
@@ -147,17 +157,19 @@ def iter_pact_tables(
 
     changes: list[dict[str, Any]] = []
     effects = []
+    reversals = []
     for index, response in responses.items():
         scenario = factory.scenarios[index]
         least_willing = response.invited[int(response.signs.mean(1).argmin())]
         alternatives = make_alternative_pact_scenarios(scenario, least_willing, factory.evidence)
         rerun_factory = make_factory_for_same_worlds(factory, alternatives.values())
         alternative_responses = simulate_pact_responses(rerun_factory, ids, range(len(alternatives)), recorded)
-        outcomes, *alternative_outcomes = simulate_with_and_without_pact(
+        finished, (outcomes, *alternative_outcomes) = simulate_with_and_without_pact(
             factory, [scenario, *alternatives.values()], ids, recorded
         )
 
         effects += [{"scenario": scenario.name, **row} for row in iter_pact_effect_rows(outcomes)]
+        reversals += _assess_pact_effects(factory, scenario.name, finished, outcomes)
         changes += _iter_alternative_pact_rows(scenario.name, AS_OFFERED, response, outcomes)
         descriptions = list(alternatives)
         for position, other_response in alternative_responses.items():
@@ -165,7 +177,28 @@ def iter_pact_tables(
             changes += _iter_alternative_pact_rows(
                 scenario.name, descriptions[position], other_response, other_outcomes
             )
-    yield {"pact_changes": changes, "pact_effects": effects}
+    yield {"pact_changes": changes, "pact_effects": effects, "pact_reversals": reversals}
+
+
+def _assess_pact_effects(
+    factory: ModelFactory, scenario: str, ids: WorldIds, outcomes: OutcomePairs
+) -> list[dict[str, Any]]:
+    """Return the rows of `pact_reversals`: the main regional outcomes, and the risk of the most threatened country."""
+    # These import pandas, which the browser lacks.
+    from sim.studies.analysis.assumptions import make_draw_reader
+    from sim.studies.analysis.reversals import build_pact_reversal_rows
+    from sim.studies.simulation.parameter_table import build_parameter_rows
+
+    if not outcomes:
+        return []
+    keys = [(name, ALL, ALL) for name in PACT_REVERSAL_OUTCOMES]
+    risks = [key for key in outcomes if key[:2] == ("attack_risk.mean", "country")]
+    keys.append(max(risks, key=lambda key: float(outcomes[key][0].mean())))
+    effects = {
+        (name, scope): outcomes[name, kind, scope][1] - outcomes[name, kind, scope][0] for name, kind, scope in keys
+    }
+    read_draws = make_draw_reader(factory.scenarios[0].seed, ids)
+    return build_pact_reversal_rows(scenario, effects, build_parameter_rows(factory), read_draws)
 
 
 def iter_pact_vote_rows(response: PactInviteeResponses) -> Iterator[dict[str, Any]]:
@@ -381,11 +414,11 @@ def find_would_be_signers(model: BatchModel, signing_terms: Floats, step: int) -
 # --- Effects of a pact in force -----------------------------------------------------------------------------------
 def simulate_with_and_without_pact(
     factory: ModelFactory, scenarios: Sequence[Scenario], ids: WorldIds, recorded: RecordedWorlds | None = None
-) -> list[OutcomePairs]:
+) -> tuple[WorldIds, list[OutcomePairs]]:
     """Compare the outcomes with and without the pact, for scenarios that differ only in the pact's terms.
 
     The first scenario gets all `PACT_EFFECT_OUTCOMES`, and the others at least the `PACT_CHANGE_OUTCOMES`. A world
-    that fails under any of the terms is left out everywhere.
+    that fails under any of the terms is left out everywhere; the ids of the others are returned too.
     """
     without_pact = tuple(policy for policy in scenarios[0].policies if not isinstance(policy, FormalPact))
     with_pact = [tuple(map(_put_pact_in_force, scenario.policies)) for scenario in scenarios]
@@ -403,10 +436,10 @@ def simulate_with_and_without_pact(
 
     finished = reduce(np.intersect1d, [variant_outcomes.replicates for variant_outcomes in measured])
     if not len(finished):
-        return [{}] * len(scenarios)
+        return finished, [{}] * len(scenarios)
     before, *after = (variant_outcomes.select_worlds(finished) for variant_outcomes in measured)
     pairs = [{key: (before[key], values) for key, values in in_force.items()} for in_force in after]
-    return [pairs[distinct.index(policies)] for policies in with_pact]
+    return finished, [pairs[distinct.index(policies)] for policies in with_pact]
 
 
 def _put_pact_in_force(policy: Policy) -> Policy:

@@ -26,7 +26,7 @@ _LINES_FOR_OUTCOMES = 11
 
 _LINES_FOR_OTHER_TERMS = 2
 
-_SLOW_TABLES = ("pact_changes", "pact_effects")
+_SLOW_TABLES = ("pact_changes", "pact_effects", "pact_reversals")
 """Tables that need further simulations, which the first part does not wait for."""
 
 
