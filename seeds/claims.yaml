@@ -50,14 +50,14 @@ C020: {document: rust, actor: [allies, USA], kind: prediction, bears_on: [trust,
 C021: {document: rust, actor: [JPN], kind: figure, bears_on: [domestic, government_spread],
   text: "A far-right newcomer, Sanseito, emerged from the vote of July 2025 with 15 members of the upper chamber.",
   note: "It won 14 seats at that election; 15 is its whole group in the chamber with the one it held before."}
-C022: {document: rust, actor: [JPN], kind: institution, bears_on: [domestic, control_sensitivity, hub_troops],
+C022: {document: rust, actor: [JPN], kind: institution, bears_on: [domestic, hub_troops],
   text: "Under the constitution Sanseito has drafted, no foreign troops could stay in Japan."}
-C023: {document: rust, actor: [JPN], kind: claim, bears_on: [autonomy, control_sensitivity],
+C023: {document: rust, actor: [JPN], kind: claim, bears_on: [autonomy],
   text: "Ishiba has long wanted to rebalance the alliance and looked at rewriting the rules for American forces.",
   note: "Ishiba left office in October 2025."}
-C024: {document: rust, actor: [USA, JPN], kind: claim, bears_on: [burden_demand, autonomy, control_sensitivity],
+C024: {document: rust, actor: [USA, JPN], kind: claim, bears_on: [burden_demand, autonomy],
   text: "American planners would welcome bigger Japanese budgets but not Japanese vetoes over American operations."}
-C025: {document: rust, actor: [JPN, USA], kind: claim, bears_on: [autonomy, control_sensitivity, usa_jpn],
+C025: {document: rust, actor: [JPN, USA], kind: claim, bears_on: [autonomy, usa_jpn],
   text: "The partnership is lopsided: refusing Washington is seldom open to Tokyo."}
 C026: {document: rust, actor: [allies, USA], kind: mechanism, bears_on: [formal_pact, burden, autonomy],
   text: "At present the project looks like passing the bill to partners while America decides on war and peace."}
@@ -297,7 +297,7 @@ C134: {document: doc004, actor: [USA, KOR, TWN], kind: mechanism, bears_on: [aut
   text: "After Cha: one-to-one treaties were leashes as well as shields, against reckless wars and against the bomb."}
 C135: {document: doc004, actor: [USA, TWN, KOR], kind: mechanism, bears_on: [autonomy, entrapment, security_guarantee, usa_kor, usa_twn],
   text: "At any hint that Chiang or Rhee would march, America warned that help would stop."}
-C136: {document: doc004, actor: [USA], kind: mechanism, bears_on: [autonomy, control_sensitivity, pact],
+C136: {document: doc004, actor: [USA], kind: mechanism, bears_on: [autonomy, pact],
   text: "Big states get their way more easily one at a time, which is why weak ones like company at the table."}
 C137: {document: doc004, actor: [CHN, asean], kind: claim, bears_on: [autonomy, south_china_sea, asean],
   text: "Beijing is blamed for the same habit when rules for the South China Sea are discussed."}
