@@ -1,4 +1,4 @@
-# Claims: C102, C103
+# Claims: C007, C102, C103
 title: Taiwan is attacked
 question: What if China attacked Taiwan in 2029?
 label: Taiwan is attacked

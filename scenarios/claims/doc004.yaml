@@ -55,6 +55,7 @@ C146:
   because: >-
     The promise to Taiwan falls by half of a treaty's. The other end of the guessing, a clearer yes, is not asked, since
     promises provoke nobody in the model; that Taiwan too is held back by it is left out.
+  assumption: deterrence raises the crisis rate as the promise weakens, and a weaker promise does not soothe China
   without: status_quo
   with:
     extends: status_quo

@@ -6,6 +6,7 @@ C088:
   because: >-
     Ukraine abandoned is a blow to trust in America in 2027. That imitators are encouraged by the example itself is left
     out.
+  assumption: the credibility_shock policy lowers the US reputation, and deterrence raises the crisis rate as that falls
   without: status_quo
   with:
     extends: status_quo
@@ -66,7 +67,7 @@ C103:
       - {id: arms, type: arms_and_technology, start: 2028, countries: [TWN], change: 0.5, years: 10}
   expect:
     - {outcome: flashpoint_deterrence.end, flashpoints: [taiwan_strait], change: lower}
-C104: {untested: outside, why: "How likely a pact is to form is an input of the model, not a finding."}
+C104: {untested: history, why: "It reports what a diplomat said; the scenario asian_nato shows how often a pact forms."}
 C105:
   question: Does Japan's peace clause stand in the way of the pact?
   because: The limit on Japanese duties to others is lifted when the pact is offered; how that comes about is left out.
@@ -175,8 +176,8 @@ C116:
   question: Do the small groups fade under America First?
   because: >-
     Fading is read as ties between countries that end below the base year's mean depth of 0.18, and below those under
-    internationalists. That ties follow trust in America is built in. New formats that they found without it are left
-    out.
+    internationalists. Ties follow trust in America and also replace its protection; tie_substitution sets the mix.
+    New formats that countries found without America are left out.
   without:
     extends: status_quo
     policies:
@@ -203,7 +204,7 @@ C118: {untested: history, why: "The calls have come; what a demand does can be r
 C119: {untested: figure, why: "It is a budget figure."}
 C120:
   untested: outside
-  why: "In the model China is provoked by the alignment of states, not by promises made in public."
+  why: "In the model China is provoked by the sides that states take and by pacts, not by promises made in public."
 C121:
   question: Of the treaty allies, is Korea's safety hurt most by America First?
   because: >-

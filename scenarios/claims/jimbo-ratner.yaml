@@ -35,8 +35,15 @@ C038:
 C039: {untested: history, why: "It describes how Australian forces are changing."}
 C040: {untested: outside, why: "How ready forces are to fight side by side is not part of the model beyond the depth of ties."}
 C041:
-  untested: outside
-  why: "In the model ties between countries deepen only where a scenario founds or deepens a body."
+  question: Do non-aligned states accept loose ties that bind them to nothing?
+  because: >-
+    All but Taiwan may deepen their ties a little. A good fit is read as more than one acceptance in two by India,
+    Indonesia and Vietnam at the end. That the mesh grows by itself is set by the scenario, not found.
+  assumption: tradition charges a non-aligned country for a treaty or pact, but not for informal ties
+  without: status_quo
+  with: ties_grow
+  expect:
+    - {outcome: minilaterals.end, countries: [IDN, IND, VNM], change: higher, by: 0.5}
 C042:
   question: Does adding a pact to the deepened network weaken the cooperation of the partners left outside?
   because: >-

@@ -4,9 +4,8 @@
 C051:
   question: Does a stronger and more demanding China drive its neighbours to America?
   because: >-
-    China grows two points faster and presses 50% harder from 2027 on. That it drives them together too, expected
-    here before as deeper ties among them, is left out: in the model these deepen only where a scenario founds or deepens
-    a body.
+    China grows two points faster and presses 50% harder from 2027 on. That it drives them together too is left out:
+    in the model existing ties grow stronger or weaker, but countries do not choose new partners.
   without: status_quo
   with:
     extends: status_quo
@@ -53,15 +52,22 @@ C062:
   question: If Chinese technology pays off, are the defenders weaker at the flashpoints?
   because: >-
     Growth one and a half points higher from 2027 stands for the industries, which the model has not. That a larger
-    China is stronger is built in; how far others answer it is not. Weaker is read as one point or more of the chance to
-    prevail.
+    China is stronger, also against US forces, is built in; how far others answer it is not. Weaker is read as one point
+    or more of the chance to prevail.
   without: status_quo
   with: china_surges
   expect:
     - {outcome: flashpoint_deterrence.end, change: lower, by: 0.01}
 C063:
-  untested: outside
-  why: "In the model America's forces in Asia do not depend on its growth."
+  question: If America's research falls behind, are the defenders weaker at the flashpoints?
+  because: >-
+    US growth half a point lower from 2027 stands for the cuts. The claim reports them; the experiment asks what would
+    follow. Countries may arm and cooperate more in response.
+  assumption: military_balance weakens US help as China's forces grow relative to US output
+  without: status_quo
+  with: america_falls_behind
+  expect:
+    - {outcome: flashpoint_deterrence.end, change: lower}
 C064: {untested: history, why: "It describes a crisis that is past; C110 asks what a change of government would do."}
 C065:
   question: Does a term of a president like Lee, instead of one like Yoon, take Korea further from America?
@@ -101,8 +107,18 @@ C072:
   expect:
     - {outcome: effort.end, countries: [JPN, KOR, TWN], change: lower}
 C073:
-  untested: outside
-  why: "That one state spends less because another spends more is not in the model; only American cover saves effort."
+  question: Do Japan's partners spend less on defence when Japan spends more?
+  because: >-
+    Japan raises its defence spending to 4% of GDP from 2027. Only the direction of the response is tested. Leaving the
+    risks of a war to others is left out.
+  assumption: partner_cover lowers a country's defence spending as its partners' forces cover more of the threat
+  without: status_quo
+  with:
+    extends: status_quo
+    policies:
+      - {id: tokyo, type: decision, start: 2027, country: JPN, effort: 4}
+  expect:
+    - {outcome: effort.end, countries: [AUS, KOR, PHL], change: lower}
 C074:
   question: Do firm leadership and patient diplomacy make partners spend more?
   because: >-
@@ -139,6 +155,7 @@ C080:
   because: >-
     Tariffs rise by 15 points everywhere. Containing China is read as capability on America's side and as deterrence at
     the flashpoints.
+  assumption: tariff_wedge has China reward those hit by tariffs for stepping back, and tariff_trust lowers the US reputation
   without: status_quo
   with:
     extends: status_quo
@@ -152,7 +169,7 @@ C082: {untested: outside, why: "The model has no industries: who sells cars is s
 C083:
   question: Do Chinese promises of business draw Japan and Korea away from America?
   because: Inducements three times as large for all; what is offered in return to China is left out.
-  assumption: gifts rewards a country for taking China's side
+  assumption: gifts rewards every step away from the US, by an ally too
   without: status_quo
   with:
     extends: status_quo
