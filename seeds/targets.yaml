@@ -44,6 +44,17 @@ australian_trust:
   note: From 56 per cent in 2024 to 36 in 2025, as a new administration took office and a ten-point tariff came.
 
 # Changes from 2015 (`given`) to 2024 (`values`), compared with the scenario history_2015. `validate` skips a series that is missing.
+defence_spending_2014:
+  title: Military spending as a share of GDP, 2000 and 2014
+  use: fit
+  unit: percent_of_gdp
+  year: 2014
+  source: [sipri-milex]
+  given: {AUS: 1.82, IDN: 0.68, IND: 2.95, JPN: 0.92, KOR: 2.31, MMR: 2.31, MYS: 1.64, NZL: 1.60, PHL: 1.61, SGP: 4.51, THA: 1.49, TWN: 2.66}
+  values: {AUS: 1.77, IDN: 0.78, IND: 2.54, JPN: 0.96, KOR: 2.41, MMR: 3.79, MYS: 1.46, NZL: 1.00, PHL: 1.04, SGP: 3.05, THA: 1.38, TWN: 1.85}
+  note: >-
+    SIPRI has no figure for Vietnam in 2000. The ranges of `arming` and `appetite` were lowered to fit these years better, so the
+    comparison is in sample.
 defence_spending_2024:
   title: Military spending as a share of GDP, 2015 and 2024
   use: test

@@ -165,3 +165,24 @@ lowy-2015:
   title: "Lowy Institute Poll 2015"
   publisher: "Lowy Institute"
   year: 2015
+sipri-arms-orders:
+  title: "Arms Transfers Database, orders of 1986-2024"
+  publisher: Stockholm International Peace Research Institute
+  year: 2026
+  url: "https://www.sipri.org/databases/armstransfers"
+  note: Read in the public repository alexarui/network-analysis. SIPRI allows non-commercial use with credit; commercial use needs its permission.
+us-state-visits:
+  title: "Visits by foreign leaders; travels of the President and of the Secretary of State"
+  publisher: US Department of State, Office of the Historian
+  year: 2024
+  note: Read in the public repositories HistoryAtState/visits and HistoryAtState/travels (CC0).
+dorazio-galambos-2021:
+  title: "Multinational Military Exercises, 1980-2010"
+  publisher: "D'Orazio and Galambos, Harvard Dataverse, doi:10.7910/DVN/KHFODX"
+  year: 2021
+  note: Read in the public repository meflynn/troopdata.
+ndu-military-diplomacy:
+  title: "Chinese Military Diplomacy Database, 2002-2024"
+  publisher: National Defense University
+  year: 2024
+  note: Exercises as counted for the Borderlands project of the National Bureau of Asian Research, in the public repository bryburgess/nbr-borderlands.

@@ -104,7 +104,7 @@ def _check_years(years: Any) -> list[int]:
 
 
 class TroopsOrVotesFileSchema(StrictYamlModel):
-    """The files `troops.yaml` and `votes.yaml`. Older copies have a `grade` instead of a `provenance`."""
+    """`troops.yaml`, `votes.yaml` and `alignment.yaml`. Older copies have a `grade` instead of a `provenance`."""
 
     unit: Annotated[Text, make_context_choice_validator("allowed_units")]
     source: NameList
@@ -152,7 +152,7 @@ def validate_history_files(root: Path) -> list[InputProblem]:
         source_ids = frozenset((*evidence.sources, *evidence.documents))
     except InputError:
         return problems
-    records = (history.troops, history.votes, history.rules, history.chronicles)
+    records = (history.troops, history.votes, history.alignment, history.rules, history.chronicles)
     return [*problems, *find_unknown_citations(records, source_ids)]
 
 
@@ -175,11 +175,12 @@ def _read_history(evidence: Evidence, problems: list[InputProblem]) -> Alignment
     first_years = {code: chronicle.begin for code, chronicle in chronicles.items()}
     troops = _read_count_table(folder / "troops.yaml", evidence.units["thousand_persons"], first_years, end, problems)
     votes = _read_count_table(folder / "votes.yaml", evidence.units["index"], first_years, end, problems)
+    alignment = _read_alignment_index(folder / "alignment.yaml", evidence.units["index"], first_years, end, problems)
     if troops is None or votes is None:
         return None
     if troops.years and troops.years[0] > begin:
         problems.append(InputProblem(troops.address, "years", f"begin in {troops.years[0]}, the record in {begin}"))
-    return AlignmentHistory(evidence, begin, end, rules, chronicles, troops, votes)
+    return AlignmentHistory(evidence, begin, end, rules, chronicles, troops, votes, alignment)
 
 
 # --- Coding rules -------------------------------------------------------------------------------------------------
@@ -217,11 +218,29 @@ def _read_rule_conditions(rule: YamlMappingValidator, units: Units) -> tuple[Pos
     return tuple(conditions)
 
 
-# --- Tables of troops and votes -----------------------------------------------------------------------------------
-def _read_count_table(
+# --- Tables of troops, votes and alignment ------------------------------------------------------------------------
+def _read_alignment_index(
     path: Path, unit: MeasurementUnit, first_years: Mapping[str, int], end: int, problems: list[InputProblem]
 ) -> ValuesByCountryAndYear | None:
-    """Read a table that must cover each country from its first year to the end of the history."""
+    """Read the observed alignment index. Older copies lack it, and a country that a user adds need not have a row."""
+    if not path.exists():
+        return None
+    index = _read_count_table(path, unit, first_years, end, problems, require_all_countries=False)
+    if index and any(year != previous + 1 for previous, year in pairwise(index.years)):
+        problems.append(InputProblem(index.address, "years", "must be consecutive"))
+    return index
+
+
+def _read_count_table(
+    path: Path,
+    unit: MeasurementUnit,
+    first_years: Mapping[str, int],
+    end: int,
+    problems: list[InputProblem],
+    *,
+    require_all_countries: bool = True,
+) -> ValuesByCountryAndYear | None:
+    """Read a table in which each row must cover a country from its first year to the end of the history."""
     file = read_yaml_mapping(path, problems)
     if file is None:
         return None
@@ -239,6 +258,8 @@ def _read_count_table(
         _check_year_gaps(file, fields.years, end)
     if fields.years and table:
         for code, first_year in first_years.items():
+            if code not in table and not require_all_countries:
+                continue
             row = _read_country_counts(table, code, unit, len(fields.years))
             if row is None:
                 continue

@@ -114,6 +114,7 @@ class AlignmentHistory:
         chronicles: The security ties of each country, by code.
         troops: The hub's personnel in each country, in thousands.
         votes: The distance of UN ideal points to the hub minus that to the challenger; negative is closer to the hub.
+        alignment: The observed alignment index, for consecutive years; None in an older copy of the evidence.
     """
 
     evidence: Evidence
@@ -123,6 +124,7 @@ class AlignmentHistory:
     chronicles: Mapping[str, HistoricalSecurityTiesRecord]
     troops: ValuesByCountryAndYear
     votes: ValuesByCountryAndYear
+    alignment: ValuesByCountryAndYear | None = None
 
     def years(self, country: str) -> range:
         """Return the years that a country's history covers."""

@@ -60,8 +60,8 @@ def test_development_checks_are_not_on_the_scorecard(validated: Any) -> None:
     assert len(checks) == score["expected"] == 136
     assert (checks["verdict"] == "met").sum() == score["met"]
     assert "development checks" not in set(scorecard["test"])
-    assert (scorecard["rival"] != "").sum() == score["comparisons"] == 14
-    assert score["better"] + score["doubtful"] + score["lost"] == 14
+    assert (scorecard["rival"] != "").sum() == score["comparisons"] == 17
+    assert score["better"] + score["doubtful"] + score["lost"] == 17
 
 
 @pytest.mark.slow

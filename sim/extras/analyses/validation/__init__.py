@@ -1,7 +1,8 @@
 """Validation and calibration: the commands `validate`, `calibrate` and `forced-choice`.
 
-`validate` runs the tests in `hindcast`, `historical_pacts`, `elite_surveys`, `observations`, `trends` and
-`development_checks`. Each returns `scoring.ValidationTestStatistic` objects, which `tables` and `report` present.
+`validate` runs the tests in `hindcast`, `historical_pacts`, `elite_surveys`, `observations`, `trends`,
+`alignment_index` and `development_checks`. Each returns `scoring.ValidationTestStatistic` objects, which `tables` and
+`report` present.
 `calibrate` reports the estimates that `estimation` computes. This module declares the package's tables and figures.
 """
 

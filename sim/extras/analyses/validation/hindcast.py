@@ -119,15 +119,17 @@ class HindcastCases:
         return np.asarray(self.observed_posture != self.initial_posture)
 
 
-def load_historical_scenario(evidence: Evidence, year: int, *, events: bool = False) -> Scenario:
-    """Load the first ten years of the scenario `history_YEAR`, with or without the events that followed."""
+def load_historical_scenario(
+    evidence: Evidence, year: int, *, events: bool = False, end: int | None = None
+) -> Scenario:
+    """Load the scenario `history_YEAR`, with or without the events that followed; by default its first ten years."""
     overrides = ("step=1",) if events else ("step=1", "policies=[]")
     scenario = load_scenario(f"history_{year}", overrides, evidence)
     parameters = dict(scenario.parameters)
     if not events:
         # A scenario that scripts China's coercion switches off random sanctions. Without the script they apply again.
         parameters.pop("sanction_rate", None)
-    return scenario.model_copy(update={"end": year + FORECAST_YEARS, "parameters": parameters})
+    return scenario.model_copy(update={"end": end or year + FORECAST_YEARS, "parameters": parameters})
 
 
 def forecast_postures_with_model(

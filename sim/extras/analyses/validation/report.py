@@ -23,7 +23,7 @@ from sim.common.utils.page import Block, format_markdown_list, format_markdown_p
 from sim.common.utils.text_table import TextTable
 from sim.evidence.loader import Evidence
 from sim.evidence.provenance import MODEL_LABELLED
-from sim.extras.analyses.validation import development_checks, hindcast, historical_pacts, observations
+from sim.extras.analyses.validation import alignment_index, development_checks, hindcast, historical_pacts, observations
 from sim.extras.analyses.validation.historical_pacts import HistoricalOfferResponse
 from sim.extras.analyses.validation.labels import label_validation_text
 from sim.extras.analyses.validation.scoring import ValidationTestStatistic, Verdict
@@ -36,8 +36,9 @@ VERDICT_LABELS = {"behind": "worse", "unproved": "unclear", "ahead": "better"}
 LEAD_COLUMN = "lead (90% CI)"
 
 COMPARISON_LEGEND = (
-    "Lower is better where the unit is points, % of GDP or nats (log score). Unclear: the model leads, but the 90% "
-    "interval of its lead includes zero. Worse: the simple rule leads, by any margin."
+    "Lower is better where the unit is points, % of GDP, nats (log score) or CRPS (error of a distribution). "
+    "Unclear: the model leads, but the 90% interval of its lead includes zero. "
+    "Worse: the simple rule leads, by any margin."
 )
 ATTRIBUTION = f"The development checks, the coded history and the estimated inputs are {MODEL_LABELLED}."
 BACKTEST_LIMITATIONS = (
@@ -67,7 +68,7 @@ def format_validation_summary(findings: Sequence[ValidationTestStatistic]) -> li
 
 
 def format_model_vs_benchmark_table(findings: Sequence[ValidationTestStatistic]) -> TextTable:
-    """Format the comparison of the model with the best simple rule in each test."""
+    """Format the comparison of the model with the best simple rule in each test, and then the size of movement."""
     rows = []
     for finding in select_benchmark_comparisons(findings):
         best_rival, rival_value = next(iter(finding.rivals.items()))
@@ -75,6 +76,11 @@ def format_model_vs_benchmark_table(findings: Sequence[ValidationTestStatistic])
         rival = f"{label_validation_text(best_rival)}: {format_validation_statistic(rival_value, finding.unit)}"
         measure = label_validation_text(finding.measure)
         rows.append((measure, model, rival, _format_lead_over_benchmark(finding), VERDICT_LABELS[finding.verdict]))
+    for finding in findings:
+        if finding.test == alignment_index.MOVEMENT_TEST:
+            observed = f"observed: {finding.observed:.3f} ({finding.expected_low:.3f} to {finding.expected_high:.3f})"
+            verdict = "in range" if finding.verdict == "met" else finding.verdict
+            rows.append((f"{finding.measure} (not counted)", f"{finding.model:.3f}", observed, "", verdict))
     return TextTable(("test", "model", "best simple rule", LEAD_COLUMN, "the model is"), rows)
 
 
@@ -103,9 +109,10 @@ def format_validation_page(
         evidence: The evidence that was used.
         method_note: Sentences on the number of runs, the seed and the intervals.
     """
+    movement = [finding for finding in findings if finding.test == alignment_index.MOVEMENT_TEST]
     notes = [
         f"{_format_test_title(finding.test)}: {label_validation_text(finding.note)}."
-        for finding in select_benchmark_comparisons(findings)
+        for finding in (*select_benchmark_comparisons(findings), *movement)
         if finding.note
     ]
     return format_markdown_page(

@@ -8,6 +8,7 @@ from typing import Any
 
 from sim.common.storage.tables import replace_non_finite
 from sim.extras.analyses.validation import (
+    alignment_index,
     development_checks,
     elite_surveys,
     hindcast,
@@ -25,6 +26,7 @@ TEST_SUBJECTS = {
     observations.TRUST_TEST: "Australia's trust in the United States",
     trends.SPENDING_TEST: "how defence spending changed",
     trends.EXPORT_TEST: "how exports to China changed",
+    alignment_index.CHANGE_TEST: "how alignment changed",
 }
 """Plain-language subject of each test that compares the model with simple rules."""
 

@@ -9,6 +9,7 @@ import numpy as np
 from sim.common.storage.layout import SCORECARD_FILE
 from sim.evidence.history_loader import load_alignment_history
 from sim.extras.analyses.validation import (
+    alignment_index,
     development_checks,
     elite_surveys,
     hindcast,
@@ -50,8 +51,9 @@ def validate_model_against_history(
 
     Surveys: of ASEAN's elites, and of Australia's trust after the tariffs of 2025.
 
-    Statistics: changes in defence spending (SIPRI) and in China's share of
-    exports (IMF, in sample) from 2015 to 2024.
+    Statistics: changes in defence spending (SIPRI) and in an observed index of
+    alignment, in 2000-14 (in sample) and 2015-24; and in China's share of
+    exports (IMF, in sample) in 2015-24.
 
     Each is compared with simple rules; tests that the model loses come first.
 
@@ -63,7 +65,9 @@ def validate_model_against_history(
     """
     evidence = session.evidence
     session.warn(trends.describe_missing_historical_series(evidence))
-    cases = hindcast.HindcastCases.from_history(evidence, load_alignment_history(evidence))
+    history = load_alignment_history(evidence)
+    session.warn(alignment_index.describe_untested_periods(history))
+    cases = hindcast.HindcastCases.from_history(evidence, history)
     requirements = [posture.needs for posture in evidence.postures.values()]
     hindcast_worlds = HINDCAST_WORLDS_FACTOR * replicates
     n_origins = len(np.unique(cases.origin))
@@ -86,6 +90,7 @@ def validate_model_against_history(
             *elite_surveys.score_model_against_surveys(evidence, replicates, seed),
             observations.score_australian_trust_vs_polls(evidence, replicates, seed),
             *trends.score_trends_against_no_change(evidence, replicates, seed),
+            *alignment_index.score_alignment_against_index(history, replicates, seed),
             *observations.check_essay_statistics(evidence),
         ]
     findings = [*tests, *checks]

@@ -1,4 +1,4 @@
-"""Tests of the comparisons with defence spending and export shares from 2015 to 2024."""
+"""Tests of the comparisons with defence spending and export shares."""
 
 from __future__ import annotations
 
@@ -15,10 +15,11 @@ from sim.studies.simulation.factory import ModelFactory
 
 
 def test_no_change_has_the_mean_observed_change_as_its_error(evidence: Evidence) -> None:
-    spending, exports = score_trends_against_no_change(evidence, 4, 1)
+    spending, exports, earlier_spending = score_trends_against_no_change(evidence, 4, 1)
     assert spending.rivals == {"no change": pytest.approx(5.44 / 13)}
     assert exports.rivals == {"no change": pytest.approx(31.84 / 10)}
-    assert "in sample" in exports.measure
+    assert earlier_spending.rivals == {"no change": pytest.approx(5.91 / 12)}
+    assert ["in sample" in row.measure for row in (spending, exports, earlier_spending)] == [False, True, True]
     assert describe_missing_historical_series(evidence) == []
 
 
@@ -26,13 +27,14 @@ def test_no_change_has_the_mean_observed_change_as_its_error(evidence: Evidence)
 def test_missing_series_is_skipped_and_the_other_is_scored_by_its_change(evidence: Evidence, tmp_path: Path) -> None:
     folder = Path(shutil.copytree(evidence.root, tmp_path / "mine"))
     targets = yaml.safe_load((folder / "targets.yaml").read_text(encoding="utf-8"))
-    del targets["export_share_2024"]
+    del targets["export_share_2024"], targets["defence_spending_2014"]
     targets["defence_spending_2024"].update(given={"JPN": 10}, values={"JPN": 30, "KOR": 3})
     (folder / "targets.yaml").write_text(yaml.safe_dump(targets), encoding="utf-8")
     copy = load_evidence(folder)
 
-    (warning,) = describe_missing_historical_series(copy)
-    assert "export_share_2024" in warning
+    exports, earlier_spending = describe_missing_historical_series(copy)
+    assert "export_share_2024" in exports
+    assert "defence_spending_2014" in earlier_spending
     (spending,) = score_trends_against_no_change(copy, 4, 1)
 
     scenario = load_historical_scenario(copy, 2015, events=True).model_copy(update={"seed": 1})
