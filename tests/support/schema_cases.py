@@ -15,6 +15,7 @@ from pydantic import ValidationError
 from sim.errors import InputError
 from sim.evidence.loader import load_evidence
 from sim.evidence.region_builder import MAP_PARAMETERS
+from sim.evidence.retired import VALUELESS_PARAMETERS
 from sim.policy.builtin import registry
 from sim.scenario.file_schema import list_settable_parameters
 from sim.scenario.loader import load_scenario
@@ -97,7 +98,8 @@ def list_parameter_settings(countries: Sequence[str] = ("JPN",)) -> list[Setting
         if section in owners and owner not in owners[section]:
             continue
         parameter = find_evidence_value((section, "JPN" if owner == "all" else owner, *rest), evidence)
-        values = FAR_VALUES.get(path) or _choose_contrasting_values(parameter.value, unit.minimum, unit.maximum)
+        value = 0.0 if rest and rest[-1] in VALUELESS_PARAMETERS else parameter.value
+        values = FAR_VALUES.get(path) or _choose_contrasting_values(value, unit.minimum, unit.maximum)
         settings.append(SettingCase(path, values))
     for section, owner in [*(("countries", code) for code in countries if code != "all"), ("flashpoints", "korea")]:
         for name, definition in MAP_PARAMETERS[section].items():
