@@ -73,6 +73,7 @@ def test_decided_signatories_sign_and_stay(simulate: Simulate) -> None:
         QUORUM_OF_TWO,
         decision_override("JPN", "sign: true"),
         decision_override("PHL", "posture: pact"),
+        "parameters.america_first_consent=1",
         years=2,
     )
     assert model.state.signed[row_of(model, "JPN")].all()
@@ -173,9 +174,10 @@ def _run_with_baseline(
 
 def test_impossible_decision_leaves_the_world_unchanged(factory: MakeFactory, read_scenario: ReadScenario) -> None:
     """Taiwan has no treaty, and is offered one in a few worlds."""
-    model_factory, batch = _run_with_baseline(
-        factory, read_scenario, "status_quo", decision_override("TWN", "posture: ally")
-    )
+    offers = "parameters.offer=0.002"
+    decided = read_scenario("status_quo", offers, decision_override("TWN", "posture: ally"))
+    model_factory = factory(read_scenario("status_quo", offers), decided.model_copy(update={"name": "decided"}))
+    batch, _ = simulate_world_batch(model_factory, np.arange(WORLDS))
     taiwan, posture_names = (
         model_factory.scenario_arrays[0].grid.countries.index("TWN"),
         model_factory.scenario_arrays[0].grid.postures,

@@ -735,6 +735,14 @@ ANALYSIS_TABLES = _index_by_name(
         COUNTRY,
         *(replace(RUN_TABLES["countries"].column(name), added_later=False) for name in DRIFT_INDICATORS),
     ),
+    define_table(
+        "hub_consent",
+        "the hub as an obstacle to the pact in the explained year",
+        "scenario year",
+        SCENARIO,
+        YEAR,
+        define_fraction_column("hub_blocks", "share of runs in which countries are ready to join, but the hub refuses"),
+    ),
 )
 
 # --- Tables about a pact that is on offer ---
@@ -783,6 +791,16 @@ PACT_TABLES = _index_by_name(
         ),
         define_float_column(
             "payment", "median payment that would make it willing to sign, where it refuses", "percent_of_gdp_signed", 0
+        ),
+        define_fraction_column(
+            "hub_consents",
+            "share of runs in which the hub would consent at the first offer; the same for every country",
+            added_later=True,
+        ),
+        define_fraction_column(
+            "hub_blocks",
+            "share of runs in which only the hub's refusal prevents the pact in the period of `joins`",
+            added_later=True,
         ),
         WORLDS,
     ),

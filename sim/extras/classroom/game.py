@@ -27,6 +27,8 @@ PolicyEntry = Mapping[str, Any]
 CardChoices = Mapping[str, str]
 """Card keys by seat. The model plays a country that is missing, and a missing power follows its scenario."""
 
+_CONSENT = "america_first_consent"
+
 
 @dataclass(frozen=True)
 class PlayedCard:
@@ -230,6 +232,7 @@ class ClassroomGameState:
             "draws": self.base.draws,
             "horizon": resolved["horizon"],
             "add": list(self.deck.countries),
+            "parameters": {_CONSENT: resolved["parameters"][_CONSENT]},
             "policies": [drop_policy_defaults(policy) for policy in resolved["policies"]],
         }
 
@@ -250,7 +253,8 @@ def create_initial_game_state(
     first_round = deck.rounds[0]
     last_round = deck.rounds[-1]
     # Cover the horizon of the parent scenario too, so that the two can be compared.
-    end = max(load_scenario(deck.extends).end, last_round.last, last_round.first + LOOKAHEAD_YEARS - 1)
+    parent = load_scenario(deck.extends)
+    end = max(parent.end, last_round.last, last_round.first + LOOKAHEAD_YEARS - 1)
     invited = list(deck.countries)
     pact = {
         "id": "pact",
@@ -269,6 +273,8 @@ def create_initial_game_state(
         "add": invited,
         "policies": [pact],
     }
+    if _CONSENT not in parent.parameters:
+        base["parameters"] = {_CONSENT: 1}  # The game's premise is that the offer stands.
 
     scenario_names = {code: "status_quo" for code, seat in deck.seats.items() if seat.is_power}
     scenario_names.update(power_scenarios or {})

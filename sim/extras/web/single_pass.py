@@ -12,6 +12,7 @@ from sim.common.schema.measurement import YearlyTableArrays
 from sim.common.schema.outcomes import FIRST_YEARS
 from sim.evidence.loader import Evidence
 from sim.extras.web.pairing import build_paired_model
+from sim.model.mechanisms.governments import find_hub_consent
 from sim.model.numerics import Flags, Floats
 from sim.studies.explanation.counterfactuals import iter_domestic_pact_objection_rows
 from sim.studies.explanation.pact_terms import PactInviteeResponses, find_would_be_signers, iter_pact_vote_rows
@@ -183,10 +184,17 @@ def _read_first_pact_response(model: BatchModel, step: int) -> PactInviteeRespon
         has_quorum=model.state.pact,
         formed=model.state.pact,
         joined=model.state.signed[rows],
+        hub_consents=find_hub_consent(model),
+        hub_blocked=model.state.hub_blocks,
     )
 
 
 def _update_pact_membership(response: PactInviteeResponses, model: BatchModel) -> PactInviteeResponses:
     """Return the response with the pact's status and membership after the latest step."""
     rows = [model.inputs.evidence.countries.index(code) for code in response.invited]
-    return replace(response, formed=response.formed | model.state.pact, joined=model.is_member[rows])
+    return replace(
+        response,
+        formed=response.formed | model.state.pact,
+        joined=model.is_member[rows],
+        hub_blocked=response.hub_blocked | model.state.hub_blocks,
+    )

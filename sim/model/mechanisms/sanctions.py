@@ -70,12 +70,14 @@ def _find_possible_targets(batch: WorldBatch, is_eligible: Flags) -> tuple[Flags
     if is_zero(invitees):
         return partners & is_eligible, partners
 
-    # While a pact is pending, its least willing invitee comes first.
+    # While a pact is pending, the least willing of the invitees that its quorum needs comes first.
+    rank = np.where(invitees, -state.signing_gain, np.inf).argsort(0, kind="stable").argsort(0)
+    needed = invitees & (rank < batch.pact_terms.quorum)
     index = np.arange(len(invitees))[:, None]
-    least_willing = (index == _find_highest_scoring_country(-state.signing_gain, invitees)) & invitees & is_eligible
+    least_willing = (index == _find_highest_scoring_country(-state.signing_gain, needed)) & needed & is_eligible
     targets_invitee = least_willing.any(0)
     targets = np.where(targets_invitee, least_willing, partners & is_eligible)
-    return targets, np.where(targets_invitee, invitees, partners)
+    return targets, np.where(targets_invitee, needed, partners)
 
 
 def _choose_sanction_target(batch: WorldBatch, subset: Subset, targets: Flags) -> Ints:

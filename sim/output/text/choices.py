@@ -104,7 +104,18 @@ def describe_posture_choice(results: StudyResults, choice: ChoiceKey) -> list[st
     sentences += _describe_lead_over_next_posture(results, choice, is_imposed=bool(imposed))
     if not imposed:
         sentences += _describe_response_to_offer(results, choice)
-    return sentences
+    return [*sentences, *_describe_hub_refusal(results, choice)]
+
+
+def _describe_hub_refusal(results: StudyResults, choice: ChoiceKey) -> list[str]:
+    """Say how often the hub withholds its consent to the pact in the explained year, if the country is invited."""
+    scenario, country, year = choice
+    pact = find_offered_pact(results, scenario)
+    share = next((row["hub_blocks"] for row in results.scenario_rows("hub_consent", scenario)), 0)
+    if pact is None or country not in pact["invited"] or not share:
+        return []
+    sentence = f"In {format_run_share(share)}, countries are ready to join in {format_year(year)}, but {{hub}} refuses"
+    return [results.insert_power_names(f"{sentence} under an America First administration.")]
 
 
 def _describe_posture_shares(results: StudyResults, choice: ChoiceKey) -> str:

@@ -41,6 +41,9 @@ NEAR_CERTAIN = 0.95
 UNDECIDED_MARGIN = 0.1
 """A country whose probability of signing is at most this far from one half could go either way."""
 
+MIN_REPORTED_BLOCKING = 0.01
+"""Share of runs from which the hub is named as an obstacle to the pact."""
+
 SMALL_GAIN = 0.1
 """Gain, in % of GDP a year, below which signing is said to bring a country little."""
 
@@ -50,7 +53,8 @@ def describe_pact_prospects(results: StudyResults, scenario: str) -> list[str]:
     votes = results.scenario_rows("pact_votes", scenario)
     if not votes:
         return []
-    sentences = [*_describe_pact_formation_rate(results, scenario), *describe_better_pact_terms(results, scenario)]
+    sentences = [*_describe_pact_formation_rate(results, scenario), *describe_hub_as_obstacle(results, scenario)]
+    sentences += describe_better_pact_terms(results, scenario)
     doubtful = [vote for vote in votes if vote["signs"] < NEAR_CERTAIN]
     doubtful.sort(key=lambda vote: float(vote["signs"]))
     sentences += [make_sentence(_describe_country_pact_vote(results, vote)) for vote in doubtful]
@@ -134,6 +138,25 @@ def _describe_pact_formation_rate(results: StudyResults, scenario: str) -> list[
         runs=format_run_share(share),
         interval=format_share_interval(float(low), float(high)),
         before=baseline,
+    )
+    return [make_sentence(clause)]
+
+
+def read_hub_share(results: StudyResults, scenario: str, column: str) -> float:
+    """Return `hub_consents` or `hub_blocks` of the table `pact_votes`; NaN without a pact and for an older study."""
+    share = next((vote.get(column) for vote in results.scenario_rows("pact_votes", scenario)), None)
+    return math.nan if share is None else float(share)
+
+
+def describe_hub_as_obstacle(results: StudyResults, scenario: str) -> list[str]:
+    """Return a sentence on how often only the hub's refusal prevents the pact, or nothing if it hardly ever does."""
+    share = read_hub_share(results, scenario, "hub_blocks")
+    if not share >= MIN_REPORTED_BLOCKING:
+        return []
+    clause = Message(
+        "in another {runs}, enough countries ratify but {hub} refuses under America First",
+        runs=format_run_share(share),
+        **get_great_power_names(results),
     )
     return [make_sentence(clause)]
 

@@ -222,3 +222,10 @@ def _mean_and_quantiles(values: Array) -> dict[str, float]:
     low, high = percentiles_5_and_95(values)
     mean = float(values.mean()) if len(values) else np.nan
     return {"mean": mean, "low": float(low), "high": float(high)}
+
+
+def build_hub_consent_table(theatre: pd.DataFrame, year: float) -> pd.DataFrame:
+    """Return how often the hub keeps countries out of the pact in a year. In an older study it never does."""
+    in_year = theatre[theatre["year"] == year]
+    blocks = in_year.reindex(columns=["scenario", "year", "hub_blocks"]).fillna({"hub_blocks": 0.0})
+    return blocks.groupby(["scenario", "year"], observed=True, sort=False).mean().reset_index()

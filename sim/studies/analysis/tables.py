@@ -13,6 +13,7 @@ from sim.common.storage.studies import StoredStudy
 from sim.common.utils.parallel import map_in_threads
 from sim.studies.analysis.baselines import build_naive_predictions_table
 from sim.studies.analysis.choice_tables import (
+    build_hub_consent_table,
     build_posture_utility_table,
     build_utility_gaps_table,
     build_utility_terms_table,
@@ -66,6 +67,7 @@ def build_study_analysis_tables(
         drift = study.table("drift")
         tables["drift_causes"] = build_drift_causes_table(drift)
         tables["drift_indicators"] = build_drift_indicators_table(drift, study.table("countries"))
+        tables["hub_consent"] = build_hub_consent_table(study.table("theatre"), drift["year"].iloc[0])
     if study.has_table("countries") and study.manifest.kind != "explain":
         tables |= build_outcome_tables(worlds)
         tables["trends"] = build_disputed_trends_table(worlds)

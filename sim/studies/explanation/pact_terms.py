@@ -19,6 +19,7 @@ from sim.common.utils.formatting import add_article_to_country_name
 from sim.common.utils.statistics import mean_with_confidence_interval, percentiles_5_and_95
 from sim.errors import InputError
 from sim.evidence.loader import Evidence
+from sim.model.mechanisms.governments import find_hub_consent
 from sim.model.mechanisms.offers import has_required_cosigners
 from sim.model.numerics import Flags, Floats
 from sim.model.recorder import RecordedColumns
@@ -92,6 +93,8 @@ class PactInviteeResponses:
         has_quorum: whether enough countries signed at the first offer; shape (worlds,).
         formed: whether the pact entered into force within ten years, or by the end if offered later; shape (worlds,).
         joined: whether each country was a member at the end of that period; shape (countries, worlds).
+        hub_consents: whether the hub would consent at the first offer; shape (worlds,).
+        hub_blocked: whether it refused countries that were ready to join during that period; shape (worlds,).
     """
 
     invited: tuple[str, ...]
@@ -101,6 +104,8 @@ class PactInviteeResponses:
     has_quorum: Flags
     formed: Flags
     joined: Flags
+    hub_consents: Flags
+    hub_blocked: Flags
 
     def select_worlds(self, worlds: Flags) -> PactInviteeResponses:
         """Return the response in some of the worlds."""
@@ -112,6 +117,8 @@ class PactInviteeResponses:
             has_quorum=self.has_quorum[worlds],
             formed=self.formed[worlds],
             joined=self.joined[:, worlds],
+            hub_consents=self.hub_consents[worlds],
+            hub_blocked=self.hub_blocked[worlds],
         )
 
     @classmethod
@@ -125,6 +132,8 @@ class PactInviteeResponses:
             has_quorum=np.concatenate([response.has_quorum for response in responses]),
             formed=np.concatenate([response.formed for response in responses]),
             joined=np.concatenate([response.joined for response in responses], -1),
+            hub_consents=np.concatenate([response.hub_consents for response in responses]),
+            hub_blocked=np.concatenate([response.hub_blocked for response in responses]),
         )
 
 
@@ -218,6 +227,8 @@ def iter_pact_vote_rows(response: PactInviteeResponses) -> Iterator[dict[str, An
             "high": float(high),
             **dict(zip(TERM_NAMES, terms.mean(-1).tolist(), strict=True)),
             "payment": float(np.median(shortfall)) if needs_payment else None,
+            "hub_consents": float(response.hub_consents.mean()),
+            "hub_blocks": float((response.hub_blocked & ~response.formed).mean()),
             "worlds": len(gain),
         }
 
@@ -371,19 +382,23 @@ def _simulate_pact_offer(
     offer_step = model.t - 1
     has_quorum = model.state.signed.sum(0) >= inputs.pact.quorum
     signs, is_fixed = find_would_be_signers(model, model.signing_terms, offer_step)
+    hub_consents = find_hub_consent(model)
 
     stop = max(model.t, int(np.searchsorted(inputs.grid.starts, deadline)))
     rows = np.flatnonzero(inputs.pact.invited[:stop].any((0, 2)))
     invited = tuple(inputs.evidence.countries[row] for row in rows)
     if tables is None:
         formed = model.state.pact
+        hub_blocked = model.state.hub_blocks
         while model.t < stop:
             model.step()
             formed = formed | model.state.pact
+            hub_blocked = hub_blocked | model.state.hub_blocks
         joined = model.is_member[rows]
     else:
         countries = tables["countries"]
         formed = np.asarray(tables["theatre"].get_column("pact_in_force")[offer_step:stop, 0].any(0))
+        hub_blocked = np.asarray(tables["theatre"].get_column("hub_blocks")[offer_step:stop, 0].any(0))
         joined = countries.get_column("member")[stop - 1, [countries.units.index(code) for code in invited]] > 0
     return PactInviteeResponses(
         invited=invited,
@@ -393,6 +408,8 @@ def _simulate_pact_offer(
         has_quorum=has_quorum,
         formed=formed,
         joined=joined,
+        hub_consents=hub_consents,
+        hub_blocked=hub_blocked,
     )
 
 

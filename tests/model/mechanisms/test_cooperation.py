@@ -11,11 +11,13 @@ from model_runs import build_model, get_column, get_row, run_model, run_until
 from sim.model.mechanisms.cooperation import (
     Cooperation,
     adjust_cooperation,
+    compute_cooperation,
     help_success_with_cooperation,
 )
 from sim.model.mechanisms.war import war_support_probabilities
 
 HEDGE, NETWORK, ALLY = 1, 2, 3
+HEDGING_LEVEL = np.array(0.25)
 DISTRUST = {"JPN": {"hub_trust": 0.05}}
 
 
@@ -24,25 +26,26 @@ DISTRUST = {"JPN": {"hub_trust": 0.05}}
     [
         (0.8, 1 / 4, 0.5, 0.5),  # odds of 4 fall to 1
         (0.8, 9 / 4, 0.9, 0.9),
-        (0, 19, 0.5, 0.45),  # a hedger starts from 0.05
+        (0, 3, 0.5, 0.25),  # a hedger starts from 0.25
+        (0, 1 / 3, 0.1, -0.15),
         (1, 1 / 19, 0.5, 0.55),  # a member starts from 0.95
         (-1, 1 / 19, 1 / 362, -1),  # the alignment is clipped
     ],
 )
 def test_drift_multiplies_the_odds_of_cooperation(side, odds_ratio, cooperation, alignment):
-    drifted = Cooperation(np.array(side, float), np.log(odds_ratio))
+    drifted = Cooperation(np.array(side, float), np.log(odds_ratio), HEDGING_LEVEL)
     assert drifted.level == pytest.approx(cooperation)
     assert drifted.alignment == pytest.approx(alignment)
 
 
 def test_extreme_drift_does_not_overflow():
     with np.errstate(all="raise"):
-        assert Cooperation(np.array(0.8), np.array([-1e6, 1e6])).level == pytest.approx([0, 1], abs=1e-9)
+        assert Cooperation(np.array(0.8), np.array([-1e6, 1e6]), HEDGING_LEVEL).level == pytest.approx([0, 1], abs=1e-9)
 
 
 def test_cooperation_scales_the_forces_beyond_the_floor():
     """Cooperation of 0.5 instead of 0.8 leaves 0.6 + 0.4 x 0.5 / 0.8 = 0.85 of the forces. A hedger hosts none."""
-    cooperation = Cooperation(np.array([0.8, 0]), np.log(1 / 4))
+    cooperation = Cooperation(np.array([0.8, 0]), np.log(1 / 4), HEDGING_LEVEL)
     success = help_success_with_cooperation(np.array(0.8), cooperation, np.array(0.6))
     assert success == pytest.approx([1 - 0.2**0.85, 0.8])
 
@@ -91,13 +94,14 @@ def test_drift_lowers_deterrence_and_base_access():
     assert get_column(drifting, "deterrence", "JPN")[-1, 0] < get_column(steady, "deterrence", "JPN")[-1, 0]
 
     posture = drifting.state.posture
-    cooperation = Cooperation(drifting.side_of(posture), drifting.state.drift)
+    cooperation = compute_cooperation(drifting)
     lends_bases, _ = war_support_probabilities(drifting, posture, cooperation, np.zeros(1), covered=False)
     assert lends_bases[get_row(drifting, "JPN")] == pytest.approx(get_column(drifting, "alignment", "JPN")[-1])
 
 
 def test_alignment_equals_side_without_cooperation_response():
-    model = run_model(countries=DISTRUST, parameters={"cooperation_response": 0}, calm=False, worlds=20)
+    switched_off = {"cooperation_response": 0, "gradual_moves": 0, "hedger_cooperation": 0}
+    model = run_model(countries=DISTRUST, parameters=switched_off, calm=False, worlds=20)
     is_free = get_column(model, "fallen") == 0
     side = get_column(model, "side")
     assert np.array_equal(get_column(model, "alignment"), side)
@@ -108,3 +112,28 @@ def test_conquered_country_does_not_cooperate():
     model = run_model({"type": "conquest", "start": 2028, "countries": ["TWN"]})
     assert (get_column(model, "cooperation", "TWN")[2:] == 0).all()
     assert (get_column(model, "alignment", "TWN")[2:] == -1).all()
+
+
+@pytest.mark.parametrize(("switch", "expected"), [(1, [0.8, 0.4, 0.2, 0.1]), (0, [0.8, 0, 0, 0])])
+def test_alignment_follows_a_new_posture_gradually(switch, expected):
+    hedges = {"type": "decision", "start": 2027, "country": "JPN", "posture": "hedge"}
+    parameters = {"gradual_moves": switch, "adjustment": math.log(2), "cooperation_response": 0}
+    model = run_model(hedges, parameters=parameters, end=2029)
+    assert get_column(model, "side", "JPN")[:, 0].tolist() == [0.8, 0, 0, 0]
+    assert get_column(model, "alignment", "JPN")[:, 0] == pytest.approx(expected)
+
+
+def test_only_a_conquest_makes_alignment_jump():
+    model = run_model(calm=False, worlds=200, end=2045)
+    jumps = np.abs(np.diff(get_column(model, "alignment"), axis=0))
+    assert get_column(model, "changed").sum() > 200
+    assert jumps[get_column(model, "fallen")[1:] == 0].max() < 0.5
+
+
+def test_hedger_drifts_within_its_posture():
+    falls = []
+    for level in (0.25, 0.05):
+        model = run_model(countries={"MYS": {"hub_trust": 0.02}}, parameters={"hedger_cooperation": level}, end=2036)
+        assert (get_column(model, "side", "MYS") == 0).all()
+        falls.append(-get_column(model, "alignment", "MYS")[-1, 0])
+    assert falls[0] > 3 * falls[1] > 0

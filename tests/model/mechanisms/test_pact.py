@@ -6,6 +6,7 @@ from collections.abc import Callable
 
 import numpy as np
 import pytest
+from model_runs import run_model
 
 from sim.model.batch_model import BatchModel
 from sim.model.conditions import compute_conditions_inside_pact
@@ -135,3 +136,10 @@ def test_embargo_costs_more_trade_than_security(factory: MakeFactory, read_scena
     ally = (baseline.state.posture[japan] == 3) & (embargoed.state.posture[japan] == 3)
     security, trade = ((baseline.terms[k] - embargoed.terms[k])[3, japan, ally].mean() for k in (0, 2))
     assert trade > 3 * abs(security)
+
+
+def test_present_day_offers_no_treaty_unless_a_scenario_says_so(evidence) -> None:
+    assert evidence.law["offer"].value == 0
+    assert not evidence.law["offer"].is_sampled
+    model = run_model(calm=False, worlds=200, end=2045, draws="prior")
+    assert not (model.state.treaty & ~np.array(model.initial_treaty)[:, None]).any()

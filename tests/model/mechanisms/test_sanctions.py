@@ -125,3 +125,12 @@ def test_other_challengers_impose_no_sanctions():
     (model,) = ModelFactory(scenario.evidence, (scenario,)).build_models(range(10))
     model.run()
     assert not get_column(model, "sanction").any()
+
+
+def test_invitee_that_the_quorum_does_not_need_draws_no_sanction():
+    """India would never sign, so sanctioning it would not stop the pact."""
+    with_india = OFFERED_PACT | {"invited": ["AUS", "IND", "JPN", "PHL"]}
+    model = build_with_sanctions([2], with_india)
+    model.run()
+    assert model.state.signing_gain[:, 0].argmin() == get_row(model, "IND")
+    assert model.state.sanction[:, 0].argmax() in [get_row(model, code) for code in ("AUS", "JPN", "PHL")]

@@ -48,7 +48,7 @@ def test_effort_set_by_policy_overrides_the_plan():
 def test_buildup_scales_chinas_part_of_the_threat(evidence, switch):
     """China triples its effort. Threats from others stay, and the response has the elasticity `arming`."""
     tripled = {"CHN": {"defence_effort": 3 * evidence.challenger.parameters["defence_effort"].value}}
-    parameters = {"buildup_response": switch, "arming": 0.5}
+    parameters = {"buildup_response": switch, "arming": 0.5, "partner_cover": 0, "military_balance": 0}
     model, usual = compute_desired_effort(2027, parameters=parameters)
     _, raised = compute_desired_effort(2027, parameters=parameters, powers=tripled)
     other_threat = model.conditions.other_threat[:, 0]

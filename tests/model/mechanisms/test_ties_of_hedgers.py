@@ -44,7 +44,7 @@ def test_hedger_is_helped_through_accepted_ties_only():
     forces = coef["informal"] * model.state.lead[0] * depth * reach * conditions.own_forces[japan, 0]
     in_time = coef["readiness"] + (1 - coef["readiness"]) * coef["informal"] * depth
     partner_help = in_time * forces / (forces + coef["offence_share"] * conditions.challenger_forces[vietnam, 0])
-    hub_help = in_time * conditions.help_success[vietnam, 0]
+    hub_help = in_time * (1 - (1 - conditions.help_success[vietnam, 0]) ** conditions.regional_access[vietnam, 0])
     intervention = 0.1 * conditions.credibility[vietnam, 0]
     no_help = 1 - intervention + intervention * (1 - hub_help) * (1 - partner_help)
     vulnerability = (1 - conditions.self_defence[vietnam, 0]) * no_help

@@ -96,3 +96,8 @@ def test_worlds_that_share_their_draws_have_the_same_history():
     model.run()
     for name in ("export_share", "alignment", "sanction"):
         assert not np.ptp(get_column(model, name)[:3], axis=-1).any(), name
+
+
+def test_closed_us_market_diverts_exports_as_an_equivalent_tariff_does():
+    closed = {"type": "trade_access", "start": 2027, "change": 1.25**-3 - 1, "countries": ["AUS"]}
+    assert compute_export_shares(closed) == pytest.approx(compute_export_shares(TARIFF))

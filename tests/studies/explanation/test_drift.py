@@ -114,7 +114,7 @@ def test_incumbent_causes_the_drift_of_the_base_year(make_model: MakeModel) -> N
 
 def test_no_drift_without_graded_cooperation(make_model: MakeModel) -> None:
     assert not attribute_all_steps(
-        make_model("us_retreat", "horizon.end=2030", "parameters.cooperation_response=0")
+        make_model("us_retreat", "horizon.end=2030", "parameters.cooperation_response=0", "parameters.gradual_moves=0")
     ).any()
 
 
@@ -126,14 +126,23 @@ def test_no_drift_without_graded_cooperation(make_model: MakeModel) -> None:
         (["countries.JPN.median_age=60", "countries.JPN.working_age_change=-40"], "own_forces", 1),
         (["policies.assertiveness.strength=2"], "challenger_pressure", 1),
         (["policies.government.orientation=-0.8", "policies.government.countries=[JPN]"], "politics", -1),
+        (["policies.inducement.strength=10"], "inducements", -1),
+        (["parameters.military_balance=3"], "military_balance", -1),
+        (["policies.decision={type: decision, start: 2036, country: JPN, posture: hedge}"], "transition", 1),
     ],
-    ids=["trust", "exports", "ageing", "pressure", "government"],
+    ids=["trust", "exports", "ageing", "pressure", "government", "gifts", "balance", "new posture"],
 )
 def test_driver_is_attributed_to_its_cause(make_model: MakeModel, overrides: list[str], cause: str, sign: int) -> None:
     before = compute_mean_parts(make_model("status_quo", "horizon.end=2036"), "JPN")
     change = compute_mean_parts(make_model("status_quo", "horizon.end=2036", *overrides), "JPN") - before
     assert CAUSES[np.abs(change).argmax()] == cause
     assert sign * change[CAUSES.index(cause)] > 0.5 * sign * change.sum() > 0
+
+
+def test_neighbours_bases_are_a_cause(make_model: MakeModel) -> None:
+    before = compute_mean_parts(make_model("status_quo", "horizon.end=2033"), "PHL")
+    change = compute_mean_parts(make_model("japan_bases_out", "horizon.end=2033"), "PHL") - before
+    assert CAUSES[change.argmin()] == "bases"
 
 
 def test_field_without_a_cause_counts_as_other(make_model: MakeModel, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -147,7 +156,7 @@ def test_causes_list_existing_inputs_once() -> None:
     listed = [name for names in INPUTS_BY_CAUSE.values() for name in names]
     assert len(listed) == len(set(listed))
     assert set(listed) - {field.name for field in fields(Conditions)} == {"trust", "promise_factor", "nuclear_factor"}
-    assert [*INPUTS_BY_CAUSE, OTHER_CAUSE] == CAUSES
+    assert [*INPUTS_BY_CAUSE, "transition", OTHER_CAUSE] == CAUSES
 
 
 def test_shapley_values_are_the_mean_over_all_orders() -> None:

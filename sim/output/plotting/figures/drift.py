@@ -35,7 +35,7 @@ def plot_drift_causes(results: StudyResults) -> dict[str, Figure]:
     figures = {}
     for country, year in sorted({(row["country"], row["year"]) for row in results.rows("drift_causes")}):
         drift = {scenario: read_mean_drift(results, (scenario, country, year)) for scenario in results.scenarios}
-        sizes = {cause: max(abs(means[cause]) for means in drift.values()) for cause in DRIFT_CAUSES}
+        sizes = {cause: max(abs(means.get(cause, 0)) for means in drift.values()) for cause in DRIFT_CAUSES}
         if causes := rank_drift_causes(sizes, MIN_SHOWN_DRIFT):
             title = _format_drift_title(results, country, year, drift[results.scenarios[0]])
             figures[f"drift-{country}-{format_year(year)}"] = _draw_drift_bars(results, title, causes, drift)

@@ -34,8 +34,10 @@ from sim.output.text.overview.sections import OverviewSection, SectionPriority
 from sim.output.text.pacts import (
     NEAR_CERTAIN,
     describe_domestic_obstacles,
+    describe_hub_as_obstacle,
     get_pact_formation_outcome,
     is_voluntary_refusal,
+    read_hub_share,
 )
 from sim.output.text.phrases import format_run_share, format_share_interval, is_significant_row
 from sim.output.text.summary_tables import OutcomeDifference
@@ -77,16 +79,17 @@ def describe_pact_formation(results: StudyResults, scenario: str) -> list[str]:
     low, high = wilson_interval(np.array(share * results.world_count), results.world_count)
     interval = keep_together(f"({format_share_interval(float(low), float(high))})")
     sentence = f"The pact forms by {deadline} in {format_run_share(share)} {interval}"
+    obstacle = describe_hub_as_obstacle(results, scenario)
 
     has_baseline = results.is_comparison and offers_pact(results, results.scenarios[0])
     if has_baseline:
         difference = OutcomeDifference(results.outcomes[outcome], results.comparison_rows(outcome, scenario)[ALL])
-        return [f"{sentence}, {_compare_with_baseline(difference)}."]
+        return [" ".join([f"{sentence}, {_compare_with_baseline(difference)}.", *obstacle])]
     at_end = results.level_rows(scenario, "pact_in_force.end")[ALL]["mean"]
     if deadline == str(results.last_year) and at_end == share:
-        return [f"{sentence}."]
+        return [" ".join([f"{sentence}.", *obstacle])]
     in_force = keep_together(f"In {results.last_year} it is in force in {format_run_share(at_end)}.")
-    return [f"{sentence}. {in_force}"]
+    return [" ".join([f"{sentence}.", *obstacle, in_force])]
 
 
 def _compare_with_baseline(difference: OutcomeDifference) -> str:
@@ -145,11 +148,17 @@ def build_signing_section(results: StudyResults) -> OverviewSection:
         keep_together(f"{results.manifest.country(vote['country'])} {_format_signing_share(results, vote)}")
         for vote in votes
     ]
+    if (hub_consents := read_hub_share(results, scenario, "hub_consents")) < 1:
+        shares.append(keep_together(f"{_name_hub(results)} {format_percent(hub_consents)}"))
     when = _describe_time_of_offer(results, scenario)
     sentence = f"Willing to sign {when}, % of runs: {', '.join(shares)}. {_describe_quorum(results, scenario)}"
     versions = [format_compact_table(_tabulate_signatures(results, scenario, votes)), wrap_lines(sentence, indent=2)]
     # A run also lists every country, which a long table of signatures would crowd out.
     return OverviewSection(versions, SectionPriority.ESSENTIAL, is_shortened_last=results.is_comparison)
+
+
+def _name_hub(results: StudyResults) -> str:
+    return results.insert_power_names("{hub}").removeprefix("the ")
 
 
 def find_year_of_offer(results: StudyResults, scenario: str) -> int | None:
@@ -181,6 +190,10 @@ def _tabulate_signatures(results: StudyResults, scenario: str, votes: Sequence[R
                 is_new = posture == "pact" and not offers_pact(results, results.scenarios[0])
                 row.append(after if is_new else format_change(before, after))
         rows.append(row)
+
+    if (hub_consents := read_hub_share(results, scenario, "hub_consents")) < 1:
+        hub_row = [_name_hub(results), format_percent(hub_consents), "America First"]
+        rows.append(hub_row + [""] * (len(rows[0]) - len(hub_row)))
 
     when = _describe_time_of_offer(results, scenario)
     headers = ["% of runs", f"Willing to sign {when}", "Main obstacle"]

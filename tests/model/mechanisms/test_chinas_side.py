@@ -1,0 +1,47 @@
+"""China's inducements, its wedge after US tariffs, and the military balance."""
+
+from __future__ import annotations
+
+import numpy as np
+import pytest
+from model_runs import get_column, get_row, run_model
+
+from sim.model.equations import Coefficients
+from sim.model.mechanisms.trade import challenger_reward
+from sim.model.utility import inducement_value
+
+WOOING = {"type": "inducement", "start": 2027, "strength": 10}
+
+
+def test_every_step_away_from_the_us_earns_inducements():
+    assert inducement_value(np.array(0.5), np.array([-1, 0, 0.8, 1])) == pytest.approx([0.5, 0.25, 0.05, 0])
+
+
+def test_inducements_move_allies_and_are_not_counted_against_losses():
+    wooed, plain = run_model(WOOING), run_model()
+    assert get_column(wooed, "alignment", "KOR")[-1, 0] < get_column(plain, "alignment", "KOR")[-1, 0] - 0.01
+    assert get_column(wooed, "coercion_loss") == pytest.approx(get_column(plain, "coercion_loss"))
+
+
+@pytest.mark.parametrize(
+    ("wedge", "tariff", "expected"),
+    [(0.4, 25, 0.25), (0, 25, 0.05), (0.4, -5, 0.05)],  # 0.05 x (2 - 1) + 0.4 x 0.25 x 10 x (1 - 1 / 1.25)
+)
+def test_china_offers_to_make_up_part_of_a_tariff_loss(wedge, tariff, expected):
+    coef = Coefficients(gifts=0.05, tariff_wedge=wedge, lost_exports=0.25, tariff_elasticity=1)
+    assert challenger_reward(coef, np.array(2), np.array(10), np.array(tariff)) == pytest.approx(expected)
+
+
+def test_wedge_spares_a_country_that_is_exempt():
+    model = run_model({"type": "tariff", "start": 2027, "change": 20, "exempt": {"ally": 1}})
+    assert model.conditions.reward[get_row(model, "JPN"), 0] == 0
+    assert model.conditions.reward[get_row(model, "VNM"), 0] > 0
+
+
+@pytest.mark.parametrize("elasticity", [0, 0.5, 1])
+def test_us_help_depends_on_the_military_balance(evidence, elasticity):
+    """China quadruples its effort, so the US forces that count are divided by (4 x its relative output)^elasticity."""
+    quadrupled = {"CHN": {"defence_effort": 4 * evidence.challenger.parameters["defence_effort"].value}}
+    model = run_model(powers=quadrupled, parameters={"military_balance": elasticity, "punish": 0.8})
+    forces = (4 * model.state.growth[0]) ** -elasticity
+    assert model.conditions.help_success == pytest.approx(1 - 0.2**forces)

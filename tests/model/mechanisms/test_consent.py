@@ -1,0 +1,78 @@
+"""The US must consent to a pact that it leads."""
+
+from __future__ import annotations
+
+import numpy as np
+import pytest
+from model_runs import IMPOSED_PACT, build_model, run_model
+
+import sim
+from sim.model.recorder import THEATRE_COLUMNS
+
+OFFERED_PACT = IMPOSED_PACT | {"in_force": False}
+ALL_SIGN = [{"type": "decision", "start": 2027, "country": code, "sign": True} for code in ("AUS", "JPN", "PHL")]
+
+
+def get_theatre(model, name):
+    return model.record.theatre[:, THEATRE_COLUMNS.index(name)]
+
+
+def test_consent_depends_on_the_administration_and_its_draw():
+    """All ratify in 2027. Run 0 consents at once; in 2029 run 1 gets a willing America First president, run 2 an
+    internationalist, and run 3 neither.
+    """
+    model = build_model(OFFERED_PACT, *ALL_SIGN, worlds=4, end=2031, parameters={"america_first_consent": 0.25})
+    draws = model.draws.yearly
+    draws["ratify"][:] = 0
+    draws["consent"][:] = 0.26
+    draws["consent"][0, 0] = draws["consent"][3, 1] = 0.24
+    draws["consent"][[1, 2, 4], 3] = 0  # only the draws of inaugurations count
+    draws["election"][3, 2] = 1
+    model.state.consent_draw = draws["consent"][0]
+    model.run()
+    assert get_theatre(model, "pact_in_force").sum(0).tolist() == [5, 3, 3, 0]
+    assert get_theatre(model, "hub_blocks").sum(0).tolist() == [0, 2, 2, 5]
+
+
+def test_imposed_pact_needs_no_consent():
+    model = run_model(IMPOSED_PACT, parameters={"america_first_consent": 0})
+    assert model.state.pact.all()
+    assert not get_theatre(model, "hub_blocks").any()
+
+
+def test_pact_without_the_us_needs_no_consent():
+    alliance = {"type": "minilateral", "start": 2027, "members": ["AUS", "JPN", "PHL"], "depth": 0.3, "duty": True}
+    model = build_model(alliance, *ALL_SIGN, parameters={"america_first_consent": 0})
+    model.draws.yearly["ratify"][:] = 0
+    model.run()
+    assert model.state.pact.all()
+
+
+def test_us_never_blocks_when_switched_off():
+    model = run_model(OFFERED_PACT, *ALL_SIGN, parameters={"america_first_consent": 1}, calm=False, worlds=30)
+    assert model.state.pact.any()
+    assert not get_theatre(model, "hub_blocks").any()
+
+
+@pytest.fixture(scope="module")
+def refused():
+    """A scenario in which every invited country signs, and America First governs and never consents."""
+    america_first = {"type": "administration", "start": 2027, "holder": "america_first"}
+    content = {"extends": "status_quo", "horizon": {"end": 2032}, "parameters": {"america_first_consent": 0}}
+    return content | {"name": "refused", "policies": [OFFERED_PACT, america_first, *ALL_SIGN]}
+
+
+def test_run_names_the_us_as_the_obstacle(refused):
+    study = sim.run(refused, replicates=20, workers=1)
+    votes, theatre = study.table("pact_votes"), study.table("theatre")
+    blocked = theatre.groupby("replicate")["hub_blocks"].max().mean()
+    assert not theatre["pact_in_force"].any()
+    assert blocked > 0.5
+    assert np.allclose(votes[["hub_consents", "hub_blocks"]], [0, blocked])
+    assert f"{blocked:.0%} of runs, enough countries ratify but the US refuses" in " ".join(str(study).split())
+
+
+def test_explanation_names_the_us_as_the_obstacle(refused):
+    study = sim.explain(refused, "Japan", year=2032, replicates=20, workers=1)
+    blocked = study.table("theatre").query("year == 2032")["hub_blocks"].mean()
+    assert f"{blocked:.0%} of runs, countries are ready to join in 2032, but the US" in " ".join(str(study).split())
