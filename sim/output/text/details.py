@@ -17,6 +17,7 @@ from sim.output.text.headlines import build_scenario_summary_sentences
 from sim.output.text.overview.page import format_overview_answer
 from sim.output.text.pacts import describe_better_pact_terms, describe_pact_prospects, describe_what_makes_refusers_sign
 from sim.output.text.pages import list_scenarios_needing_own_answer
+from sim.output.text.reversal_tables import tabulate_conclusions
 from sim.output.text.summary_tables import (
     build_pact_terms_table,
     tabulate_headline_differences,
@@ -35,6 +36,7 @@ def build_details_page(results: StudyResults) -> list[Section]:
             _drop_printed_sentences(_list_remaining_sentences(results, scenario), overview),
             build_pact_terms_table(results, scenario),
             "\n".join(describe_what_makes_refusers_sign(results, scenario)),
+            tabulate_conclusions(results, scenario),
             "\n".join(describe_key_assumptions(results, scenario)),
             _tabulate_outcomes(results, scenario),
             tabulate_final_country_postures(results, scenario),

@@ -21,7 +21,7 @@ from sim.output.text.phrases import (
 from sim.studies.analysis.results import Row, StudyResults
 
 GRAVE_OUTCOMES = ("nuclear.end", "conquered.end")
-"""Outcomes that are reported first, even if others change more."""
+"""Outcomes whose changes count double when effects are ranked."""
 
 PACT_FORMATION_OUTCOMES = ("pact_in_force.ten_years", "posture.pact.end")
 """Outcomes that only measure whether a pact exists."""
@@ -51,6 +51,14 @@ class ScenarioEffect:
     sentence: str
     towards: int = 0
 
+    @property
+    def weight(self) -> float:
+        """The size on a scale that ranks different outcomes. Alignment counts as a share of its range of -1 to 1."""
+        if self.outcome == "alignment.end":
+            return self.size / 2
+        is_grave = self.outcome in GRAVE_OUTCOMES and self.size >= MIN_HEADLINE_EFFECT
+        return 2 * self.size if is_grave else self.size
+
 
 def list_effects_except_imposed_events(results: StudyResults, scenario: str) -> list[ScenarioEffect]:
     """List a scenario's effects as `list_ranked_effects_of_scenario` does, without a pact or war that it imposes."""
@@ -63,18 +71,15 @@ def list_effects_except_imposed_events(results: StudyResults, scenario: str) -> 
 
 
 def list_ranked_effects_of_scenario(results: StudyResults, scenario: str) -> list[ScenarioEffect]:
-    """List everything that a scenario changes: proliferation and conquest first, then the rest by decreasing size."""
-
-    def rank(effect: ScenarioEffect) -> tuple[bool, float]:
-        is_grave = effect.outcome in GRAVE_OUTCOMES and effect.size >= MIN_HEADLINE_EFFECT
-        return not is_grave, -effect.size
-
+    """List the changes in postures, nuclear weapons and regional outcomes, by decreasing weight."""
     effects = [
         *_find_posture_effects(results, scenario),
         *_find_nuclear_effects(results, scenario),
         *_find_regional_effects(results, scenario),
     ]
-    return sorted((effect for effect in effects if effect.size >= MIN_REPORTED_EFFECT), key=rank)
+    return sorted(
+        (effect for effect in effects if effect.size >= MIN_REPORTED_EFFECT), key=lambda effect: -effect.weight
+    )
 
 
 def has_significant_difference(results: StudyResults, scenario: str, names: Iterable[str] | None = None) -> bool:
@@ -299,7 +304,11 @@ def find_largest_within_posture_drift(results: StudyResults, scenario: str) -> S
     ]
     if not drifting:
         return None
-    row = max(drifting, key=lambda row: abs(row["difference"]))
+    return describe_alignment_change(results, max(drifting, key=lambda row: abs(row["difference"])))
+
+
+def describe_alignment_change(results: StudyResults, row: Row) -> ScenarioEffect:
+    """Describe a country's row of `get_alignment_changes`."""
     after = format_fixed_decimals(row["level_b"])
     sentence = Message(
         "the alignment of {country} is {after} in {year}, instead of {before} "

@@ -27,6 +27,7 @@ from sim.output.text.country_tables import tabulate_final_country_alignment, tab
 from sim.output.text.disputed_table import tabulate_disputed_parameter_effects
 from sim.output.text.headlines import build_scenario_summary_sentences
 from sim.output.text.overview.caveats import MIN_RELIABLE_RUNS
+from sim.output.text.reversal_tables import tabulate_conclusions
 from sim.output.text.summary_tables import (
     HAZARD_NOTE,
     build_flashpoint_table,
@@ -93,6 +94,10 @@ def _iter_outcome_sections(results: StudyResults) -> Iterator[Section]:
     is_comparison = "comparison" in results.tables
     scenarios = results.scenarios[1:] if is_comparison else results.scenarios
     yield Section("In short", [_format_key_findings_as_bullets(results, scenario) for scenario in scenarios])
+
+    conclusions = [table for scenario in scenarios if (table := tabulate_conclusions(results, scenario)).rows]
+    if conclusions:
+        yield Section("What would reverse it", conclusions)
 
     assumptions = [part for scenario in scenarios for part in tabulate_key_assumptions(results, scenario)]
     if assumptions:

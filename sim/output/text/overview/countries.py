@@ -2,11 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Sequence
+from collections.abc import Sequence
 
 from sim.common.utils.formatting import format_percent
 from sim.common.utils.text_table import TextTable
-from sim.output.text.changes import is_before_after
 from sim.output.text.compact_layout import (
     format_change,
     format_compact_table,
@@ -30,9 +29,10 @@ from sim.output.text.country_tables import (
     sort_countries_by_alignment,
 )
 from sim.output.text.effects import get_alignment_changes
-from sim.output.text.overview.heading import label_scenario_columns, list_changed_countries
+from sim.output.text.overview.heading import label_scenario_columns
 from sim.output.text.overview.sections import OverviewSection, SectionPriority
 from sim.output.text.phrases import MIN_HEADLINE_EFFECT, is_significant_row
+from sim.output.text.targets import list_targeted_countries
 from sim.studies.analysis.results import StudyResults
 
 _MIN_SHOWN_SHARE = 0.005
@@ -97,7 +97,7 @@ def _list_versions_with_fewer_rows(lines: Sequence[str], n_rows: int) -> list[li
 
 
 def list_moving_countries(results: StudyResults) -> list[str]:
-    """List the countries whose own parameters were changed, then those that move, with the largest move first.
+    """List the countries that the last scenario targets, then those that move, with the largest move first.
 
     Countries that are invited to a pact do not count as moving, because the table of signatures shows them.
     """
@@ -114,39 +114,31 @@ def list_moving_countries(results: StudyResults) -> list[str]:
         size = max((abs(row["difference"]) for row in rows if row and is_significant_row(row)), default=0.0)
         if code not in invited and round(size, 9) >= MIN_HEADLINE_EFFECT:
             sizes[code] = round(size, 9)
-    changed = list_changed_countries(results) if is_before_after(results) else []
-    if len(changed) > _MIN_ROWS:
-        changed = []
-    return list(dict.fromkeys([*changed, *sorted(sizes, key=lambda code: -sizes[code])]))
+    targeted = [code for code in list_targeted_countries(results, scenario) if code not in invited]
+    return list(dict.fromkeys([*targeted, *sorted(sizes, key=lambda code: -sizes[code])]))
 
 
 def build_compared_countries_section(results: StudyResults) -> OverviewSection:
-    """Show the countries that move in a table, and list the others by their most common posture."""
+    """Show the countries that are targeted or move. If no table shows any country, list the most common postures."""
     moving = list_moving_countries(results)
-    invited = [vote["country"] for vote in results.scenario_rows("pact_votes", results.scenarios[-1])]
-    others = _list_countries_by_posture(results, shown=[*moving, *invited])
     if not moving:
-        return OverviewSection([others], SectionPriority.HIGH)
-
+        has_signatures = bool(results.scenario_rows("pact_votes", results.scenarios[-1]))
+        return OverviewSection([] if has_signatures else [_list_countries_by_posture(results)], SectionPriority.HIGH)
     title = f"Posture in {results.last_year}, % of runs ({format_change(*label_scenario_columns(results))})"
     table = _tabulate_countries(results, moving, title)
-    versions = [[*table, "", *others]] if others else []
-    return OverviewSection([*versions, *_list_versions_with_fewer_rows(table, len(moving))], SectionPriority.HIGH)
+    return OverviewSection(_list_versions_with_fewer_rows(table, len(moving)), SectionPriority.HIGH)
 
 
-def _list_countries_by_posture(results: StudyResults, shown: Collection[str]) -> list[str]:
-    """List the countries that are not in `shown` by their most common final posture in the last scenario."""
+def _list_countries_by_posture(results: StudyResults) -> list[str]:
+    """List the countries by their most common final posture in the last scenario."""
     before, after = (read_final_posture_shares(results, name) for name in results.scenarios)
-    codes = [code for code in results.countries if code not in shown]
-    if not codes:
-        return []
+    codes = results.countries
     postures = {code: find_most_common_posture(results, after[code]) for code in codes}
     is_same = all(
         before[code][postures[code]] >= max(before[code][name] for name in results.postures) for code in codes
     )
-    subject = "posture of the others" if shown else "posture"
     where = "the same in both scenarios" if is_same else label_scenario_columns(results)[-1]
-    lines = wrap_lines(f"Most common {subject} in {results.last_year} ({where}):")
+    lines = wrap_lines(f"Most common posture in {results.last_year} ({where}):")
 
     order = [*results.postures, ALLY_OR_MEMBER]
     labels = {name: label_posture_column(results, name) for name in reversed(order) if name in postures.values()}

@@ -17,6 +17,7 @@ from sim.output.text.wars import describe_wars_started_by_scenario
 from sim.studies.analysis.results import StudyResults
 
 _MAX_SENTENCES = 4
+_MAX_EFFECTS = 3
 
 _SENTENCES_PER_WAR = 2
 """Who holds out and who helps. The comparisons with published estimates that follow are left to `--details`."""
@@ -32,7 +33,7 @@ def list_headline_sentences(results: StudyResults, scenario: str) -> list[str]:
         leading_effect = find_leading_effect(results, scenario)
         has_large_effect = leading_effect is not None and leading_effect.size >= MIN_HEADLINE_EFFECT
         effects = effects[:1] if has_large_effect else []
-    sentences = [*war[:_SENTENCES_PER_WAR], *formation, *effects]
+    sentences = [*war[:_SENTENCES_PER_WAR], *formation, *effects[:_MAX_EFFECTS]]
     return sentences[:_MAX_SENTENCES] or [_count_countries_by_posture(results, scenario)]
 
 
@@ -66,18 +67,18 @@ def build_small_effect_section(results: StudyResults) -> OverviewSection:
 
 
 def build_scenario_key_section(results: StudyResults, scenarios: list[str]) -> OverviewSection:
-    """Give the letter, the title and the first sentence of the answer for each of three or more scenarios."""
+    """Give the letter, the title and the first two sentences of the answer for each of three or more scenarios."""
     titles = {name: results.scenario_title(name) for name in scenarios}
     titles[scenarios[0]] += " (baseline)"
-    short_lines = []
-    long_lines = []
-    for name, title in titles.items():
-        prefix = f"{results.manifest.letter(name)}  "
-        short_lines.append(shorten_to_width(prefix + title))
-        if name != scenarios[0]:
-            title += f". {list_headline_sentences(results, name)[0]}"
-        long_lines += wrap_lines(title, prefix)
+    prefixes = {name: f"{results.manifest.letter(name)}  " for name in scenarios}
+    sentences = {name: list_headline_sentences(results, name) for name in scenarios[1:]}
+
+    def format_lines(count: int) -> list[str]:
+        texts = {name: f"{titles[name]}. {' '.join(sentences[name][:count])}" for name in sentences}
+        return [line for name in scenarios for line in wrap_lines(texts.get(name, titles[name]), prefixes[name])]
+
+    versions = [format_lines(2), format_lines(1), [shorten_to_width(prefixes[name] + titles[name]) for name in titles]]
     if omitted := len(results.scenarios) - len(scenarios):
-        for lines in (short_lines, long_lines):
+        for lines in versions:
             lines.append(f"For the other {omitted}, see --details or summary.md.")
-    return OverviewSection([long_lines, short_lines], SectionPriority.ESSENTIAL)
+    return OverviewSection(versions, SectionPriority.ESSENTIAL)

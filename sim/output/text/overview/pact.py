@@ -45,6 +45,8 @@ from sim.studies.analysis.results import Row, StudyResults
 
 _MAX_OBSTACLE_LENGTH = 28
 
+_SETTING_SECTIONS = ("parameters", "countries", "powers", "postures", "flashpoints", "institutions")
+
 _SHORT_TERMS = {
     "if two are enough": "two ratifications suffice",
     "if members do what they deem necessary, as in NATO": "discretionary aid, as in NATO",
@@ -64,6 +66,17 @@ def find_offered_pact(results: StudyResults, scenario: str) -> Row | None:
 def offers_pact(results: StudyResults, scenario: str) -> bool:
     """Return whether a scenario offers a pact, by a built-in or a custom policy."""
     return find_offered_pact(results, scenario) is not None or bool(results.scenario_rows("pact_votes", scenario))
+
+
+def is_pact_the_only_change(results: StudyResults, scenario: str) -> bool:
+    """Return whether a scenario differs from the baseline only by offering a pact."""
+    baseline = results.scenarios[0]
+    if offers_pact(results, baseline) or not offers_pact(results, scenario):
+        return False
+    before, after = (results.manifest.scenarios[name] for name in (baseline, scenario))
+    others = [policy for policy in after.get("policies") or () if policy["type"] != "formal_pact"]
+    has_same_settings = all(before.get(section) == after.get(section) for section in _SETTING_SECTIONS)
+    return has_same_settings and others == list(before.get("policies") or ())
 
 
 # --- Formation ---

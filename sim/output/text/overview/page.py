@@ -24,7 +24,8 @@ MAX_SCENARIO_COLUMNS = 6
 _LINES_FOR_OUTCOMES = 11
 """Lines that the first part leaves to the second, unless its essential content needs them."""
 
-_LINES_FOR_OTHER_TERMS = 2
+_LINES_FOR_CONCLUSIONS = 8
+"""Further lines that it leaves in a comparison of two scenarios: what would reverse the effects, and who gains."""
 
 _SLOW_TABLES = ("pact_changes", "pact_effects", "pact_reversals")
 """Tables that need further simulations, which the first part does not wait for."""
@@ -47,8 +48,8 @@ def format_overview_answer(results: StudyResults) -> list[str]:
     """
     results = drop_slow_tables(results)
     reserved_lines = _LINES_FOR_OUTCOMES
-    if len(results.scenarios) == 2 and pact.offers_pact(results, results.scenarios[-1]):
-        reserved_lines += _LINES_FOR_OTHER_TERMS
+    if len(results.scenarios) == 2:
+        reserved_lines += _LINES_FOR_CONCLUSIONS
     return fit_sections(_list_answer_sections(results), _count_free_lines(results), reserved_lines)
 
 
@@ -58,6 +59,7 @@ def format_overview_outcomes(results: StudyResults) -> list[str]:
 
     sections = [outcomes.build_outcomes_section(results, results.scenarios[:MAX_SCENARIO_COLUMNS])]
     if len(results.scenarios) <= 2:
+        sections.append(assumptions.build_conclusions_section(results))
         sections += [pact.build_other_terms_section(results), assumptions.build_assumptions_section(results)]
     free_lines = _count_free_lines(results) - len(format_overview_answer(results))
     return [*fit_sections(sections, free_lines), *caveats.list_caveat_lines(results)]
