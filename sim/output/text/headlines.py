@@ -84,7 +84,7 @@ def find_leading_effect(results: StudyResults, scenario: str) -> ScenarioEffect 
 
 
 def _rank_effects(results: StudyResults, scenario: str, covered: Collection[str]) -> list[ScenarioEffect]:
-    """List a scenario's effects, with the largest drift in alignment, by decreasing weight and without some outcomes."""
+    """List a scenario's effects, with the largest drift in alignment, by decreasing weight. Skip `covered`."""
     drift = find_largest_within_posture_drift(results, scenario)
     effects = [*list_effects_except_imposed_events(results, scenario), *([drift] if drift else [])]
     return sorted((effect for effect in effects if effect.outcome not in covered), key=lambda effect: -effect.weight)

@@ -11,7 +11,7 @@ from sim.common.schema.tables import ALL_RUNS, ANALYSIS_TABLES, IF_IMPOSED, SIGN
 from sim.common.utils.formatting import format_count, format_outcome_difference, format_percent, join_words
 from sim.common.utils.messages import capitalize_first
 from sim.common.utils.text_table import RowStyle, TextTable
-from sim.output.text.overview.outcomes import list_main_outcomes
+from sim.output.text.overview.outcomes import list_main_outcomes, select_overview_outcomes
 from sim.output.text.overview.pact import is_pact_the_only_change
 from sim.output.text.phrases import format_country_name
 from sim.output.text.reversals import Conclusion, find_conclusions, find_effect_rows, format_assumption_name
@@ -47,7 +47,10 @@ def choose_main_basis(results: StudyResults, scenario: str) -> str:
 def list_main_conclusions(results: StudyResults, scenario: str) -> list[Conclusion]:
     """List a scenario's conclusions on its main basis in the overview's order, without those too small to show."""
     conclusions = find_conclusions(results, scenario, choose_main_basis(results, scenario))
-    rows = _sort_rows(results, [conclusion.row for conclusion in conclusions.values()])
+    shown = {main.outcome.name for main in select_overview_outcomes(results)}
+    rows = _sort_rows(
+        results, [found.row for (name, scope), found in conclusions.items() if name in shown or scope != ALL]
+    )
     return [Conclusion(results, row) for row, outcome in rows if not _is_negligible(row, outcome)]
 
 
@@ -70,10 +73,21 @@ def describe_main_conclusions(results: StudyResults, scenario: str) -> list[str]
     for *others, last in by_condition.values():
         sentences.append(f"{capitalize_first(join_words([*(other.direction for other in others), last.phrase]))}.")
     for verdict, label in (("holds", "Holds"), ("undecided", "Too few runs to tell")):
-        if directions := [conclusion.direction for conclusion in conclusions if conclusion.verdict == verdict]:
-            is_all = len(directions) == len(conclusions) > 1
+        if directions := [_name_with_doubt(found) for found in conclusions if found.verdict == verdict]:
+            is_all = len(directions) == len(conclusions) > 1 and not any(
+                found.row["parameter"] for found in conclusions
+            )
             sentences.append(_describe_all(verdict) if is_all else f"{label}: {'; '.join(directions)}.")
     return [lead_in, *sentences]
+
+
+def _name_with_doubt(conclusion: Conclusion) -> str:
+    """Return a conclusion's direction, with the end of an assumption that leaves it in doubt, if there is one."""
+    row = conclusion.row
+    if not row["parameter"]:
+        return conclusion.direction
+    end = "low" if row["side"] == "below" else "high"
+    return f"{conclusion.direction} at {end} {format_assumption_name(row['parameter'])}"
 
 
 def _describe_all(verdict: str) -> str:
@@ -121,13 +135,17 @@ def _varies(row: Row) -> bool:
 
 
 def _format_row(results: StudyResults, row: Row, outcome: Outcome) -> tuple[str, str, str]:
-    label = outcome.label
-    text = _NO_EFFECT
-    if row["sign"]:
-        text = "negligible" if _is_negligible(row, outcome) else Conclusion(results, row).phrase
-    if text != "negligible" and row["other_parameters"]:
-        text += f"; also reversed by {join_words([*map(format_assumption_name, row['other_parameters'].split())])}"
-    return label, OutcomeDifference(outcome, row).cell_text, text
+    conclusion = Conclusion(results, row)
+    if not row["sign"]:
+        text = _NO_EFFECT
+    elif _is_negligible(row, outcome):
+        text = "negligible"
+    elif conclusion.verdict == "reverses":
+        others = [format_assumption_name(path) for path in row["other_parameters"].split()]
+        text = conclusion.phrase + (f"; also reversed by {join_words(others)}" if others else "")
+    else:
+        text = "sign holds" if conclusion.verdict == "holds" else conclusion.condition
+    return outcome.label, OutcomeDifference(outcome, row).cell_text, text
 
 
 def _sort_rows(results: StudyResults, rows: Sequence[Row]) -> list[tuple[Row, Outcome]]:
