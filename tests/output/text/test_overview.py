@@ -75,9 +75,10 @@ def test_outcomes_and_other_terms_equal_the_tables(pact: sim.Comparison) -> None
     lines = list_lines(pact.material)
     selection = "outcome == 'flashpoint_deterrence.mean' and scope == 'all'"
     row = pact.table("comparison").query(selection).iloc[0]
-    imposed = pact.table("pact_effects").query(selection).iloc[0]["in_force"]
-    expected = [*row[["level_a", "level_b", "difference", "ci_low", "ci_high"]], imposed]
-    printed = [float(cell.strip("(,)")) for cell in find_cells(lines, "Defenders prevail, %")]
+    imposed = pact.table("pact_effects").query(selection).iloc[0]["difference"]
+    formed = pact.table("reversals").query(f"{selection} and basis == 'formed'").iloc[0]["difference"]
+    expected = [*row[["level_a", "difference", "ci_low", "ci_high"]], formed, imposed]
+    printed = [float(cell.strip("(,)?")) for cell in find_cells(lines, "Defenders prevail, %")]
     assert printed == pytest.approx([100 * value for value in expected], abs=0.0501)
 
     other = pact.table("pact_changes").query("change == 'if two are enough' and country == 'all'").iloc[0]
