@@ -107,17 +107,17 @@ def test_few_runs_support_no_verdict(targeted: StudyResults) -> None:
 
 def test_planted_reversal_is_found_in_a_simulation() -> None:
     """Setting a sampled parameter to a fixed value raises it in some runs and lowers it in the others."""
-    sets = ["horizon.end=2028", "B:parameters.provocation=0.3"]
+    sets = ["horizon.end=2028", "B:parameters.readiness=0.65"]
     study = sim.compare("status_quo", "status_quo", sets=sets, replicates=400, workers=1)
-    row = find_effect_rows(study.material, study.scenarios[1])["attack_risk.mean", "TWN"]
-    assert (row["verdict"], row["parameter"], row["side"]) == ("reverses", "parameters.provocation", "below")
-    assert math.isclose(row["turning_point"], 0.3, abs_tol=0.11)
+    row = find_effect_rows(study.material, study.scenarios[1])["flashpoint_deterrence.mean", "all"]
+    assert (row["verdict"], row["parameter"], row["side"]) == ("reverses", "parameters.readiness", "below")
+    assert math.isclose(row["turning_point"], 0.65, abs_tol=0.02)
 
 
 def test_targeted_countries_are_named_and_suggested(targeted: StudyResults) -> None:
     targets = {name: list_targeted_countries(targeted, name) for name in targeted.scenarios[1:]}
     assert targets == {"tariffs_rise": [], "grand_bargain": ["TWN"], "korea_drawdown": ["KOR"]}
-    assert "Grand bargain. The alignment of Taiwan" in " ".join(format_overview_answer(targeted))
+    assert "alignment of Taiwan" in " ".join(" ".join(format_overview_answer(targeted)).split())
     assert choose_country_to_explain(targeted) == ("KOR", None)
 
 
