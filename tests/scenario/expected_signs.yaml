@@ -60,6 +60,7 @@ pact_with_india:
   effects:
     pact_in_force.ten_years: unclear, because India will hardly sign, and its disputes may put the others off
     members.ever IND: up, because a border dispute with China gives India a motive in a few futures
+  surprises: [members.ever IND]
 pact_with_korea:
   baseline: asian_nato
   effects:
@@ -71,6 +72,7 @@ pact_with_taiwan:
     members.ever TWN: up, because the most threatened state gains most from a guarantee
     members.ever AUS JPN PHL: down, because they fear being drawn into a war over Taiwan
     hazard.mean taiwan_strait: up, because an alliance that includes Taiwan crosses China's stated red line
+  surprises: [members.ever AUS JPN PHL]
 encirclement:
   baseline: status_quo
   effects:
@@ -133,6 +135,7 @@ us_retreat:
     flashpoint_deterrence.mean: down, because allies cannot replace US forces in full
     hazard.mean: up, because China and North Korea test weakened commitments
     mean_tie.end: up, because allies that fear abandonment turn to each other
+  surprises: [mean_tie.end]
 hub_exit:
   baseline: status_quo
   effects:
@@ -171,11 +174,13 @@ america_falls_behind:
   effects:
     flashpoint_deterrence.end: down, because a smaller economy sustains smaller forces
     alignment.end: down, because a weaker patron offers less protection and a smaller market
+  surprises: [alignment.end]
 democracy_erodes:
   baseline: status_quo
   effects:
     alignment.end AUS JPN KOR NZL TWN: down, because democratic publics lose a reason to side with the US
     trust.end AUS JPN KOR NZL TWN: down, because the promises of an unchecked executive are less credible
+  surprises: [trust.end AUS JPN KOR NZL TWN]
 ukraine_abandoned:
   baseline: status_quo
   effects:
@@ -206,6 +211,7 @@ aukus_delivered:
   effects:
     deterrence.mean AUS: up, because submarines make an attack on Australia more costly
     alignment.end AUS: up, because a fleet that depends on US technology binds Australia to the US
+  surprises: [alignment.end AUS]
 submarines_withheld:
   baseline: aukus_delivered
   effects:
@@ -308,6 +314,7 @@ taiwan_attacked_asian_nato:
   effects:
     conquered.end TWN: down, because allies that plan together support a US intervention better
     fights.any AUS JPN PHL: up, because an integrated alliance is drawn into its leader's war
+  surprises: [fights.any AUS JPN PHL]
 taiwan_attacked_defended:
   baseline: taiwan_attacked_asian_nato
   effects:
@@ -343,6 +350,7 @@ korea_turns:
   effects:
     alignment.end KOR: down, because governments act on their leanings
     coercion_loss.mean KOR: down, because China spares a friendly government
+  surprises: [coercion_loss.mean KOR]
 philippines_turns:
   baseline: status_quo
   effects:
