@@ -2,12 +2,17 @@
 
 from __future__ import annotations
 
+import math
 from collections.abc import Mapping
+from typing import TYPE_CHECKING
 
 import numpy as np
 
-from sim.model.numerics import Floats
+from sim.model.numerics import Flags, Floats, Ints, is_zero, sum_in_order
 from sim.policy.levers import Levers
+
+if TYPE_CHECKING:
+    from sim.model.batch import WorldBatch
 
 MAX_TIE_DEPTH = 0.95
 """The greatest depth that an institution can have."""
@@ -66,3 +71,35 @@ def smooth_towards_targets(initial: Floats, targets: Floats, speed: Floats) -> F
     for t in range(1, len(targets)):
         series[t] = series[t - 1] + speed[t] * (targets[t] - series[t - 1])
     return series
+
+
+def compute_tie_depths(
+    pairs: tuple[Ints, Ints], existing: Floats, offered: Floats, strength: Floats, accepts: Flags, fallen: Flags
+) -> Floats:
+    """Return the depth that some ties have in one step, 0 to 1; shape (pairs, worlds).
+
+    Args:
+        pairs: the indices of the first and of the second country of each pair.
+        existing: the depth that needs no consent; shape (pairs,).
+        offered: the depth that is added if both countries accept; shape (pairs,).
+        strength: the factor on all ties, which is `State.lead`; shape (worlds,).
+        accepts: the countries that accept deeper ties; shape (countries, worlds).
+        fallen: the conquered countries, which have no ties.
+    """
+    first, second = pairs
+    depths = existing[:, None]
+    if not is_zero(offered):
+        depths = depths + offered[:, None] * (accepts[first] & accepts[second])
+    depths = np.minimum(strength * depths, 1)
+    return depths if is_zero(fallen) else np.where(fallen[first] | fallen[second], 0.0, depths)
+
+
+def compute_mean_tie_depth(batch: WorldBatch) -> Floats:
+    """Return the mean depth of ties over all pairs of countries; shape (worlds,)."""
+    state = batch.state
+    existing = batch.ties[batch.t]
+    offered = batch.offered_ties[batch.t]
+    first, second = np.nonzero(np.triu(existing + offered, 1))
+    pairs = (first, second)
+    depths = compute_tie_depths(pairs, existing[pairs], offered[pairs], state.lead, state.joined, state.fallen)
+    return sum_in_order(depths) / max(math.comb(len(existing), 2), 1)

@@ -231,7 +231,7 @@ def redraw_study_figures(
             outcome = options.outcome
             if outcome is not None:
                 results, outcome = load_selected_outcome(study, results, outcome)
-            resolved_variants.append(replace(options, outcome=outcome))
+            resolved_variants.append(replace(options, outcome=outcome, is_requested=True))
 
         for options in dict.fromkeys(resolved_variants):
             renderer.start(results, staging_dir, options)

@@ -48,6 +48,7 @@ from sim.studies.simulation.provenance import extract_evidence_for_analysis, lis
 from sim.studies.simulation.request import RunRequest, check_same_flashpoints, check_scenarios_comparable
 from sim.studies.simulation.runner import ProgressCallback, run_worlds
 from sim.studies.simulation.tables import build_draws_and_failures_tables, build_yearly_tables
+from sim.studies.simulation.tie_schedule import build_tie_schedule_rows
 
 if TYPE_CHECKING:
     from sim.common.storage.tables import TableData
@@ -84,6 +85,8 @@ class UnsavedStudy:
             tables.update(build_yearly_tables(self.factory, self.output.merge_batches()))
         tables.update(build_draws_and_failures_tables(self.factory, self.output))
         tables["numbers"] = build_parameter_rows(self.factory)
+        if self.manifest.kind != "explain":
+            tables["tie_schedule"] = build_tie_schedule_rows(self.factory)
         return {**tables, **self.extra_tables}
 
     def read_kept_worlds(self) -> InMemoryOutcomes:

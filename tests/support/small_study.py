@@ -12,6 +12,7 @@ import pyarrow as pa
 
 from sim.common.schema.manifest import Manifest
 from sim.common.schema.metadata import StudyReferenceData
+from sim.common.schema.tables import UTILITY_COLUMNS
 from sim.common.storage.publishing import write_study
 from sim.common.storage.studies import StoredStudy, open_study
 
@@ -88,13 +89,14 @@ def make_frames(
             deterrence=0.4, coercion_loss=0.1, tariff_loss=0.2, trade_loss=0.3, government=0.0, nuclear=0.0,
             changed=False, minilaterals=0, margin=0.5, fallen=0.0, attack_risk=0.0, conquest_risk=0.0, war=0.0,
             alignment=0.0, cooperation=0.05, reputation=0.5, reliability=0.5, sanction=0.0, export_share=20.0,
-            median_age=40.0, war_loss=0.0,
+            median_age=40.0, war_loss=0.0, accepts_ties=False, utility=0.0,
+            **dict.fromkeys(UTILITY_COLUMNS.values(), 0.0),
         ),
         "theatre": by_year.assign(
             administration="steady", pact_offered=False, pact_in_force=False, signatories=0, members=0,
             hub_side_share=0.0, challenger_side_share=0.0, unaligned_share=1.0, polarisation=0.25, mean_trust=0.5,
             hub_capability=300.0, challenger_capability=400.0, assertiveness=1.0, mean_tie=0.2,
-            hub_fights=0.0,
+            hub_fights=0.0, hub_blocks=0.0, tie_strength=1.0, hub_wars=0.0, allied_forces=5.0, usable_bases=0.8,
         ),
         "flashpoints": by_flashpoint.assign(deterrence=0.6, provocation=1.0, hazard=0.1, severity=0),
     }  # fmt: skip

@@ -515,6 +515,47 @@ BUILTIN_OUTCOMES = (
         better="lower",
         decimals=1,
     ),
+    # Who gains and who pays
+    Outcome(
+        name="utility.mean",
+        label="Utility of the posture held",
+        unit="% of GDP a year",
+        table="countries",
+        column="utility",
+        when="mean",
+        across="mean",
+    ),
+    Outcome(
+        name="hub_wars.sum",
+        label="Expected wars that the hub joins",
+        unit="wars over the horizon",
+        table="theatre",
+        column="hub_wars",
+        when="sum",
+        across="only",
+        decimals=3,
+    ),
+    Outcome(
+        name="allied_forces.mean",
+        label="Allied forces available to the hub",
+        unit="billion dollars a year",
+        table="theatre",
+        column="allied_forces",
+        when="mean",
+        across="only",
+        decimals=1,
+    ),
+    Outcome(
+        name="usable_bases.mean",
+        label="Bases available to the hub",
+        unit="share of its bases in the base year",
+        table="theatre",
+        column="usable_bases",
+        when="mean",
+        across="only",
+        display="percent",
+        decimals=1,
+    ),
     # Other outcomes
     Outcome(
         name="changes.sum",
@@ -555,6 +596,10 @@ BUILTIN_OUTCOMES = (
         across="only",
     ),
 )
+
+
+HUB_OUTCOMES = ("hub_wars.sum", "allied_forces.mean", "usable_bases.mean")
+"""What the alliances cost the hub and what they give it. The hub has no utility."""
 
 
 def make_posture_outcomes(posture: str) -> tuple[Outcome, Outcome]:

@@ -11,6 +11,7 @@ from types import MappingProxyType
 from typing import Any, NamedTuple, NoReturn
 
 from sim.common.schema.outcomes import YEAR_SEPARATOR
+from sim.common.schema.replaceable import REPLACEABLE_OUTCOMES
 from sim.errors import InputError, InputProblem, SourceLocation
 
 CHANGE = "CHANGE"
@@ -172,7 +173,11 @@ def match_outcome_names(name: str, outcomes: Collection[str]) -> list[str]:
         return []
     base_names = dict.fromkeys(outcome.partition(YEAR_SEPARATOR)[0] for outcome in outcomes)
     candidates = [base_name + year_suffix for base_name in base_names if _strip_suffix(base_name) == stem]
-    return [candidate for candidate in candidates if candidate in outcomes]
+    matches = [candidate for candidate in candidates if candidate in outcomes]
+
+    # A user's own outcome keeps its stem when a later built-in outcome has the same.
+    stems = {match: match.partition(YEAR_SEPARATOR)[0] for match in matches}
+    return [match for match in matches if stems[match] not in REPLACEABLE_OUTCOMES] or matches
 
 
 def resolve_outcome_name(

@@ -28,6 +28,8 @@ class FigureSpec:
             is passed only if the user chose a value: `countries` is a tuple of codes, and `outcome` is a name.
         absence: For a figure that is left out when it would show only noise, a reference to a function that takes
             the study's results and says why there is no figure.
+        worthwhile: For a figure that is supplementary in some studies only, a reference to a function that takes the
+            study's results and returns whether to draw it when the study is created.
     """
 
     name: str
@@ -39,6 +41,11 @@ class FigureSpec:
     table: str = ""
     selectors: tuple[Literal["countries", "outcome"], ...] = ()
     absence: str = ""
+    worthwhile: str = ""
+
+    def is_worthwhile(self, results: object) -> bool:
+        """Return whether the figure shows enough of a study's results to be drawn without being asked for."""
+        return not self.worthwhile or bool(resolve_name(self.worthwhile)(results))
 
     def explain_absence(self, results: object) -> str:
         """Say why the figure was left out of a study's results. Empty if the study simply has no data for it."""
@@ -88,8 +95,16 @@ CORE_FIGURES = (
     FigureSpec(
         "network",
         "sim.output.plotting.figures.network:plot_alliance_network",
-        "the alliance network in the last year: treaties, partnerships and the pact",
+        "the alliance network in the last year: treaties, partnerships, the pact and ties between countries",
         selectors=("countries",),
+        worthwhile="sim.output.plotting.figures.network_panels:has_distinct_networks",
+    ),
+    FigureSpec(
+        "gains",
+        "sim.output.plotting.figures.gains:plot_gains",
+        "who gains and who pays: each country's change in utility by term, and the wars, forces and bases of the US",
+        selectors=("countries",),
+        worthwhile="sim.output.plotting.figures.gains:shows_clear_gains",
     ),
     FigureSpec(
         "map",

@@ -47,8 +47,23 @@ HUB_STAYS_OUT = "no_hub"
 POSTURE = define_text_column(
     "posture", f"current posture; '{CONQUERED}' where the challenger has conquered the country"
 )
+FIRST = define_text_column("first", "ISO code")
+SECOND = define_text_column("second", "ISO code")
 KIND = define_text_column("kind", "all, country or flashpoint")
 SCOPE = define_text_column("scope", "all, or the country or flashpoint meant")
+
+_UTILITY_TERM_MEANINGS = {
+    "security": "protection against threats",
+    "yielding": "independence",
+    "trade": "trade with the challenger",
+    "market": "the hub's market",
+    "demands": "defence costs",
+    "home": "domestic politics",
+    "unexplained": "the baseline residual",
+}
+
+UTILITY_COLUMNS: Mapping[str, str] = MappingProxyType({term: f"utility_{term}" for term in _UTILITY_TERM_MEANINGS})
+"""The columns of `countries` that add up to `utility`, by term."""
 
 RUN_TABLES = _index_by_name(
     define_table(
@@ -145,6 +160,19 @@ RUN_TABLES = _index_by_name(
             "export_share", "the challenger's share of exports", "percent", 0, 100, added_later=True
         ),
         define_required_float_column("median_age", "median age of the population", "years", 0, added_later=True),
+        define_boolean_column("accepts_ties", "accepts the deeper ties that a policy offers", added_later=True),
+        define_required_float_column(
+            "utility",
+            "utility of its posture, the sum of the next seven columns; all keep their last value after a conquest",
+            "percent_of_gdp_signed",
+            added_later=True,
+        ),
+        *(
+            define_required_float_column(
+                UTILITY_COLUMNS[term], f"part of the utility: {meaning}", "percent_of_gdp_signed", added_later=True
+            )
+            for term, meaning in _UTILITY_TERM_MEANINGS.items()
+        ),
         extra_columns=define_float_column("", "recorded by the study's custom Country class", missing=False),
     ),
     define_table(
@@ -178,6 +206,37 @@ RUN_TABLES = _index_by_name(
         define_fraction_column(
             "hub_blocks", "1 where countries are ready to join the pact, but the hub refuses", added_later=True
         ),
+        define_required_float_column(
+            "tie_strength", "factor on all ties between countries; 1 in the base year", "ratio", 0, added_later=True
+        ),
+        define_required_float_column(
+            "hub_wars", "expected number of wars that the hub joins in the step", "count", 0, added_later=True
+        ),
+        define_required_float_column(
+            "allied_forces",
+            "forces expected to fight beside the hub in a war that its alliances cover",
+            "billion_mixed_usd",
+            0,
+            added_later=True,
+        ),
+        define_required_float_column(
+            "usable_bases",
+            "bases that the hub can expect to use in such a war, relative to all its bases in the base year",
+            "ratio",
+            0,
+            added_later=True,
+        ),
+    ),
+    define_table(
+        "tie_schedule",
+        "the tie between two countries in one year as the scenario sets it, before any run; see the table ties",
+        "scenario year first second",
+        SCENARIO,
+        YEAR,
+        FIRST,
+        SECOND,
+        define_fraction_column("existing", "depth that needs no consent"),
+        define_fraction_column("offered", "depth that is added if both countries accept"),
     ),
     define_table(
         "flashpoints",
@@ -384,6 +443,21 @@ _REVERSAL_COLUMNS = (
     define_float_column("reversed_difference", "mean difference in those runs", "outcome", missing=True),
     define_text_column("other_parameters", "further entries that reverse the sign, separated by spaces"),
     define_integer_column("candidates", "number of sampled parameters"),
+    WORLDS,
+)
+
+TOTAL = "total"
+"""Value of `term` in the `gains` table for the sum of a country's terms."""
+
+_TIE_COLUMNS = (
+    SCENARIO,
+    YEAR,
+    define_text_column("kind", "'tie' (between two countries) or 'cooperation' (first is the hub)"),
+    FIRST,
+    SECOND,
+    define_fraction_column("depth", "mean over runs"),
+    define_float_column("difference", "mean over paired runs of the depth minus that in the first scenario"),
+    *define_interval_columns("ci", "the 90% interval of that mean"),
     WORLDS,
 )
 
@@ -608,11 +682,45 @@ ANALYSIS_TABLES = _index_by_name(
         "scenario kind first second",
         SCENARIO,
         define_text_column(
-            "kind", "'hub' (treaty with the hub), 'pact' (both are members) or 'tie' (cooperation in the base year)"
+            "kind",
+            "'hub' (treaty with the hub), 'pact' (both are members) or 'tie' (security cooperation; that of the base "
+            "year in a study without the table ties)",
         ),
-        define_text_column("first", "ISO code"),
-        define_text_column("second", "ISO code"),
-        define_fraction_column("value", "share of runs; depth for a tie"),
+        FIRST,
+        SECOND,
+        define_fraction_column("value", "share of runs; mean depth for a tie"),
+    ),
+    define_table(
+        "ties",
+        "the security cooperation of two countries, or of the hub and a country, in one year, over runs",
+        "scenario year first second",
+        *_TIE_COLUMNS,
+    ),
+    define_table(
+        "pact_ties",
+        "the same as ties in the last year, over the runs that end with a pact in force",
+        "scenario year first second",
+        *_TIE_COLUMNS,
+    ),
+    define_table(
+        "gains",
+        "who gains and who pays: one term of a country's utility, or one quantity of the hub, under B against A",
+        "a b runs country term",
+        A,
+        B,
+        define_text_column(
+            "runs", f"'{ALL_RUNS}' runs that are kept year by year, or those in which B's pact has '{WHERE_FORMED}'"
+        ),
+        COUNTRY,
+        define_text_column(
+            "term",
+            f"utility term or '{TOTAL}', mean over the years in % of GDP a year; for the hub, the name of an outcome",
+        ),
+        define_float_column("level_a", "mean over runs of A"),
+        define_float_column("level_b", "mean over runs of B"),
+        define_float_column("difference", "mean over paired runs of B minus A"),
+        *define_interval_columns("ci", "the 90% interval of that mean"),
+        WORLDS,
     ),
     define_table(
         "wars",
@@ -873,15 +981,7 @@ CHANGE_TABLES = _index_by_name(
         define_required_float_column("lead_after", "mean lead after the change", "percent_of_gdp_signed"),
         *(
             define_required_float_column(term, f"part of the difference: {meaning}", "percent_of_gdp_signed")
-            for term, meaning in (
-                ("security", "protection against threats"),
-                ("yielding", "independence"),
-                ("trade", "trade with the challenger"),
-                ("market", "the hub's market"),
-                ("demands", "defence costs"),
-                ("home", "domestic politics"),
-                ("unexplained", "the baseline residual"),
-            )
+            for term, meaning in _UTILITY_TERM_MEANINGS.items()
         ),
         WORLDS,
     ),

@@ -1,4 +1,4 @@
-"""Colours of postures, for figures and web pages. This module does not import Matplotlib."""
+"""Colours of postures and utility terms, for figures and web pages. This module does not import Matplotlib."""
 
 from __future__ import annotations
 
@@ -16,6 +16,16 @@ POSTURE_COLOURS: Mapping[str, str] = {
     "pact": "#0b2a5e",
 }
 """The built-in postures run from amber to navy. In greyscale, each is darker than the one before."""
+
+TERM_COLOURS: Mapping[str, str] = {
+    "security": "#1a66a0",
+    "yielding": "#a0a0a0",
+    "trade": "#d9661c",
+    "market": "#b5dff7",
+    "demands": "#5c1a10",
+    "home": "#edc02e",
+    "unexplained": "#cc79a7",
+}
 
 _SIDE_COLOUR_STOPS = (
     (-1.0, POSTURE_COLOURS["accommodate"]),

@@ -22,6 +22,7 @@ class FigureOptions:
         formats: File formats, each `png`, `svg` or `pdf`.
         dpi: Resolution of PNG files, in pixels per inch.
         file_suffix: Text to append to each file's stem.
+        is_requested: Whether the user asked for the figures, so that they are drawn even if they show little.
     """
 
     countries: tuple[str, ...] = ()
@@ -30,6 +31,7 @@ class FigureOptions:
     formats: tuple[str, ...] = DEFAULT_FORMATS
     dpi: int = DPI
     file_suffix: str = ""
+    is_requested: bool = False
 
     @property
     def selection(self) -> dict[str, Any]:

@@ -58,6 +58,8 @@ def render_figure_to_folder(
     from sim.output.plotting.files import save_study_figure
     from sim.output.plotting.style import use_figure_style
 
+    if not options.is_requested and not get_figure_spec(name).is_worthwhile(results):
+        return []
     paths = []
     with use_figure_style():
         figures = draw_figure_by_name(name, results, options)

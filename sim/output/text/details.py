@@ -13,6 +13,7 @@ from sim.output.text.changes import list_all_changes
 from sim.output.text.choices import build_explanation_sections
 from sim.output.text.compact_layout import format_compact_table
 from sim.output.text.country_tables import tabulate_final_country_alignment, tabulate_final_country_postures
+from sim.output.text.gains import GAINS_TITLE, build_gains_blocks
 from sim.output.text.headlines import build_scenario_summary_sentences
 from sim.output.text.overview.page import format_overview_answer
 from sim.output.text.pacts import describe_better_pact_terms, describe_pact_prospects, describe_what_makes_refusers_sign
@@ -43,6 +44,7 @@ def build_details_page(results: StudyResults) -> list[Section]:
             tabulate_final_country_alignment(results, scenario),
         ]
         page.append(Section(f"Details: {results.scenario_title(scenario)}", blocks))
+        page.append(Section(GAINS_TITLE, build_gains_blocks(results, scenario)))
     return drop_empty_sections([*page, Section("", [results.partial_paths_note, _describe_timing(results)])])
 
 

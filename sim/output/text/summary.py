@@ -25,6 +25,7 @@ from sim.output.text.changes import list_all_changes
 from sim.output.text.choices import build_choice_explanation, list_explained_choices
 from sim.output.text.country_tables import tabulate_final_country_alignment, tabulate_final_country_postures
 from sim.output.text.disputed_table import tabulate_disputed_parameter_effects
+from sim.output.text.gains import GAINS_TITLE, build_gains_blocks
 from sim.output.text.headlines import build_scenario_summary_sentences
 from sim.output.text.overview.caveats import MIN_RELIABLE_RUNS
 from sim.output.text.reversal_tables import tabulate_conclusions
@@ -143,6 +144,8 @@ def _iter_comparison_sections(results: StudyResults, scenarios: Sequence[str]) -
     flashpoints = [build_flashpoint_table(results, scenario) for scenario in scenarios]
 
     yield Section("What changes", changes)
+    gains = [block for scenario in scenarios for block in build_gains_blocks(results, scenario)]
+    yield Section(GAINS_TITLE, gains, figures=("gains",))
     yield _build_countries_section(results, scenarios)
     yield Section("Flashpoints", flashpoints, figures=("flashpoints",))
     yield Section("Sensitivity to disputed parameters", sensitivity, figures=("disputed",))

@@ -26,6 +26,7 @@ from sim.studies.analysis.comparison import (
 )
 from sim.studies.analysis.correlations import build_parameter_correlation_table
 from sim.studies.analysis.drift_tables import build_drift_causes_table, build_drift_indicators_table
+from sim.studies.analysis.gains import build_gains_table
 from sim.studies.analysis.samples import (
     OutcomeSamples,
     iter_outcome_samples,
@@ -38,6 +39,7 @@ from sim.studies.analysis.terciles import (
     tabulate_effects_by_tercile,
     tabulate_effects_by_tercile_pair,
 )
+from sim.studies.analysis.ties import build_tie_tables
 from sim.studies.analysis.trajectories import (
     build_alliance_links_table,
     build_pact_posture_shares_table,
@@ -75,7 +77,9 @@ def build_study_analysis_tables(
         tables["pact_postures"] = build_pact_posture_shares_table(worlds)
         tables["pact_runs"] = build_pact_runs_table(worlds)
         tables["paths"] = build_time_series_table(worlds)
-        tables["links"] = build_alliance_links_table(worlds)
+        tables |= build_tie_tables(worlds)
+        tables["links"] = build_alliance_links_table(worlds, tables.get("ties"))
+        tables["gains"] = build_gains_table(worlds)
         wars = ScriptedWarStatistics(worlds.panel("countries"), worlds.panel("theatre"))
         tables["wars"] = pd.DataFrame(wars.build_rows())
         baselines = build_naive_predictions_table(worlds)

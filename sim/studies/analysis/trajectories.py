@@ -114,8 +114,11 @@ def build_pact_runs_table(worlds: StoredWorldTrajectories) -> pd.DataFrame:
     return pd.DataFrame(list(compare_runs_with_pact(results)))
 
 
-def build_alliance_links_table(worlds: StoredWorldTrajectories) -> pd.DataFrame:
-    """Return the links between countries in the last year: treaties with the hub, pact membership and ties."""
+def build_alliance_links_table(worlds: StoredWorldTrajectories, ties: pd.DataFrame | None = None) -> pd.DataFrame:
+    """Return the links between countries in the last year: treaties with the hub, pact membership and ties.
+
+    Without the table `ties`, which older studies lack, the ties are those of the base year.
+    """
     metadata = worlds.study.manifest.facts
     panel = worlds.panel("countries")
     is_member = panel.to_array("member")[:, :, -1]
@@ -137,6 +140,10 @@ def build_alliance_links_table(worlds: StoredWorldTrajectories) -> pd.DataFrame:
         for first, second in combinations(range(len(panel.units)), 2):
             rows.append((scenario, "pact", panel.units[first], panel.units[second], float(joint_shares[first, second])))
 
-        rows += [(scenario, "tie", min(tie.pair), max(tie.pair), tie.value) for tie in metadata.ties]
+        if ties is None:
+            rows += [(scenario, "tie", min(tie.pair), max(tie.pair), tie.value) for tie in metadata.ties]
+    if ties is not None:
+        final = ties[(ties["kind"] == "tie") & (ties["year"] == panel.years[-1])]
+        rows += final[["scenario", "kind", "first", "second", "depth"]].itertuples(index=False, name=None)
     frame = pd.DataFrame(rows, columns=["scenario", "kind", "first", "second", "value"])
     return frame[frame["value"] > 0].reset_index(drop=True)

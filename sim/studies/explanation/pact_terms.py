@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 
 import numpy as np
 
+from sim.common.schema.builtin_outcomes import HUB_OUTCOMES
 from sim.common.schema.measurement import YearlyTableArrays, measure_outcome
 from sim.common.schema.outcome_catalogue import build_outcome_catalogue
 from sim.common.schema.outcomes import ALL, FIRST_YEARS, UNIT_COLUMNS, Outcome
@@ -53,6 +54,8 @@ PACT_EFFECT_OUTCOMES = (
     "nuclear.end",
     "attack_risk.mean",
     "conquest_risk.mean",
+    "utility.mean",
+    *HUB_OUTCOMES,
 )
 """The outcomes of the table `pact_effects`."""
 

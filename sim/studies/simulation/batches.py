@@ -25,7 +25,7 @@ from sim.common.schema.outcomes import Outcome
 from sim.common.utils.file_reads import record_file_reads
 from sim.errors import RunFailed
 from sim.model.inputs import ValuesByName
-from sim.model.recorder import THEATRE_COLUMNS, BatchResultRecorder, RecordedColumns
+from sim.model.recorder import OPTIONAL_THEATRE_COLUMNS, THEATRE_COLUMNS, BatchResultRecorder, RecordedColumns
 from sim.studies.simulation.factory import (
     ModelFactory,
     PerWorldOverrides,
@@ -67,7 +67,8 @@ def choose_columns_to_record(factory: ModelFactory, outcomes: Iterable[Outcome])
         return factory.columns  # a rule could make any column non-finite
     columns = RecordedColumns.for_outcomes(outcomes)
     countries = tuple(dict.fromkeys((*columns.countries, "margin")))
-    return RecordedColumns(countries, THEATRE_COLUMNS, columns.flashpoints)
+    theatre = tuple(name for name in THEATRE_COLUMNS if name in columns.theatre or name not in OPTIONAL_THEATRE_COLUMNS)
+    return RecordedColumns(countries, theatre, columns.flashpoints)
 
 
 def simulate_world_batch(

@@ -11,11 +11,15 @@ from matplotlib.colors import to_hex
 
 import sim
 from sim.output.plotting.colours import POSTURE_COLOURS
-from sim.output.plotting.renderer import draw_figure_by_name
-from sim.output.plotting.style import LOSS_COLOUR, use_figure_style
+from sim.output.plotting.figures.network import EDGE_COLOURS
+from sim.output.plotting.options import FigureOptions
+from sim.output.plotting.renderer import draw_figure_by_name, render_figure_to_folder
+from sim.output.plotting.style import use_figure_style
 from sim.pipeline.figure_selection import add_missing_figure_tables
 
 FULL_WIDTH = 4.5
+FULL_TIE_WIDTH = 3.0
+PACT_COLOUR = POSTURE_COLOURS["pact"]
 
 
 @pytest.fixture(scope="module")
@@ -37,23 +41,30 @@ def read_edges(axes, colour: str) -> dict[frozenset[str], float]:
     return edges
 
 
-def test_widths_are_the_shares_of_each_panels_runs(study) -> None:
+def read_title(figure) -> str:
+    return figure.texts[0].get_text().replace("\n", " ")
+
+
+def test_widths_are_the_cooperation_and_the_shares_of_each_panels_runs(study) -> None:
     final = study.table("countries").query("year == 2033")
     baseline, offered = (
-        final[final["scenario"] == name].pivot(index="replicate", columns="country", values="posture")
+        final[final["scenario"] == name].pivot(index="replicate", columns="country", values=["posture", "cooperation"])
         for name in study.scenarios
     )
-    with_pact = offered[(offered == "pact").any(axis=1)]
+    with_pact = offered[(offered["posture"] == "pact").any(axis=1)]
     assert 0 < len(with_pact) < len(offered)
 
     figure = study.figure("network")
     for axes, runs in zip(figure.axes, (baseline, offered, with_pact), strict=True):
+        postures = runs["posture"]["JPN"]
+        spoke = runs["cooperation"]["JPN"].mean() / postures.isin(["network", "ally", "pact"]).mean()
         treaties = read_edges(axes, POSTURE_COLOURS["ally"])
-        assert treaties[frozenset({"USA", "KOR"})] == pytest.approx((runs["KOR"] == "ally").mean())
-        pact = read_edges(axes, LOSS_COLOUR)
-        is_member = runs == "pact"
-        assert pact.get(frozenset({"USA", "JPN"}), 0) == pytest.approx(is_member["JPN"].mean())
+        assert treaties.get(frozenset({"USA", "JPN"}), 0) == pytest.approx(spoke * (postures == "ally").mean())
+        pact = read_edges(axes, PACT_COLOUR)
+        is_member = runs["posture"] == "pact"
+        assert pact.get(frozenset({"USA", "JPN"}), 0) == pytest.approx(spoke * is_member["JPN"].mean())
         assert pact.get(frozenset({"PHL", "JPN"}), 0) == pytest.approx((is_member["JPN"] & is_member["PHL"]).mean())
+    assert read_title(figure) == "Asian NATO, where the pact forms: it links Australia, Japan and the Philippines"
     assert any(text.get_text().endswith("of runs with a pact") for text in figure.axes[2].texts)
     with use_figure_style():
         rendered = RenderedFigure(figure)
@@ -65,7 +76,7 @@ def test_pact_without_the_hub_has_no_spokes(study) -> None:
     unled = {**scenario, "policies": [{**scenario["policies"][0], "led": False}]}
     manifest = study.manifest.model_copy(update={"scenarios": {**study.manifest.scenarios, "asian_nato": unled}})
     figure = draw_figure_by_name("network", replace(study.material, manifest=manifest))["network"]
-    assert set().union(*read_edges(figure.axes[2], LOSS_COLOUR)) == {"AUS", "JPN", "PHL"}
+    assert set().union(*read_edges(figure.axes[2], PACT_COLOUR)) == {"AUS", "JPN", "PHL"}
 
 
 @pytest.mark.parametrize("countries", [["JPN"], ["JPN", "AUS"], ["JPN", "AUS", "PHL"]])
@@ -79,3 +90,36 @@ def test_postures_with_a_pact_are_computed_for_studies_saved_without_them(study)
     stored = tables.pop("pact_postures").set_index(["country", "posture"])["share"]
     computed = add_missing_figure_tables(study.store, replace(study.material, tables=tables)).frame("pact_postures")
     assert computed.set_index(["country", "posture"])["share"].to_dict() == pytest.approx(stored.to_dict())
+
+
+@pytest.fixture(scope="module")
+def deepened():
+    return sim.compare("status_quo", "deepen_the_network", replicates=30, until=2035, workers=1)
+
+
+def test_deeper_ties_are_marked_with_their_final_depth(deepened) -> None:
+    figure = deepened.figure("network")
+    assert not read_edges(figure.axes[0], EDGE_COLOURS["deeper"])
+    drawn = read_edges(figure.axes[1], EDGE_COLOURS["deeper"])
+    final = deepened.table("ties").query("scenario == 'deepen_the_network' and year == 2035 and kind == 'tie'")
+    deeper = final[final["difference"] >= 0.03]
+    depths = {frozenset({row.first, row.second}): row.depth for row in deeper.itertuples()}
+    assert {pair: width * FULL_WIDTH / FULL_TIE_WIDTH for pair, width in drawn.items()} == pytest.approx(depths)
+    assert read_title(figure).startswith(f"Deepen the network: {len(deeper)} ties are deeper")
+
+
+def test_study_without_recorded_ties_says_that_it_draws_those_of_the_base_year(deepened) -> None:
+    tables = {name: table for name, table in deepened.material.tables.items() if name != "ties"}
+    figure = draw_figure_by_name("network", replace(deepened.material, tables=tables))["network"]
+    assert any("Ties are those of the base year" in text.get_text().replace("\n", " ") for text in figure.texts)
+    before, after = (read_edges(axes, EDGE_COLOURS["tie"]) for axes in figure.axes)
+    assert before == after != {}
+
+
+def test_matching_panels_are_drawn_only_on_request(deepened, tmp_path) -> None:
+    same = sim.compare("status_quo", sets={"JPN.median_age": 50.5}, replicates=10, until=2029, workers=1).material
+    options = FigureOptions(formats=("svg",))
+    assert render_figure_to_folder(tmp_path, "network", same, options) == []
+    assert render_figure_to_folder(tmp_path, "network", same, replace(options, is_requested=True))
+    assert render_figure_to_folder(tmp_path, "network", deepened.material, options)
+    assert "no clear difference" in read_title(draw_figure_by_name("network", same)["network"])

@@ -12,7 +12,7 @@ from matplotlib.axes import Axes
 from matplotlib.figure import Figure
 from matplotlib.lines import Line2D
 
-from sim.common.schema.tables import PACT_TERMS, REFUSAL_THRESHOLD
+from sim.common.schema.tables import REFUSAL_THRESHOLD
 from sim.common.utils.formatting import (
     format_percent,
     format_signed,
@@ -32,6 +32,7 @@ from sim.output.plotting.charts import (
     make_legend_handles,
     make_scenario_legend_line,
 )
+from sim.output.plotting.colours import TERM_COLOURS
 from sim.output.plotting.style import MUTED_COLOUR, TEXT_COLOUR, ScenarioStyle, scenario_style
 from sim.output.text.pacts import describe_refusal_reason
 from sim.output.text.phrases import format_country_name, format_first_decade_end, format_run_share
@@ -42,8 +43,6 @@ VOTES_SUBTITLE = (
     "Mean utility of signing when the pact is first offered, in % of GDP a year. The net value is the gains (right) "
     "minus the losses (left)."
 )
-
-_TERM_COLOURS = dict(zip(PACT_TERMS, ("#1a66a0", "#a0a0a0", "#d9661c", "#b5dff7", "#5c1a10", "#edc02e"), strict=True))
 
 _MIN_NAMED_REFUSAL = 0.1
 """The title names only countries that refuse in at least this share of worlds."""
@@ -155,7 +154,7 @@ def iter_utility_bar_segments(
 
 def select_utility_term_colours(votes: Sequence[Row]) -> Mapping[str, str]:
     """Return the colour of each utility term that is not negligible for at least one country."""
-    return {term: _TERM_COLOURS[term] for term in list_relevant_pact_vote_terms(votes)}
+    return {term: TERM_COLOURS[term] for term in list_relevant_pact_vote_terms(votes)}
 
 
 def describe_country_signing_frequency(results: StudyResults, vote: Row) -> str:

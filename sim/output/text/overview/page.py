@@ -55,11 +55,12 @@ def format_overview_answer(results: StudyResults) -> list[str]:
 
 def format_overview_outcomes(results: StudyResults) -> list[str]:
     """Return the second part, in the lines that the first leaves: outcomes, other terms, assumptions and caveats."""
-    from sim.output.text.overview import assumptions
+    from sim.output.text.overview import assumptions, gains
 
     sections = [outcomes.build_outcomes_section(results, results.scenarios[:MAX_SCENARIO_COLUMNS])]
     if len(results.scenarios) <= 2:
         sections.append(assumptions.build_conclusions_section(results))
+        sections.append(gains.build_gains_section(results))
         sections += [pact.build_other_terms_section(results), assumptions.build_assumptions_section(results)]
     free_lines = _count_free_lines(results) - len(format_overview_answer(results))
     return [*fit_sections(sections, free_lines), *caveats.list_caveat_lines(results)]

@@ -1,0 +1,81 @@
+"""What the alliances cost the hub and what they give it. These quantities are recorded, and nothing depends on them.
+
+The hub has no utility. Each quantity is an expected value under the rules of `mechanisms/war.py`, of shape (worlds,).
+"""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+import numpy as np
+
+from sim.model.mechanisms.cooperation import compute_cooperation
+from sim.model.mechanisms.reliability import (
+    compute_actual_hub_reliability,
+    compute_noise_free_hub_reliability,
+    compute_promise_credibility,
+    find_main_claimants,
+)
+from sim.model.mechanisms.war import (
+    ATTACKED,
+    compute_base_sizes,
+    find_existential_disputes,
+    hub_fighting_probability,
+    war_support_probabilities,
+)
+from sim.model.numerics import Floats, rate_to_probability, select_by_posture, sum_in_order
+
+if TYPE_CHECKING:
+    from sim.model.batch import WorldBatch
+
+
+def compute_expected_hub_wars(batch: WorldBatch) -> Floats:
+    """Return the number of wars that the hub could be expected to join in this step, before its crises were drawn.
+
+    The hub joins a war if it fights for an invaded country or, in any other war, supports a main claimant.
+    """
+    state = batch.state
+    if batch.t == 0:
+        return np.zeros(batch.worlds)
+
+    # `intervention` dates from before the crises, but rests on the hub's reputation instead of its reliability.
+    promise = batch.intervention / np.maximum(batch.public_credibility, 1e-300)
+    supports = promise * compute_promise_credibility(batch, compute_actual_hub_reliability(batch))
+    disputes = find_existential_disputes(batch)
+    targets = disputes.subset
+    credibility = compute_promise_credibility(batch, compute_noise_free_hub_reliability(batch, targets), targets)
+    fights = hub_fighting_probability(batch, targets, targets.take(promise) * credibility)
+
+    was_free = ~state.fallen | (state.war == ATTACKED)
+    joins = find_main_claimants(batch) * supports  # shape (flashpoints, countries, worlds)
+    joins = targets.put(joins, np.where(disputes.is_conquerable, fights, targets.take(joins)))
+    stays_out = (1 - joins * was_free).prod(1)
+
+    breaks_out = rate_to_probability(state.rate, batch.dt) * batch.parameters.flashpoints["war_share"]
+    return sum_in_order(np.where(batch.levers.war[batch.t], 1.0, breaks_out) * (1 - stays_out))
+
+
+def compute_allied_forces(batch: WorldBatch) -> Floats:
+    """Return the forces that would fight beside the hub in a war that its alliances cover, bn USD a year."""
+    _, fights = _compute_support_for_hub(batch)
+    return sum_in_order(batch.conditions.own_forces * fights)
+
+
+def compute_usable_bases(batch: WorldBatch) -> Floats:
+    """Return the bases that hosts would let the hub use in such a war, relative to all those of the base year."""
+    lends_bases, _ = _compute_support_for_hub(batch)
+    all_bases = sum_in_order(batch.base_parameters.countries["hub_troops"])
+    return np.asarray(sum_in_order(compute_base_sizes(batch) * lends_bases) / np.maximum(all_bases, 1e-9))
+
+
+def _compute_support_for_hub(batch: WorldBatch) -> tuple[Floats, Floats]:
+    """Return the probabilities that each country lends its bases and that it fights; shape (countries, worlds)."""
+    state = batch.state
+    cooperation = compute_cooperation(batch)
+    duty = select_by_posture(np.asarray(batch.effects.duty), state.posture)
+
+    # The duty of a pact without the hub is not owed to the hub.
+    covered = not batch.has_hubless_pact
+    lends_bases, fights = war_support_probabilities(batch, state.posture, cooperation, duty, covered=covered)
+    can_help = ~state.fallen & ~batch.hub_has_left
+    return lends_bases * can_help, fights * can_help

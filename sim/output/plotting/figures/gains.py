@@ -1,0 +1,157 @@
+"""The `gains` figure: each country's change in utility by term, beside what changes for the hub."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from matplotlib.axes import Axes
+from matplotlib.figure import Figure
+
+from sim.common.schema.tables import WHERE_FORMED
+from sim.common.utils.formatting import format_count, format_signed, truncate_text
+from sim.common.utils.messages import capitalize_first
+from sim.output.plotting.charts import (
+    EDGE_COORDS,
+    FigureLayout,
+    add_text_annotation,
+    draw_horizontal_bar,
+    label_and_shade_chart_rows,
+)
+from sim.output.plotting.colours import TERM_COLOURS
+from sim.output.plotting.differences import (
+    UNCLEAR_COLOUR,
+    draw_difference,
+    find_limits_around_zero,
+    format_difference_axis,
+)
+from sim.output.plotting.style import MUTED_COLOUR, TEXT_COLOUR, choose_font_weight
+from sim.output.text.findings import name_cause
+from sim.output.text.gains import (
+    HUB_LABELS,
+    HUB_UNITS,
+    UTILITY_UNIT,
+    ScenarioGains,
+    explain_incomparable_utilities,
+    find_gains,
+    format_hub_change,
+    format_hub_levels,
+)
+from sim.studies.analysis.results import StudyResults
+
+MAX_ROWS = 24
+"""Beyond this, only the countries whose utility changes most are drawn, unless the user selects them."""
+
+_MAX_NAME_LENGTH = 16
+_MIN_UTILITY_SPAN = 0.05
+_MIN_PERCENT_SPAN = 10
+
+# Lengths in inches.
+_ROW_HEIGHT = 0.27
+_MIN_HEIGHT = 2.2
+_HEADING_HEIGHT = 0.52
+_AXIS_HEIGHT = 0.45
+_NAME_WIDTH = 1.25
+_BARS_WIDTH = 3.5
+_HUB_PANEL_LEFT = 5.65
+
+
+def plot_gains(results: StudyResults, *, countries: Sequence[str] = ()) -> dict[str, Figure]:
+    """Draw a sheet for each scenario that is compared with the baseline."""
+    figures = {}
+    for scenario in results.scenarios[1:]:
+        if gains := find_gains(results, scenario):
+            stem = "gains" if len(results.scenarios) == 2 else f"gains-{scenario}"
+            figures[stem] = _draw_gains(gains, countries)
+    return figures
+
+
+def shows_clear_gains(results: StudyResults) -> bool:
+    """Return whether a study compares two scenarios in which some country is clearly better or worse off."""
+    gains = find_gains(results, results.scenarios[-1]) if len(results.scenarios) == 2 else None
+    if gains is None or explain_incomparable_utilities(results, gains.scenario):
+        return False
+    return any(map(gains.is_clear, gains.totals.values()))
+
+
+def _draw_gains(gains: ScenarioGains, countries: Sequence[str]) -> Figure:
+    results = gains.results
+    largest = sorted(gains.totals, key=lambda code: -abs(gains.totals[code]["difference"]))[:MAX_ROWS]
+    codes = [code for code in gains.totals if code in (countries or largest)]
+    height = max(_ROW_HEIGHT * len(codes), _MIN_HEIGHT)
+
+    caveat = explain_incomparable_utilities(results, gains.scenario)
+    finding = "change in utility" if caveat or countries else gains.describe_winners_and_losers()
+    cause = ", ".join(filter(None, (name_cause(results, gains.scenario), gains.basis)))
+    sentences = [caveat, "Dots: mean change with its 90% CI; grey if it is not clear."]
+    if gains.runs == WHERE_FORMED:
+        sentences.append(f"The {format_count(gains.world_count, 'run')} with a pact, against the same runs without.")
+    if not countries and len(codes) < len(gains.totals):
+        sentences.append(f"The {len(codes)} of {len(gains.totals)} countries that change most are shown.")
+    layout = FigureLayout(
+        title=f"{cause}: {finding}",
+        subtitle=" ".join(filter(None, sentences)),
+        source=results.format_source_note(),
+        height=_HEADING_HEIGHT + height + _AXIS_HEIGHT,
+        legend={capitalize_first(results.term_label(term)): TERM_COLOURS[term] for term in gains.terms},
+    )
+    layout.add_panel_heading("Countries", "Utility as each government sees it, by term", 0, _BARS_WIDTH)
+    _draw_countries(layout.add_axes(_HEADING_HEIGHT, height, _NAME_WIDTH, _BARS_WIDTH), gains, codes)
+    if gains.hub_rows:
+        hub = capitalize_first(results.insert_power_names("{hub}"))
+        layout.add_panel_heading(hub, "The model gives it no utility", _HUB_PANEL_LEFT, _BARS_WIDTH / 2)
+        _draw_hub(layout.add_axes(_HEADING_HEIGHT, height, _HUB_PANEL_LEFT), gains)
+    return layout.figure
+
+
+def _draw_countries(axes: Axes, gains: ScenarioGains, codes: Sequence[str]) -> None:
+    """Stack each country's gains to the right of zero and its losses to the left, and mark their sum."""
+    results = gains.results
+    names = [results.manifest.country(code) for code in codes]
+    label_and_shade_chart_rows(axes, [truncate_text(name, _MAX_NAME_LENGTH) for name in names], font_size=9)
+    extremes = []
+    for row, (code, name) in enumerate(zip(codes, names, strict=True)):
+        ends = {True: 0.0, False: 0.0}  # of the gains and of the losses
+        for term in gains.terms:
+            change = gains.rows[code, term]["difference"]
+            tooltip = f"{name}, {results.term_label(term)}: {format_signed(change, 3)}{UTILITY_UNIT}"
+            draw_horizontal_bar(axes, row + 0.5, ends[change > 0], change, TERM_COLOURS[term], tooltip, height=0.66)
+            ends[change > 0] += change
+        extremes += [*ends.values(), gains.totals[code]["ci_low"], gains.totals[code]["ci_high"]]
+    format_difference_axis(axes, find_limits_around_zero(extremes, _MIN_UTILITY_SPAN), f"Change, {UTILITY_UNIT}")
+
+    for row, (code, name) in enumerate(zip(codes, names, strict=True)):
+        total = gains.totals[code]
+        is_clear = gains.is_clear(total)
+        colour = TEXT_COLOUR if is_clear else UNCLEAR_COLOUR
+        text = format_signed(total["difference"], gains.decimals)
+        interval = (total["ci_low"], total["ci_high"])
+        draw_difference(axes, row + 0.5, total["difference"], interval, colour, f"{name}: {text}{UTILITY_UNIT}")
+        axes.lines[-1].set(markeredgecolor="white", markersize=7)  # to stand out on the bars
+        weight = choose_font_weight(is_clear)
+        add_text_annotation(
+            axes, text, (1, row + 0.5), (42, 0), xycoords=EDGE_COORDS, ha="right", color=colour, weight=weight
+        )
+
+
+def _draw_hub(axes: Axes, gains: ScenarioGains) -> None:
+    """Draw the relative change in each of the hub's quantities, below its name and its two levels."""
+    percentages = {
+        name: [100 * row[column] / row["level_a"] for column in ("difference", "ci_low", "ci_high")]
+        for name, row in gains.hub_rows.items()
+        if row["level_a"] > 0
+    }
+    limits = find_limits_around_zero([value for values in percentages.values() for value in values], _MIN_PERCENT_SPAN)
+    format_difference_axis(axes, limits, "Change from the baseline", "%")
+    axes.set(ylim=(len(gains.hub_rows), 0), yticks=[])
+    background = {"facecolor": "white", "edgecolor": "none", "pad": 1.5}
+    for index, (name, row) in enumerate(gains.hub_rows.items()):
+        is_clear = gains.is_clear(row)
+        label = f"{capitalize_first(HUB_LABELS[name])}: {format_hub_change(row) if is_clear else 'no clear change'}"
+        levels = " \N{RIGHTWARDS ARROW} ".join(format_hub_levels(row)) + f", {HUB_UNITS[name]}"
+        position = (0, index + 0.6)
+        style = {"xycoords": EDGE_COORDS, "bbox": background}
+        add_text_annotation(axes, label, position, (0, 26), weight=choose_font_weight(is_clear), size=8.5, **style)
+        add_text_annotation(axes, levels, position, (0, 13), color=MUTED_COLOUR, size=8, **style)
+        if name in percentages:
+            change, low, high = percentages[name]
+            draw_difference(axes, index + 0.6, change, (low, high), TEXT_COLOUR if is_clear else UNCLEAR_COLOUR, label)

@@ -1,0 +1,218 @@
+"""What the panels of the `network` figure show, and how they differ from the baseline's."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from typing import NamedTuple
+
+from sim.common.utils.formatting import format_count, join_words
+from sim.output.text.findings import describe_alignment_changes, is_finding, name_cause
+from sim.output.text.phrases import format_country_name, format_run_share
+from sim.studies.analysis.results import Row, StudyResults, dataframe_to_dicts
+
+Pair = tuple[str, str]
+
+PACT = "pact"
+
+MIN_DRAWN_SHARE = 0.05
+"""A treaty, partnership or pact is drawn if it exists in at least this share of a panel's runs."""
+
+MIN_MARKED_CHANGE = 0.03
+"""Smallest difference from the baseline, in the depth of a tie or in cooperation, that is marked."""
+
+_MAX_SHARE_FOR_PACT_PANEL = 0.95
+"""A pact that is in force more often than this needs no panel of its own."""
+
+_MIN_VISIBLE_SHIFT = 0.1
+"""Smallest change in a country's mean side that makes two panels differ."""
+
+_MAX_NAMED_COUNTRIES = 3
+
+
+class LinkDepth(NamedTuple):
+    """The mean depth of a link, and its difference from the baseline if that is significant and large enough."""
+
+    depth: float
+    change: float = 0.0
+
+
+@dataclass(frozen=True, slots=True)
+class NetworkPanel:
+    """The network at the end of a set of runs.
+
+    Attributes:
+        scenario: Name of the scenario.
+        runs: Says which of its runs are included.
+        postures: The share of those runs in each posture, by country code and posture.
+        pact_pairs: The share of those runs in which both countries of a pair are pact members.
+        ties: The ties between countries. In a study that did not record them, those of the base year.
+        cooperation: Each country's cooperation with the hub. Empty in such a study.
+        only_with_pact: Whether the runs are only those that end with a pact.
+    """
+
+    scenario: str
+    runs: str
+    postures: Mapping[str, Mapping[str, float]]
+    pact_pairs: Mapping[Pair, float]
+    ties: Mapping[Pair, LinkDepth]
+    cooperation: Mapping[str, LinkDepth]
+    only_with_pact: bool = False
+
+    @property
+    def total_change(self) -> float:
+        """The sum of the sizes of all marked changes."""
+        return sum(abs(link.change) for link in (*self.ties.values(), *self.cooperation.values()))
+
+    def find_modal_posture(self, code: str) -> str:
+        """Return a country's most common posture."""
+        shares = self.postures[code]
+        return max(shares, key=lambda posture: shares[posture])
+
+
+def list_network_panels(results: StudyResults) -> list[NetworkPanel]:
+    """Return a panel for each scenario, and another for its runs with a pact. Empty if the study lacks the data."""
+    if "postures" not in results.tables or "levels" not in results.tables or results.manifest.facts.hub is None:
+        return []
+    return [panel for scenario in results.scenarios for panel in _iter_scenario_panels(results, scenario)]
+
+
+def has_distinct_networks(results: StudyResults) -> bool:
+    """Return whether the figure is worth drawing: it has one scenario, or panels that visibly differ."""
+    panels = list_network_panels(results)
+    if len(results.scenarios) == 1 or any(panel.total_change or panel.only_with_pact for panel in panels):
+        return True
+    if len({tuple(_list_pact_members(panel, results.countries)) for panel in panels}) > 1:
+        return True
+    rows = [row for b in results.scenarios[1:] for row in results.comparison_rows("side.end", b, "country").values()]
+    return any(abs(row["difference"]) >= _MIN_VISIBLE_SHIFT and is_finding(row, len(rows)) for row in rows)
+
+
+def _iter_scenario_panels(results: StudyResults, scenario: str) -> Iterator[NetworkPanel]:
+    """Yield the panel of all of a scenario's runs, followed by that of the runs with a pact if it differs."""
+    postures = {
+        code: dict(zip(results.postures, shares, strict=True))
+        for code, shares in results.final_posture_shares(scenario).items()
+    }
+    links = results.scenario_rows("links", scenario)
+    pact_pairs = {(row["first"], row["second"]): row["value"] for row in links if row["kind"] == PACT}
+    yield NetworkPanel(scenario, "all runs", postures, pact_pairs, *_read_final_links(results, "ties", scenario))
+
+    pact_rows = results.scenario_rows("pact_postures", scenario)
+    if not pact_rows:
+        return
+    n_runs = int(results.path_frame(scenario, "countries.member")["worlds"].iloc[0])
+    pact_share = pact_rows[0]["worlds"] / n_runs
+    if MIN_DRAWN_SHARE <= pact_share <= _MAX_SHARE_FOR_PACT_PANEL:
+        pact_postures: dict[str, dict[str, float]] = {}
+        for row in pact_rows:
+            pact_postures.setdefault(row["country"], {})[row["posture"]] = row["share"]
+        # Members exist only while the pact is in force, so dividing gives the conditional share.
+        conditional_pairs = {pair: share / pact_share for pair, share in pact_pairs.items()}
+        runs = f"the {format_run_share(pact_share)} with a pact"
+        ties, cooperation = _read_final_links(results, "pact_ties", scenario)
+        yield NetworkPanel(scenario, runs, pact_postures, conditional_pairs, ties, cooperation, only_with_pact=True)
+
+
+def _read_final_links(
+    results: StudyResults, table: str, scenario: str
+) -> tuple[dict[Pair, LinkDepth], dict[str, LinkDepth]]:
+    """Return the ties and the cooperation with the hub in the last year, from `ties` or `pact_ties`."""
+    if table not in results.tables:
+        return {tie.pair: LinkDepth(tie.value) for tie in results.manifest.facts.ties}, {}
+    frame = results.frame(table)
+    rows = dataframe_to_dicts(frame[(frame["scenario"] == scenario) & (frame["year"] == results.years[-1])])
+    candidate_count = len(rows) * max(len(results.scenarios) - 1, 1)
+
+    def read_depth(row: Row) -> LinkDepth:
+        is_marked = abs(row["difference"]) >= MIN_MARKED_CHANGE and is_finding(row, candidate_count)
+        return LinkDepth(row["depth"], row["difference"] if is_marked else 0.0)
+
+    ties = {(row["first"], row["second"]): read_depth(row) for row in rows if row["kind"] == "tie"}
+    return ties, {row["second"]: read_depth(row) for row in rows if row["kind"] == "cooperation"}
+
+
+# --- The title ---
+
+
+def format_network_title(results: StudyResults, panels: Sequence[NetworkPanel], codes: Sequence[str]) -> str:
+    """State how the network of the given countries differs most from the baseline's, or else what it consists of."""
+    others = [panel for panel in panels if panel.scenario != results.scenarios[0]]
+    if not others:
+        subject = f"{results.scenario_title(results.scenarios[0])} in {results.last_year}"
+        return f"{subject}: {_count_postures(results, panels[0], codes)}"
+
+    for panel in sorted(others, key=lambda panel: (-panel.total_change, not panel.only_with_pact)):
+        pact = _describe_pact_change(results, panels[0], panel, codes)
+        ties = _describe_tie_changes(results, panel, codes)
+        clauses = [pact, ties] if pact else [ties, _describe_cooperation_changes(results, panel, codes)]
+        if not any(clauses) and not panel.only_with_pact:
+            rows = results.comparison_rows("side.end", panel.scenario, "country")
+            drawn = {code: row for code, row in rows.items() if code in codes}
+            clauses = [describe_alignment_changes(results, panel.scenario, drawn, len(rows) * len(others))]
+        if stated := list(filter(None, clauses)):
+            where = ", where the pact forms" if panel.only_with_pact else ""
+            return f"{name_cause(results, panel.scenario)}{where}: {'; '.join(stated)}"
+    subject = "The alliance networks" if "ties" in results.tables else "Postures"
+    return f"{subject} in {results.last_year} show no clear difference"
+
+
+def _count_postures(results: StudyResults, panel: NetworkPanel, codes: Sequence[str]) -> str:
+    """Say how many countries most often have a treaty with the hub, and how many side with it otherwise."""
+    postures = {posture.name: posture for posture in results.manifest.facts.postures}
+    held = [postures[name] for name in map(panel.find_modal_posture, codes) if name in postures]
+    members = sum(posture.name == PACT for posture in held)
+    allies = sum(posture.treaty and posture.name != PACT for posture in held)
+    partners = sum(posture.side > 0 for posture in held) - members - allies
+    counts = [format_count(allies, "ally", "allies"), format_count(partners, "partner")]
+    clause = results.insert_power_names("{hub} has ") + join_words(counts)
+    return f"the pact has {format_count(members, 'member')}; besides, {clause}" if members else clause
+
+
+def _list_pact_members(panel: NetworkPanel, codes: Sequence[str]) -> list[str]:
+    return [code for code in sorted(codes) if panel.find_modal_posture(code) == PACT]
+
+
+def _name_countries(results: StudyResults, codes: Sequence[str]) -> str:
+    if len(codes) > _MAX_NAMED_COUNTRIES:
+        return f"{len(codes)} countries"
+    return join_words([format_country_name(results, code) for code in codes])
+
+
+def _describe_pact_change(
+    results: StudyResults, baseline: NetworkPanel, panel: NetworkPanel, codes: Sequence[str]
+) -> str:
+    """Name the members of a pact that the baseline never has."""
+    members = _list_pact_members(panel, codes)
+    if len(members) < 2 or baseline.pact_pairs:
+        return ""
+    return f"{'it' if panel.only_with_pact else 'a pact'} links {_name_countries(results, members)}"
+
+
+def _describe_tie_changes(results: StudyResults, panel: NetworkPanel, codes: Sequence[str]) -> str:
+    """Count the ties that deepen and those that weaken, and name the pair if there is only one."""
+    changes = {pair: tie.change for pair, tie in panel.ties.items() if tie.change and set(pair) <= set(codes)}
+    if len(changes) == 1:
+        ((pair, change),) = changes.items()
+        return f"the tie between {_name_countries(results, pair)} is {'deeper' if change > 0 else 'weaker'}"
+    deeper = sum(change > 0 for change in changes.values())
+    counts = {"deeper": deeper, "weaker": len(changes) - deeper}
+    stated = [(count, word) for word, count in counts.items() if count]
+    if not stated:
+        return ""
+    (count, word), *rest = sorted(stated, reverse=True)
+    return join_words([f"{format_count(count, 'tie is', 'ties are')} {word}", *(f"{n} {other}" for n, other in rest)])
+
+
+def _describe_cooperation_changes(results: StudyResults, panel: NetworkPanel, codes: Sequence[str]) -> str:
+    """Say who cooperates more or less with the hub, starting with the direction of the largest change."""
+    changes = {code: link.change for code, link in panel.cooperation.items() if link.change and code in codes}
+    if not changes:
+        return ""
+    largest = max(changes.values(), key=abs)
+    same_way = [code for code, change in changes.items() if change * largest > 0]
+    direction, opposite = ("more", "less") if largest > 0 else ("less", "more")
+    verb = "cooperates" if len(same_way) == 1 else "cooperate"
+    clause = f"{_name_countries(results, same_way)} {verb} {direction} with {results.insert_power_names('{hub}')}"
+    other_count = len(changes) - len(same_way)
+    return f"{clause}, {format_count(other_count, 'other')} {opposite}" if other_count else clause

@@ -1,0 +1,310 @@
+"""Who gains and who pays: each country's change in utility, and what changes for the hub."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass
+from functools import cached_property
+from typing import Any
+
+from sim.common.schema.builtin_outcomes import BUILTIN_OUTCOMES, HUB_OUTCOMES
+from sim.common.schema.labels import replace_roles_with_power_names
+from sim.common.schema.outcomes import Outcome
+from sim.common.schema.tables import ALL_RUNS, TOTAL, UTILITY_COLUMNS, WHERE_FORMED
+from sim.common.utils.formatting import (
+    MISSING_VALUE,
+    NEGLIGIBLE_UTILITY,
+    format_count,
+    format_fixed_decimals,
+    format_outcome_difference,
+    format_outcome_value,
+    format_signed,
+    join_words,
+)
+from sim.common.utils.messages import capitalize_first
+from sim.common.utils.page import Block
+from sim.common.utils.text_table import TextTable
+from sim.output.text.findings import is_finding
+from sim.output.text.phrases import format_country_name
+from sim.policy.base import COEFFICIENT_PATH_PREFIX
+from sim.studies.analysis.results import Row, StudyResults
+
+GAINS_TITLE = "Who gains and who pays"
+UTILITY_UNIT = "% of GDP a year"
+
+MIN_RUNS_WITH_PACT = 20
+"""With fewer runs in which the pact forms, the results are given over all runs."""
+
+MIN_HUB_CHANGE = 0.005
+"""Smallest relative change in one of the hub's quantities that is stated."""
+
+HUB_LABELS = dict(zip(HUB_OUTCOMES, ("wars joined", "allied forces", "bases"), strict=True))
+HUB_UNITS = dict(zip(HUB_OUTCOMES, ("expected total", "$bn a year", "% of base year usable"), strict=True))
+
+_HUB_OUTCOMES = {outcome.name: outcome for outcome in BUILTIN_OUTCOMES if outcome.name in HUB_OUTCOMES}
+_CHALLENGERS_POLICIES = ("coercion", "embargo", "inducement", "assertiveness", "war", "conquest")
+_BASIS_PHRASES = {"All runs": "over all runs", "If imposed": "if the pact is imposed"}
+_IMPOSED_NOTE = "If imposed: all invited countries are members, against the same scenario without a pact."
+_MAX_NAMED_COUNTRIES = 2
+_MAX_TERM_COLUMNS = 4
+
+
+@dataclass(frozen=True)
+class ScenarioGains:
+    """One scenario's rows of the table `gains`, for one group of runs.
+
+    Attributes:
+        results: The study.
+        scenario: The scenario that is compared with the baseline.
+        runs: `all`, or `formed` for the runs in which its pact forms.
+        rows: The rows by country and term.
+    """
+
+    results: StudyResults
+    scenario: str
+    runs: str
+    rows: Mapping[tuple[str, str], Row]
+
+    @cached_property
+    def totals(self) -> dict[str, Row]:
+        """Each country's change in utility, from the largest gain to the largest loss."""
+        totals = [(code, row) for (code, term), row in self.rows.items() if term == TOTAL]
+        return dict(sorted(totals, key=lambda item: (-item[1]["difference"], item[0])))
+
+    @cached_property
+    def hub_rows(self) -> dict[str, Row]:
+        """The changes for the hub, by the name of the outcome."""
+        by_term = {term: row for (_, term), row in self.rows.items()}
+        return {name: by_term[name] for name in HUB_OUTCOMES if name in by_term}
+
+    @cached_property
+    def terms(self) -> list[str]:
+        """The terms that change noticeably for some country."""
+        minimum = 0.5 * 10**-self.decimals
+        changed = {term for (_, term), row in self.rows.items() if abs(row["difference"]) >= minimum}
+        return [term for term in UTILITY_COLUMNS if term in changed]
+
+    @property
+    def decimals(self) -> int:
+        """The decimals that show the largest change in utility with at least two digits."""
+        largest = max(abs(row["difference"]) for row in self.totals.values())
+        return 2 if largest >= 0.1 else 3
+
+    @property
+    def world_count(self) -> int:
+        """The number of paired runs."""
+        return int(next(iter(self.rows.values()))["worlds"])
+
+    @property
+    def basis(self) -> str:
+        """Says which runs are meant, if the scenario's pact forms in only some of them."""
+        if self.runs == WHERE_FORMED:
+            return "where the pact forms"
+        return "over all runs" if _select_rows(self.results, self.scenario, WHERE_FORMED) else ""
+
+    def is_clear(self, row: Row) -> bool:
+        """Return whether a total or a change for the hub is significant, and large enough to state."""
+        minimum = NEGLIGIBLE_UTILITY if row["term"] == TOTAL else MIN_HUB_CHANGE * row["level_a"]
+        return abs(row["difference"]) >= minimum and is_finding(row, len(self.totals) + len(self.hub_rows))
+
+    def list_countries(self, sign: int) -> list[str]:
+        """List the countries that clearly gain (+1) or lose (-1), from the largest change down."""
+        codes = [code for code, row in self.totals.items() if sign * row["difference"] > 0 and self.is_clear(row)]
+        return codes[::sign]
+
+    def describe_winners_and_losers(self) -> str:
+        """Say who gains and who pays, as a clause."""
+        winners = self._describe_group(self.list_countries(+1), "gains", "gain")
+        losers = self._describe_group(self.list_countries(-1), "pays", "pay")
+        return "; ".join(filter(None, (winners, losers))) or "no country clearly gains or pays"
+
+    def list_hub_changes(self) -> list[str]:
+        """List the clear changes for the hub, such as `wars joined +8%`."""
+        rows = {name: row for name, row in self.hub_rows.items() if self.is_clear(row)}
+        return [f"{HUB_LABELS[name]} {format_hub_change(row)}" for name, row in rows.items()]
+
+    def _describe_group(self, codes: list[str], singular: str, plural: str) -> str:
+        names = [format_country_name(self.results, code) for code in codes]
+        if len(names) > _MAX_NAMED_COUNTRIES + 1:
+            return f"{len(names)} countries {plural}, {join_words(names[:_MAX_NAMED_COUNTRIES])} most"
+        return f"{join_words(names)} {singular if len(names) == 1 else plural}" if names else ""
+
+
+def find_gains(results: StudyResults, scenario: str) -> ScenarioGains | None:
+    """Return a scenario's gains: where its pact forms, if that happens often enough, and otherwise over all runs."""
+    for runs in (WHERE_FORMED, ALL_RUNS):
+        if rows := _select_rows(results, scenario, runs):
+            gains = ScenarioGains(results, scenario, runs, rows)
+            if runs == ALL_RUNS or gains.world_count >= MIN_RUNS_WITH_PACT:
+                return gains
+    return None
+
+
+def _select_rows(results: StudyResults, scenario: str, runs: str) -> dict[tuple[str, str], Row]:
+    rows = results.rows("gains")
+    return {(row["country"], row["term"]): row for row in rows if row["b"] == scenario and row["runs"] == runs}
+
+
+def format_hub_change(row: Row) -> str:
+    """Format a change for the hub in per cent of the baseline, or in its own unit if the baseline is zero."""
+    if row["level_a"] > 0:
+        return f"{format_signed(100 * row['difference'] / row['level_a'], 0)}%"
+    return format_outcome_difference(_HUB_OUTCOMES[row["term"]], row["difference"])
+
+
+def format_hub_levels(row: Row) -> tuple[str, str]:
+    """Format one of the hub's quantities in the baseline and in the scenario."""
+    outcome = _HUB_OUTCOMES[row["term"]]
+    before, after = (format_outcome_value(outcome, row[column]).removesuffix("%") for column in ("level_a", "level_b"))
+    return before, after
+
+
+# --- When utilities cannot be compared ---
+
+
+def explain_incomparable_utilities(results: StudyResults, scenario: str) -> str:
+    """Say why a scenario's change in utility is not a measure of who gains. Empty if it is one."""
+    baseline, other = (results.manifest.scenarios[name] for name in (results.scenarios[0], scenario))
+    policies = [list(settings.get("policies") or ()) for settings in (baseline, other)]
+    changed = [policy for own, others in (policies, policies[::-1]) for policy in own if policy not in others]
+    paths = [policy["parameter"] for policy in changed if policy["type"] == "set_parameter"]
+    challenger = results.manifest.facts.challenger
+    code = challenger.code if challenger else ""
+
+    def differ(section: str, key: str = "") -> bool:
+        first, second = (settings.get(section) or {} for settings in (baseline, other))
+        return bool(first.get(key) != second.get(key) if key else first != second)
+
+    if (
+        any(map(_is_challengers_policy, changed))
+        or (code and differ("powers", code))
+        or any(path.startswith(f"powers.{code}.") for path in paths)
+    ):
+        return results.insert_power_names(
+            "The scenarios differ in what {challenger} does. A stronger threat lowers the utility of every posture,"
+            " so these changes do not say who is better off."
+        )
+    if differ("parameters") or differ("postures") or any(path.startswith(COEFFICIENT_PATH_PREFIX) for path in paths):
+        return "The scenarios differ in coefficients of the model, so these changes do not say who is better off."
+    return ""
+
+
+def _is_challengers_policy(policy: Mapping[str, Any]) -> bool:
+    return policy["type"] in _CHALLENGERS_POLICIES or policy.get("power") == "challenger"
+
+
+# --- The section of the summary and of --details ---
+
+
+def build_gains_blocks(results: StudyResults, scenario: str) -> list[Block]:
+    """Return the finding, the tables and the caveats for one scenario. Empty for a study without the table `gains`."""
+    gains = find_gains(results, scenario)
+    if gains is None:
+        return []
+    finding = explain_incomparable_utilities(results, scenario)
+    if not finding:
+        finding = capitalize_first(", ".join(filter(None, (gains.basis, gains.describe_winners_and_losers())))) + "."
+    return [finding, _tabulate_terms(gains), _tabulate_hub(gains), *_tabulate_pact_bases(gains)]
+
+
+def _format_utility_change(row: Row, decimals: int) -> str:
+    values = (format_signed(row[column], decimals) for column in ("difference", "ci_low", "ci_high"))
+    return "{} ({}, {})".format(*values)
+
+
+def _format_outcome_change(outcome: Outcome, row: Row) -> str:
+    values = (format_outcome_difference(outcome, row[column]) for column in ("difference", "ci_low", "ci_high"))
+    return "{} ({}, {})".format(*values)
+
+
+def _make_title(gains: ScenarioGains, subject: str) -> str:
+    runs = f"{format_count(gains.world_count, 'run')} {gains.basis if gains.runs == WHERE_FORMED else ''}".strip()
+    return f"{subject} under {gains.results.scenario_title(gains.scenario)}, {runs}"
+
+
+def _tabulate_terms(gains: ScenarioGains) -> TextTable:
+    """Tabulate each country's change in utility, in total and by term."""
+    results = gains.results
+    decimals = gains.decimals
+    size = {term: max(abs(gains.rows[code, term]["difference"]) for code in gains.totals) for term in gains.terms}
+    largest = sorted(gains.terms, key=lambda term: -size[term])[:_MAX_TERM_COLUMNS]
+    columns = {capitalize_first(results.term_label(term)): [term] for term in gains.terms if term in largest}
+    if len(largest) < len(gains.terms):
+        columns["Other"] = [term for term in UTILITY_COLUMNS if term not in largest]
+
+    rows = []
+    for code, total in gains.totals.items():
+        parts = [sum(gains.rows[code, term]["difference"] for term in terms) for terms in columns.values()]
+        change, *cells = (format_signed(value, decimals) for value in (total["difference"], *parts))
+        margin = format_fixed_decimals(total["ci_high"] - total["difference"], decimals)
+        rows.append([results.manifest.country(code), change, margin, *cells])
+    note = (
+        f"Mean over the years, {UTILITY_UNIT}, as each government sees it. It excludes the cost of wars that occur,"
+        " and a conquered country keeps its last value."
+    )
+    if "agent" in results.manifest.options:
+        note += " These are the built-in utilities, whatever the custom rule weighs."
+    return TextTable(
+        ["Country", "Total", "90% CI, \N{PLUS-MINUS SIGN}", *columns],
+        rows,
+        title=_make_title(gains, "Change in utility"),
+        note=note,
+        row_styles=["" if gains.is_clear(total) else "faint" for total in gains.totals.values()],
+    )
+
+
+def _label_hub_row(name: str) -> str:
+    return f"{capitalize_first(HUB_LABELS[name])}, {HUB_UNITS[name]}"
+
+
+def _tabulate_hub(gains: ScenarioGains) -> TextTable:
+    """Tabulate the wars that the hub joins, and the forces and bases that it can count on."""
+    results = gains.results
+    rows = [
+        [_label_hub_row(name), *format_hub_levels(row), _format_outcome_change(_HUB_OUTCOMES[name], row)]
+        for name, row in gains.hub_rows.items()
+    ]
+    note = "The model gives the hub no utility. Forces and bases are those expected in a war that its alliances cover."
+    return TextTable(
+        ["Quantity", "Baseline", "Scenario", "Difference (90% CI)"],
+        rows,
+        title=_make_title(gains, capitalize_first(results.insert_power_names("{hub}"))),
+        note=replace_roles_with_power_names(note, results.manifest.facts),
+        row_styles=["" if gains.is_clear(row) else "faint" for row in gains.hub_rows.values()],
+    )
+
+
+def _tabulate_pact_bases(gains: ScenarioGains) -> Iterator[TextTable]:
+    """Yield a table of the totals over all runs, where the pact forms and if it is imposed, if there is a pact."""
+    results = gains.results
+    custom = {outcome["name"] for outcome in results.manifest.facts.outcomes}
+    imposed = {}
+    for row in results.scenario_rows("pact_effects", gains.scenario):
+        if row["outcome"] == "utility.mean" and row["outcome"] not in custom:
+            imposed[row["scope"], TOTAL] = row
+        elif row["outcome"] in gains.hub_rows and row["outcome"] not in custom:
+            imposed[gains.hub_rows[row["outcome"]]["country"], row["outcome"]] = row
+    bases = {"All runs": _select_rows(results, gains.scenario, ALL_RUNS), "If imposed": imposed}
+    if gains.runs == WHERE_FORMED:  # the tables above have those
+        bases = {header: rows for header, rows in bases.items() if rows}
+    elif imposed:
+        bases = {"If imposed": imposed}
+    else:
+        return
+
+    decimals = gains.decimals
+    rows = []
+    for code in gains.totals:
+        found = [basis.get((code, TOTAL)) for basis in bases.values()]
+        cells = [_format_utility_change(row, decimals) if row else MISSING_VALUE for row in found]
+        rows.append([results.manifest.country(code), *cells])
+    for name, hub_row in gains.hub_rows.items():
+        found = [basis.get((hub_row["country"], name)) for basis in bases.values()]
+        cells = [_format_outcome_change(_HUB_OUTCOMES[name], row) if row else MISSING_VALUE for row in found]
+        rows.append([f"{results.insert_power_names('{hubs}')} {HUB_LABELS[name]}", *cells])
+    yield TextTable(
+        ["Total change", *(f"{header} (90% CI)" for header in bases)],
+        rows,
+        title=f"The same changes {join_words([_BASIS_PHRASES[header] for header in bases])}",
+        note=_IMPOSED_NOTE if imposed else "",
+    )

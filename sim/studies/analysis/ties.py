@@ -1,0 +1,105 @@
+"""Build the tables `ties` and `pact_ties`: the network of security cooperation, year by year."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+import numpy as np
+import pandas as pd
+from numpy.typing import NDArray
+
+from sim.common.schema.outcomes import Array
+from sim.common.schema.replaceable import find_columns_replaced_by_rule
+from sim.common.utils.statistics import mean_with_confidence_interval
+from sim.model.ties import compute_tie_depths
+from sim.studies.analysis.stored_worlds import StoredWorldTrajectories
+
+
+def build_tie_tables(worlds: StoredWorldTrajectories) -> dict[str, pd.DataFrame]:
+    """Return `ties` and `pact_ties`, or neither if the study has not recorded what they need."""
+    study = worlds.study
+    if not study.has_table("theatre") or not worlds.panel("theatre").has_values("tie_strength"):
+        return {}
+    if not study.has_table("tie_schedule") and study.manifest.facts.ties:
+        return {}
+    if "accepts_ties" in find_columns_replaced_by_rule(study.manifest.options):
+        return {}
+
+    network = _RecordedNetwork(worlds)
+    if network.edges.empty:
+        return {}
+    panel = worlds.panel("countries")
+    paired = panel.present.all(axis=0)
+    ends_with_pact = (worlds.panel("theatre").to_array("pact_in_force")[:, :, -1, 0] == 1) & paired
+    frames = []
+    pact_frames = []
+    for step, year in enumerate(panel.years):
+        for index, (depths, differences) in enumerate(network.iter_depths(step)):
+            key = network.edges.assign(scenario=panel.scenarios[index], year=year)
+            frames.append(_summarise_depths(key, depths, differences, paired))
+            if year == panel.years[-1] and ends_with_pact[index].any():
+                pact_frames.append(_summarise_depths(key, depths, differences, ends_with_pact[index]))
+    tables = {"ties": frames, "pact_ties": pact_frames}
+    return {name: pd.concat(parts, ignore_index=True) for name, parts in tables.items() if parts}
+
+
+class _RecordedNetwork:
+    """The ties of every stored run, which follow from the scenario's schedule and from what the run recorded.
+
+    Attributes:
+        edges: The kind and the two ends of each edge: the pairs that have a tie in any scenario, then the spokes.
+    """
+
+    def __init__(self, worlds: StoredWorldTrajectories) -> None:
+        study = worlds.study
+        panel = worlds.panel("countries")
+        countries = pd.Index(panel.units)
+
+        # Shape (existing or offered, scenarios, years, countries, countries).
+        schedule = np.zeros((2, len(panel.scenarios), len(panel.years), len(countries), len(countries)))
+        if study.has_table("tie_schedule"):
+            rows = study.table("tie_schedule")
+            axes = {"scenario": panel.scenarios, "year": panel.years, "first": countries, "second": countries}
+            positions = [pd.Index(labels).get_indexer(pd.Index(rows[column])) for column, labels in axes.items()]
+            schedule[:, *positions] = rows[["existing", "offered"]].to_numpy().T
+        first, second = np.nonzero(schedule.any(axis=(0, 1, 2)))
+        self._pairs = (first, second)
+        self._schedule = schedule[..., first, second]
+        edges = [("tie", countries[one], countries[other]) for one, other in zip(first, second, strict=True)]
+
+        # Shape (years, units, scenarios, worlds).
+        self._strength = worlds.panel("theatre").arrays.get_column("tie_strength")
+        self._accepts = panel.arrays.get_column("accepts_ties") == 1
+        self._fallen = panel.arrays.get_column("fallen") == 1
+        self._cooperation = None
+        hub = study.manifest.facts.hub
+        if hub is not None and "cooperation" not in find_columns_replaced_by_rule(study.manifest.options):
+            self._cooperation = panel.arrays.get_column("cooperation")
+            edges += [("cooperation", hub.code, country) for country in countries]
+        self.edges = pd.DataFrame(edges, columns=["kind", "first", "second"])
+
+    def iter_depths(self, step: int) -> Iterator[tuple[Array, Array | None]]:
+        """Yield each scenario's depths and their differences from the baseline, if any; shape (edges, worlds)."""
+        baseline = self._compute_depths(step, 0)
+        yield baseline, None
+        for scenario in range(1, self._schedule.shape[1]):
+            depths = self._compute_depths(step, scenario)
+            yield depths, depths - baseline
+
+    def _compute_depths(self, step: int, scenario: int) -> Array:
+        existing, offered = self._schedule[:, scenario, step]
+        strength = self._strength[step, 0, scenario]
+        accepts = self._accepts[step, :, scenario]
+        depths = compute_tie_depths(self._pairs, existing, offered, strength, accepts, self._fallen[step, :, scenario])
+        return depths if self._cooperation is None else np.concatenate([depths, self._cooperation[step, :, scenario]])
+
+
+def _summarise_depths(
+    key: pd.DataFrame, depths: Array, differences: Array | None, selected: NDArray[np.bool_]
+) -> pd.DataFrame:
+    """Return the rows of one scenario and year, over the selected worlds."""
+    columns = {"depth": np.compress(selected, depths, axis=1).mean(axis=1), "worlds": int(selected.sum())}
+    if differences is None:
+        return key.assign(**columns, difference=np.nan, ci_low=np.nan, ci_high=np.nan)
+    difference, low, high = mean_with_confidence_interval(np.compress(selected, differences, axis=1))
+    return key.assign(**columns, difference=difference, ci_low=low, ci_high=high)

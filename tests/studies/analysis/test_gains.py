@@ -1,0 +1,220 @@
+"""Who gains and who pays: the recorded utilities, the hub's quantities, the table `gains` and its text."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+import numpy as np
+import pytest
+from legible import RenderedFigure
+
+import sim
+from sim.common.schema.builtin_outcomes import HUB_OUTCOMES
+from sim.common.schema.expressions import match_outcome_names
+from sim.common.schema.tables import UTILITY_COLUMNS
+from sim.model.recorder import OPTIONAL_THEATRE_COLUMNS, UTILITY_RESOLUTION
+from sim.output.plotting.figures.gains import shows_clear_gains
+from sim.output.plotting.style import use_figure_style
+from sim.output.text.gains import build_gains_blocks, explain_incomparable_utilities, find_gains
+from sim.output.text.overview.gains import build_gains_section
+from sim.output.text.summary import format_study_summary_markdown
+from sim.studies.simulation.batches import choose_columns_to_record
+
+TERMS = list(UTILITY_COLUMNS)
+
+
+@pytest.fixture(scope="module")
+def study():
+    return sim.compare("status_quo", "asian_nato", replicates=120, until=2036, workers=1)
+
+
+@pytest.fixture(scope="module")
+def war():
+    return sim.run("taiwan_attacked", replicates=600, until=2031, workers=1)
+
+
+# --- Countries ---
+
+
+def test_terms_add_up_to_the_total(study) -> None:
+    yearly = study.table("countries")
+    assert (yearly[list(UTILITY_COLUMNS.values())].sum(axis=1) == yearly["utility"]).all()
+    for runs in ("all", "formed"):
+        gains = study.gains(runs=runs)
+        assert gains[TERMS].sum(axis=1).to_numpy() == pytest.approx(gains["total"].to_numpy(), abs=1e-12)
+    outcome = study.difference("utility", of="Japan")
+    assert study.gains().loc["JPN", ["total", "low", "high"]].to_list() == pytest.approx(
+        [outcome.value, outcome.low, outcome.high], abs=1e-8
+    )
+
+
+def test_recorded_utility_is_what_countries_choose_by(factory) -> None:
+    (model,) = factory("us_retreat").build_models(np.arange(40))
+    record = model.run()
+    chosen = np.take_along_axis(model.utility - model.residual, model.state.posture[None], 0)[0]
+    recorded = record.countries[-1, :, record.columns.countries.index("utility")]
+    is_free = ~model.state.fallen
+    assert np.take_along_axis(model.residual, model.state.posture[None], 0).any()
+    assert recorded[is_free] == pytest.approx(chosen[is_free], abs=len(TERMS) * UTILITY_RESOLUTION)
+
+
+def test_runs_with_a_pact_are_paired_with_the_same_runs_of_the_baseline(study) -> None:
+    formed = study.table("theatre").query("pact_in_force")["replicate"].unique()
+    rows = study.table("countries").query("country == 'PHL' and replicate in @formed")
+    means = rows.groupby("scenario")["utility_security"].mean()
+    gains = study.gains(runs="formed")
+    assert 0 < gains.attrs["worlds"] == len(formed) < study.worlds
+    assert gains.loc["PHL", "security"] == pytest.approx(means["asian_nato"] - means["status_quo"])
+
+
+def test_conquest_is_not_a_gain(war) -> None:
+    taiwan = war.table("countries").query("country == 'TWN'")
+    utility, fallen = (taiwan.pivot(index="year", columns="replicate", values=name) for name in ("utility", "fallen"))
+    assert fallen.to_numpy().any()
+    assert not utility.diff().to_numpy()[fallen.to_numpy() == 1].any()
+
+
+# --- The hub ---
+
+
+def test_expected_wars_match_those_that_the_hub_fights(war) -> None:
+    by_year = war.table("theatre").groupby("year")[["hub_wars", "hub_fights"]].mean()
+    assert by_year["hub_wars"].iloc[0] == 0
+    expected, drawn = by_year.loc[by_year["hub_fights"].idxmax()]
+    other_wars = by_year["hub_wars"].iloc[1]
+    assert expected - other_wars == pytest.approx(drawn, abs=3 * np.sqrt(drawn * (1 - drawn) / war.worlds))
+
+
+def test_expected_forces_match_those_that_fight(war) -> None:
+    theatre = war.table("theatre")
+    year = theatre.groupby("year")["hub_fights"].mean().idxmax()
+    at_war = theatre.query(f"year == {year} and hub_fights == 1")
+    rows = war.table("countries").query("year == @year and replicate in @at_war.replicate")
+    forces = (rows["capability"] * (rows["war"] == 2)).groupby(rows["replicate"]).sum()
+    assert at_war["allied_forces"].mean() == pytest.approx(forces.mean(), abs=3 * forces.sem())
+
+
+def test_pact_gives_the_hub_forces_and_bases_only_if_it_is_a_member(factory, read_scenario) -> None:
+    def measure(*sets: str) -> np.ndarray:
+        (model,) = factory(read_scenario("asian_nato", "horizon.end=2028", *sets)).build_models(np.arange(10))
+        record = model.run()
+        columns = [record.columns.theatre.index(name) for name in ("allied_forces", "usable_bases")]
+        return record.theatre[-1, columns].mean(axis=1)
+
+    led = measure("policies.pact.in_force=true")
+    assert (led > measure()).all()
+    assert (led > measure("policies.pact.in_force=true", "policies.pact.led=false")).all()
+
+
+def test_hub_that_has_left_has_no_forces_or_bases(factory) -> None:
+    (model,) = factory("hub_exit").build_models(np.arange(5))
+    record = model.run()
+    for name in ("allied_forces", "usable_bases"):
+        values = record.theatre[:, record.columns.theatre.index(name)]
+        assert values[0].all()
+        assert not values[-1].any()
+
+
+def test_sweeps_record_only_what_they_ask_for(factory, study) -> None:
+    outcomes = study.material.outcomes
+    columns = choose_columns_to_record(factory("status_quo"), [outcomes["crises.sum"], outcomes["hub_wars.sum"]])
+    assert set(OPTIONAL_THEATRE_COLUMNS) & set(columns.theatre) == {"hub_wars"}
+    assert not any(name.startswith("utility") for name in columns.countries)
+
+
+# --- Text and figure ---
+
+
+def test_output_says_which_runs_it_means(study) -> None:
+    countries, hub = build_gains_section(study.material).versions[0]
+    gain = study.gains(runs="formed").loc["PHL", "total"]
+    assert countries.startswith(f"Utility where the pact forms, % of GDP: Philippines +{gain:.2f}")
+    assert hub.startswith("The US where the pact forms: ")
+    assert max(len(countries), len(hub)) <= 80
+
+    *_, totals = build_gains_blocks(study.material, "asian_nato")
+    assert totals.headers[1:] == ["All runs (90% CI)", "If imposed (90% CI)"]
+    imposed = study.table("pact_effects").query("outcome == 'utility.mean' and scope == 'PHL'")["difference"].item()
+    assert totals.rows[0][2].startswith(f"+{imposed:.2f} (")
+    assert len(totals.rows) == len(study.gains()) + len(HUB_OUTCOMES)
+    assert "## Who gains and who pays\n\nWhere the pact forms, the Philippines" in format_study_summary_markdown(
+        study.material
+    )
+
+
+def test_figure_draws_the_totals_and_states_the_finding(study) -> None:
+    figure = study.figure("gains")
+    assert figure.texts[0].get_text().replace("\n", " ").startswith("Asian NATO, where the pact forms: the Philippines")
+    dots = [line.get_xdata()[0] for line in figure.axes[0].lines if line.get_marker() == "o"]
+    assert dots == pytest.approx(study.gains(runs="formed")["total"].to_list())
+    with use_figure_style():
+        rendered = RenderedFigure(figure)
+    assert rendered.cut_off == rendered.covered == []
+
+
+def test_noise_is_rarely_a_finding(study) -> None:
+    """Each placebo gives every total and every quantity of the hub an estimate whose true value is zero."""
+    table = study.table("gains").query("runs == 'all'")
+    half_width = 1.658 * 0.5  # Student's t for 120 runs, times the standard error
+    rng = np.random.default_rng(0)
+    findings = 0
+    for _ in range(200):
+        noise = 0.5 * rng.standard_t(119, len(table))
+        placebo = table.assign(difference=noise, ci_low=noise - half_width, ci_high=noise + half_width)
+        results = replace(study.material, tables={"gains": placebo})
+        findings += bool(build_gains_section(results).versions)
+    assert 0 < findings <= 0.05 * 200 + 3 * np.sqrt(200 * 0.05 * 0.95)
+
+
+@pytest.mark.parametrize(
+    ("change", "reason"),
+    [
+        ({"policies": [{"type": "coercion", "start": 2027}]}, "what China does"),
+        ({"policies": [{"type": "growth", "power": "challenger", "start": 2027}]}, "what China does"),
+        ({"powers": {"CHN": {"defence_effort": 3}}}, "what China does"),
+        ({"policies": [{"type": "set_parameter", "parameter": "powers.CHN.defence_effort"}]}, "what China does"),
+        ({"parameters": {"stake": 2}}, "coefficients"),
+        ({"policies": [{"type": "set_parameter", "parameter": "parameters.stake"}]}, "coefficients"),
+    ],
+)
+def test_no_winners_are_named_if_utilities_are_not_comparable(study, change, reason: str) -> None:
+    def with_scenarios(**scenarios):
+        merged = {name: {**settings, **scenarios.get(name, {})} for name, settings in study.manifest.scenarios.items()}
+        return replace(study.material, manifest=study.manifest.model_copy(update={"scenarios": merged}))
+
+    results = with_scenarios(asian_nato=change)
+    assert reason in build_gains_blocks(results, "asian_nato")[0]
+    assert not any(line.startswith("Utility") for line in build_gains_section(results).versions[0])
+    assert shows_clear_gains(study.material)
+    assert not shows_clear_gains(results)
+    assert not explain_incomparable_utilities(with_scenarios(asian_nato=change, status_quo=change), "asian_nato")
+
+
+def test_study_without_the_table_has_no_text(study) -> None:
+    results = replace(study.material, tables={k: v for k, v in study.material.tables.items() if k != "gains"})
+    assert find_gains(results, "asian_nato") is None
+    assert build_gains_blocks(results, "asian_nato") == list(build_gains_section(results).versions) == []
+
+
+def test_unknown_group_of_runs_is_an_error(study) -> None:
+    with pytest.raises(sim.InputError, match="no group of runs 'imposed'; use 'all' or 'formed'"):
+        study.gains(runs="imposed")
+
+
+# --- Users' own names ---
+
+
+class OwnUtility(sim.Country):
+    records = {"utility": "my own measure"}  # noqa: RUF012
+    utility = 7.0
+
+
+def test_rule_may_record_its_own_utility() -> None:
+    study = sim.compare("status_quo", "us_retreat", replicates=4, until=2029, country=OwnUtility, workers=1)
+    assert set(study.table("countries")["utility"]) == {7.0}
+    assert study.gains().loc["JPN", "total"] < 0
+
+
+def test_own_outcome_keeps_its_stem() -> None:
+    assert match_outcome_names("utility", ["utility.mean", "utility.end"]) == ["utility.end"]
+    assert match_outcome_names("utility", ["utility.mean"]) == ["utility.mean"]

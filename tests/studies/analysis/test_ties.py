@@ -1,0 +1,54 @@
+"""The ties between countries, by year and pair."""
+
+from __future__ import annotations
+
+import math
+
+import numpy as np
+import pytest
+
+import sim
+from sim.model.ties import compute_tie_depths
+
+
+@pytest.fixture(scope="module")
+def study():
+    return sim.compare("us_retreat", "deepen_the_network", replicates=12, until=2032, workers=1)
+
+
+def test_depth_is_existing_plus_accepted_times_strength() -> None:
+    """In the four worlds both accept, one refuses, ties are strong enough to reach the limit, and one is conquered."""
+    accepts = np.array([[True, True, True, True], [True, False, True, True]])
+    fallen = np.array([[False, False, False, False], [False, False, False, True]])
+    pair = (np.array([0]), np.array([1]))
+    depths = compute_tie_depths(pair, np.array([0.4]), np.array([0.2]), np.array([0.5, 0.5, 2, 1]), accepts, fallen)
+    assert depths.tolist() == [pytest.approx([0.3, 0.2, 1, 0])]
+
+
+def test_table_holds_the_ties_that_the_model_uses(study, factory, read_scenario) -> None:
+    (model,) = factory(read_scenario("deepen_the_network", "horizon.end=2032")).build_models(np.arange(12))
+    model.run()
+    ties = study.table("ties").query("scenario == 'deepen_the_network' and year == 2032 and kind == 'tie'")
+    codes = model.inputs.evidence.countries
+    assert model.offered_ties[-1].any()
+    for row in ties.itertuples():
+        first, second = codes.index(row.first), codes.index(row.second)
+        accepted = model.offered_ties[-1, first, second] * model.state.joined[[first, second]].all(0)
+        depth = np.minimum(model.state.lead * (model.ties[-1, first, second] + accepted), 1)
+        assert row.depth == pytest.approx((depth * ~model.state.fallen[[first, second]].any(0)).mean())
+
+
+def test_ties_start_from_the_evidence_and_end_in_the_links(study) -> None:
+    ties = study.table("ties").query("kind == 'tie' and depth > 0").set_index(["year", "scenario", "first", "second"])
+    base_year = {tuple(sorted(tie.pair)): tie.value for tie in study.manifest.facts.ties if tie.value}
+    assert ties.loc[2026].loc["us_retreat", "depth"].to_dict() == pytest.approx(base_year)
+    links = study.table("links").query("kind == 'tie'").set_index(["scenario", "first", "second"])
+    assert links["value"].to_dict() == ties.loc[2032]["depth"].to_dict()
+
+
+def test_outcome_is_the_mean_over_all_pairs(study) -> None:
+    final = study.table("ties").query("kind == 'tie' and year == 2032").groupby("scenario")
+    pair_count = math.comb(len(study.material.countries), 2)
+    assert study.levels("mean_tie")["mean"].to_dict() == pytest.approx((final["depth"].sum() / pair_count).to_dict())
+    difference = final["difference"].sum()["deepen_the_network"] / pair_count
+    assert study.difference("mean_tie").value == pytest.approx(difference)
