@@ -74,7 +74,7 @@ reasons:
   A side costs little trade, by the cases of 2010 to 2026:
     Siding with the US causes small trade losses, as estimated from the cases of 2010 to 2026
   "A threat is answered in part: where it doubles, effort rises by a third":
-    Defence spending rises by only a third when the threat doubles
+    Defence spending responds little to a threat, as in 2001-14
   Vietnam's quarrel with China: Vietnam's dispute with China
   Pressed harder it is conquered more often; where it stays free it leans to the US a little more:
     Taiwan is conquered more often; in the other runs it moves slightly towards the US
