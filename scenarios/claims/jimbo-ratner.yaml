@@ -122,7 +122,8 @@ C049:
   question: Are allies who have not prepared together deterring less and tempting China more?
   because: >-
     The bilateral promises of today arrive at 0.5 of their worth in time instead of 0.95: the low and the high end of the
-    range of readiness. Temptation is read as crises a year.
+    range of readiness. Temptation is read as crises a year. Both values are calibrated to today's crisis rate, so crises
+    differ only as later events unfold.
   assumption: readiness is the share of help that arrives in time without joint planning
   without:
     extends: status_quo
