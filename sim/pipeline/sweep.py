@@ -50,6 +50,7 @@ def _complete_scenario_and_sweep_names(incomplete: str) -> list[str]:
         "figures/heatmap.png": figure_caption("heatmap"),
         "figures/response.png": figure_caption("response"),
         "tables/summary.*": "every outcome at every point",
+        "tables/differences.*": "paired differences from the first scenario",
         "sweep.yaml": "this sweep as a file, to edit or repeat",
     },
     has_details=True,

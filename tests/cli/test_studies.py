@@ -176,11 +176,7 @@ def test_overrides_appear_in_every_output(inside: Callable[..., Any], tmp_path: 
         assert [text.count(line) for line in (every, one, "Changed: horizon.end: 2045 -> 2029")] == [1, 1, 1]
     assert max(map(len, listed.splitlines())) <= 80
     (entry,) = json.loads(inside("results", "--json").out)
-    assert entry["changed"] == [
-        "Changed in all scenarios: countries.JPN.trust_in_us 0.48 -> 0.3 (replaces the range 0.15 to 0.65), "
-        "horizon.end 2045 -> 2029",
-        "Changed in C (Asian NATO): policies.pact.quorum 3 -> 2",
-    ]
+    assert sorted(entry["changed"]) == sorted([every, one, "Changed: horizon.end: 2045 -> 2029"])
     again = inside("run", "--from", f"results/{folder.name}", "--no-figures", "--results", "again")
     assert (again.code, again.out.count("Changed: pact quorum: 3 -> 2")) == (0, 1)
     assert digests(only(tmp_path / "again")) == digests(folder)

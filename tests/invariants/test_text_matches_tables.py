@@ -40,8 +40,9 @@ from sim.output.text.compact_layout import ARROW, SCREEN_WIDTH
 from sim.output.text.country_tables import tabulate_final_country_postures
 from sim.output.text.headlines import build_scenario_summary_sentences
 from sim.output.text.overview.page import FOOTER_LINES, SCREEN_LINES, format_overview_answer, format_overview_outcomes
-from sim.output.text.sweep_page import format_sweep_page, render_sweep_summary
+from sim.output.text.sweep_page import build_sweep_page, render_sweep_summary
 from sim.output.text.sweep_tables import tabulate_strongest_effects
+from sim.output.text.terminal_page import lay_out_page
 from sim.pipeline import simulate as simulation
 from sim.pipeline.question import find_registered_question
 from sim.scenario.catalogue import list_scenarios, list_sweeps
@@ -501,7 +502,7 @@ def check_heatmap_title(material: StudyResults, title: str) -> Problems:
     points = select_outcome(material, "summary", name)
     points = points.merge(material.tables["points"], on="point")
     low, high = factor * points["mean"].min(), factor * points["mean"].max()
-    stated = re.search(r"ranges from ([^\s%]+)%? to ([^\s;,]+)", title)
+    stated = re.search(r": from ([^\s%]+)%? to ([^\s;,]+)", title)
     if stated is None or not (rounds_to(stated[1], low) and rounds_to(stated[2], high)):
         yield f"the map ranges from {low:.2f} to {high:.2f}: {title}"
     if trend := re.search(rf"it (rises|falls) .*as .* goes from ({NUMBER}) to ({NUMBER})", title):
@@ -514,9 +515,27 @@ def check_heatmap_title(material: StudyResults, title: str) -> Problems:
             yield f"the means are {curve.to_dict()}: {title}"
 
 
+def check_difference_title(material: StudyResults, title: str) -> Problems:
+    name, factor = find_outcome(material, title)
+    scenario = next(name for name in material.scenarios if f": {material.scenario_title(name)} d" in title)
+    rows = select_outcome(material, "differences", name)
+    rows = rows[rows["scenario"] == scenario]
+    is_higher, is_lower = (rows["ci_low"] > 0).any(), (rows["ci_high"] < 0).any()
+    stated = re.search(rf" by ({NUMBER})(?: to ({NUMBER}))?", title)
+    if bool(stated) != (is_higher or is_lower) or ("the sign depends" in title) != (is_higher and is_lower):
+        yield f"other differences are significant: {title}"
+    elif stated:
+        low, high = factor * rows["difference"].min(), factor * rows["difference"].max()
+        if not (rounds_to(stated[1], low) and rounds_to(stated[2] or stated[1], high)):
+            yield f"the differences range from {low} to {high}: {title}"
+
+
 def check_response_title(material: StudyResults, title: str) -> Problems:
     """The title gives the range of a curve, and says "most" only of the dimension with the largest effect."""
     name, factor = find_outcome(material, title)
+    if "differ" in title:
+        yield from check_difference_title(material, title)
+        return
     stated = re.search(r": from ([^\s%]+)%? to (\S+?)%?, (?:depending( most)? on|with no significant trend)", title)
     assert stated is not None
     low, high = sorted(stated.group(1, 2), key=lambda text: float(text.lstrip("<>")))
@@ -552,7 +571,7 @@ def find_sweep_problems(material: StudyResults) -> list[str]:
             texts.append(heading[0])
             problems += [f"{name}.png: {problem}" for problem in check_title(material, heading[0])]
     problems += [f"{number} has an exponent" for number in re.findall(r"[\d.]+e[+-]\d\d\b", " ".join(texts))]
-    screen = format_sweep_page(material)
+    screen = [line.text for line in lay_out_page(build_sweep_page(material))]
     if len(screen) > 36 or max(map(len, screen)) > 80:
         problems.append("the overview does not fit one screen")
     if "Monte Carlo error" not in texts[0]:
@@ -581,6 +600,22 @@ def test_sweep_text_with_large_values_small_effects_and_a_short_horizon() -> Non
     assert read_heading(draw_figure_by_name, "heatmap", material) is not None
     assert set(material.tables["effects"]["to"]) == {"12345", "0.52"}
     assert "Pact in force by 2030" in render_sweep_summary(material)
+
+
+@pytest.mark.parametrize("vary", [{"tariff": "0,40"}, {"Japan.posture": "ally,hedge"}])
+def test_sweep_of_two_scenarios_shows_their_paired_difference(vary: dict[str, str]) -> None:
+    options: dict[str, Any] = {"outcome": "trust", "sets": ["horizon.end=2029"], "replicates": 10, "workers": 1}
+    sweep = sim.sweep("status_quo", "us_retreat", vary=vary, **options)
+    assert find_sweep_problems(sweep.material) == []
+    rows = select_outcome(sweep.material, "differences", "trust.mean")
+    printed = [
+        match[1]
+        for match in re.finditer(rf" ({NUMBER})(?: \[.*\])?$", str(sweep).replace("\N{MINUS SIGN}", "-"), re.MULTILINE)
+    ]
+    assert all(rounds_to(text, value) for text, value in zip(printed, rows["difference"], strict=True))
+    _, panel = sweep.figure("response").axes
+    assert any(np.allclose(line.get_ydata(), rows["difference"]) for line in panel.lines)
+    assert any("in the base year" in text.get_text() for text in panel.texts) == ("tariff" in vary)
 
 
 def test_response_figure_is_described_as_one_outcome(tmp_path: Path) -> None:

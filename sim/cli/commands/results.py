@@ -88,9 +88,8 @@ def _list_studies(results_dir: Path, *, as_json: bool) -> None:
     from sim.common.storage.listing import list_studies
     from sim.common.utils.formatting import format_count
     from sim.output.text.changes import list_all_changes
-    from sim.output.text.changes_json import serialize_changes
 
-    studies = list_studies(results_dir, serialize_changes if as_json else partial(list_all_changes, each_country=False))
+    studies = list_studies(results_dir, partial(list_all_changes, each_country=False))
     if as_json:
         print_json([asdict(study) for study in studies])
         return

@@ -165,8 +165,8 @@ def _describe_group(
 
     effects = [override.effect for override in group if override.effect]
     if with_ranges and not is_range_entry(first.after):
-        return append_remarks(text, remark_on_effects(effects, partial(_format_value, unit=unit)))
-    return append_remarks(text, list(dict.fromkeys(remark for effect in effects for remark in effect.remarks)))
+        return _append_remarks(text, _remark_on_effects(effects, partial(_format_value, unit=unit)))
+    return _append_remarks(text, list(dict.fromkeys(remark for effect in effects for remark in effect.remarks)))
 
 
 def _describe_many_countries(
@@ -200,7 +200,7 @@ def _describe_tariff(facts: StudyReferenceData, resolved: Mapping[str, Any], pat
     if not effect.values:
         return f"Tariff {period}: no simulated country pays it"
     payers = _name_countries(facts, resolved, list(effect.values))
-    return f"Tariff on {payers} {period}: {format_tariff_change(effect)}"
+    return f"Tariff on {payers} {period}: {_format_tariff_change(effect)}"
 
 
 def _name_countries(facts: StudyReferenceData, resolved: Mapping[str, Any], codes: Sequence[str]) -> str:
@@ -218,7 +218,7 @@ def _join_names(facts: StudyReferenceData, codes: Sequence[str]) -> str:
     return join_words([facts.countries[code].name if code in facts.countries else code for code in codes])
 
 
-def remark_on_effects(effects: Iterable[OverrideEffect | None], format_number: Callable[[float], str]) -> list[str]:
+def _remark_on_effects(effects: Iterable[OverrideEffect | None], format_number: Callable[[float], str]) -> list[str]:
     """Return what a reader must know besides the central values: the ranges, and when the new values do not hold."""
     known = [effect for effect in effects if effect]
     changes = [change for effect in known for change in effect.values.values()]
@@ -233,7 +233,7 @@ def remark_on_effects(effects: Iterable[OverrideEffect | None], format_number: C
     return list(dict.fromkeys([*remarks, *(remark for effect in known for remark in effect.remarks)]))
 
 
-def append_remarks(text: str, remarks: Sequence[str]) -> str:
+def _append_remarks(text: str, remarks: Sequence[str]) -> str:
     """Append remarks to a description, in parentheses."""
     return f"{text} ({'; '.join(remarks)})" if remarks else text
 
@@ -243,7 +243,7 @@ def _format_bounds(numbers: Sequence[float], format_number: Callable[[float], st
     return " to ".join(dict.fromkeys(map(format_number, (min(numbers), max(numbers)))))
 
 
-def format_tariff_change(effect: OverrideEffect) -> str:
+def _format_tariff_change(effect: OverrideEffect) -> str:
     """Format the rates that countries pay before and after an override of a tariff, as in `13.1% -> 10%`."""
     before = [change.before[1] for change in effect.values.values()]
     after = [change.after[1] for change in effect.values.values()]

@@ -2,31 +2,30 @@
 
 from __future__ import annotations
 
-import textwrap
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
-from itertools import chain, islice, zip_longest
+from itertools import islice
 
 from sim.common.schema.labels import replace_roles_with_power_names
 from sim.common.schema.manifest import find_common_year_range
 from sim.common.utils.formatting import format_count, format_number, join_words
-from sim.common.utils.page import Block, format_markdown_list, format_markdown_page
+from sim.common.utils.page import Block, Section, format_markdown_list, format_markdown_page
 from sim.common.utils.text_table import TextTable
 from sim.output.text.changes import describe_changes, list_all_changes
-from sim.output.text.compact_layout import SCREEN_WIDTH, format_compact_table, wrap_lines
 from sim.output.text.sweep_tables import (
     tabulate_main_effects,
     tabulate_matrices,
     tabulate_points,
     tabulate_strongest_effects,
 )
+from sim.output.text.terminal_page import lay_out_page
 from sim.scenario.calibration_mode import (
     describe_calibration_modes,
     describe_replaced_ranges,
     summarise_calibration_modes,
 )
 from sim.studies.analysis.results import Row, StudyResults
-from sim.studies.sweeps.differences import describe_where_scenarios_beat_baseline
+from sim.studies.sweeps.differences import describe_where_scenarios_beat_baseline, list_compared_scenarios
 from sim.studies.sweeps.grid import read_sweep_grid
 from sim.studies.sweeps.outcomes import SweptOutcome, select_shown_outcomes
 
@@ -49,66 +48,48 @@ _DISTRIBUTION_LABELS = {"even": "half below {:g}", "triangular": "triangular, li
 # --- Terminal ---
 
 
-def format_sweep_page(results: StudyResults, *, details: bool = False) -> list[str]:
-    """Format a sweep as lines of at most 80 columns: one screen, or with `details` all values of the key outcomes."""
+def build_sweep_page(results: StudyResults, *, details: bool = False) -> list[Section]:
+    """Build a sweep's page for the terminal: one screen, or with `details` all values of the key outcomes."""
     outcomes, responds_most = select_shown_outcomes(results)
-    head = _format_head(results, details=details)
-    sentences = _describe_findings(results, outcomes[0], responds_most=responds_most, details=details)
-    if sentences:
-        head += ["", *chain.from_iterable(map(wrap_lines, sentences))]
-    foot = ["", *chain.from_iterable(map(wrap_lines, _list_caveats(results, details=details)))]
-
+    design = "\n".join([describe_sweep_size(results), *_list_changes(results, details=details)])
+    findings = "\n".join(_describe_findings(results, outcomes[0], responds_most=responds_most, details=details))
+    head = Section(str(results.manifest.options["title"]), [design, findings])
+    foot = Section("", ["\n".join(_list_caveats(results, details=details))])
     if details:
-        tables = _iter_result_tables(results, outcomes, MAX_DETAILED_ROWS)
-        body = [line for table in tables for line in _format_table(table)]
+        tables = [*_iter_result_tables(results, outcomes, MAX_DETAILED_ROWS), *tabulate_strongest_effects(results)]
     else:
-        body = _fit_tables(results, outcomes, MAX_OVERVIEW_LINES - len(head) - len(foot))
-    return [*head, *body, *foot]
+        tables = _fit_tables(results, outcomes, MAX_OVERVIEW_LINES - len(lay_out_page([head, foot])) - 1)
+    return [head, Section("", tables), foot]
 
 
-def _format_head(results: StudyResults, *, details: bool) -> list[str]:
-    """Format the title, the size of the sweep and its overrides."""
-    lines = [*wrap_lines(str(results.manifest.options["title"])), *wrap_lines(describe_sweep_size(results))]
+def _list_changes(results: StudyResults, *, details: bool) -> list[str]:
+    """List a sweep's overrides: all of them with `details`, and otherwise the first few."""
     if details:
-        return lines + [line for change in list_all_changes(results.manifest) for line in wrap_lines(change, indent=2)]
-    changes = describe_changes(results)
-    if len(changes) > _MAX_LISTED_CHANGES:
-        n_listed = _MAX_LISTED_CHANGES - 1
-        changes = [*changes[:n_listed], f"and {len(changes) - n_listed} more"]
-    for index, change in enumerate(changes):
-        lines += wrap_lines(change, "Changed: " if index == 0 else " " * len("Changed: "))
-    return lines
+        return list_all_changes(results.manifest)
+    changes = [f"Changed: {change}" for change in describe_changes(results)]
+    if len(changes) <= _MAX_LISTED_CHANGES:
+        return changes
+    n_listed = _MAX_LISTED_CHANGES - 1
+    return [*changes[:n_listed], f"{len(changes) - n_listed} more changes: see --details or summary.md."]
 
 
-def _fit_tables(results: StudyResults, outcomes: Sequence[SweptOutcome], height: int) -> list[str]:
-    """Format the main outcome with as many rows as fit `height` lines, then others that fit or were asked for."""
+def _fit_tables(results: StudyResults, outcomes: Sequence[SweptOutcome], height: int) -> list[TextTable]:
+    """Tabulate the main outcome with as many rows as fit `height` lines, then others that fit or were asked for."""
     for max_rows in _ROW_LIMITS:
         n_main_tables = len(list(_iter_result_tables(results, outcomes[:1], max_rows)))
         tables = _iter_result_tables(results, outcomes, max_rows)
-        lines = [line for table in islice(tables, n_main_tables) for line in _format_table(table)]
-        if len(lines) <= height:
+        shown = list(islice(tables, n_main_tables))
+        if len(lay_out_page(shown)) <= height:
             break
 
     is_requested = bool(results.manifest.options.get("show"))
+    lacks_difference = "differences" in results.tables and not list_compared_scenarios(results, outcomes[0])
     for table in tables:
-        more = _format_table(table)
-        repeats_rows = not table.title  # it only adds columns to the first table
-        if not is_requested and (repeats_rows or len(lines) + len(more) > height):
+        repeats_rows = not table.title and not lacks_difference  # it only adds columns to the first table
+        if not is_requested and (repeats_rows or len(lay_out_page([*shown, table])) > height):
             break
-        lines += more
-    return lines
-
-
-def _format_table(table: TextTable) -> list[str]:
-    """Format a table after a blank line. A first column that is too wide is wrapped instead of being cut."""
-    columns = list(zip(table.headers, *table.rows, strict=True))
-    widths = [max(len(line) for cell in column for line in cell.split("\n")) for column in columns]
-    first_width = max(SCREEN_WIDTH - sum(widths[1:]) - 2 * len(widths[1:]), SCREEN_WIDTH // 4)
-    rows: list[Sequence[str]] = []
-    for first_cell, *cells in table.rows:
-        first_lines = textwrap.wrap(first_cell, first_width, subsequent_indent="  ") or [""]
-        rows += zip_longest(first_lines, *([cell] for cell in cells), fillvalue="")
-    return ["", *format_compact_table(replace(table, rows=rows))]
+        shown.append(table)
+    return shown
 
 
 # --- Content ---

@@ -6,11 +6,14 @@ import math
 import textwrap
 from collections.abc import Iterator, Sequence
 
-from sim.common.utils.formatting import MINUS, MISSING_VALUE, format_number
+from sim.common.utils.formatting import MINUS, MISSING_VALUE, format_number, format_outcome_difference
 from sim.common.utils.messages import capitalize_first
 from sim.common.utils.text_table import TextTable
 from sim.output.text.compact_layout import SCREEN_WIDTH
+from sim.output.text.phrases import is_significant_row
+from sim.output.text.summary_tables import OutcomeDifference
 from sim.studies.analysis.results import Row, StudyResults
+from sim.studies.sweeps.differences import list_compared_scenarios
 from sim.studies.sweeps.effects import SweepDimensionEffect, rank_sweep_effects
 from sim.studies.sweeps.grid import SweepGrid
 from sim.studies.sweeps.outcomes import SweptOutcome
@@ -18,6 +21,7 @@ from sim.studies.sweeps.outcomes import SweptOutcome
 INTERVAL_HEADER = "90% CI"
 
 _HEADER_WIDTH = 13
+_DIFFERENCE_HEADER_WIDTH = 20
 _SCENARIO_TITLE_LENGTH = 26
 _COLUMN_GAP = 2
 _MATRIX_LABEL_WIDTH = 24
@@ -31,7 +35,8 @@ def tabulate_points(
 ) -> Iterator[TextTable]:
     """Yield tables with a row per point and the scenarios side by side, each with as many outcomes as fit the screen.
 
-    The first outcome also has its confidence interval. If there are more than `max_rows` points, some are skipped.
+    Each outcome has its paired differences from the baseline, or else the first has its confidence interval.
+    If there are more than `max_rows` points, some are skipped.
     """
     all_points = grid.list_sorted_points()
     points = [all_points[index] for index in _select_evenly(len(all_points), max_rows)]
@@ -55,7 +60,10 @@ def tabulate_points(
 def _build_outcome_columns(
     results: StudyResults, outcome: SweptOutcome, points: Sequence[int], *, with_interval: bool
 ) -> list[_Column]:
-    """Build a column of an outcome's means for each scenario, optionally followed by one of intervals."""
+    """Build a column of an outcome's means for each scenario, followed by the paired differences or the intervals."""
+    compared = list_compared_scenarios(results, outcome)
+    # The intervals of the means are much wider than that of their difference, and would suggest that there is none.
+    with_interval = with_interval and not compared
     rows = {(row["scenario"], row["point"]): row for row in outcome.select_rows(results, "summary")}
     finer = outcome.choose_extra_decimals([row["mean"] for row in rows.values()])
     columns = []
@@ -71,13 +79,32 @@ def _build_outcome_columns(
         columns.append((header, [outcome.format_number(row["mean"], finer) for row in selected]))
         if with_interval and not all(math.isnan(_get_interval(row)[0]) for row in selected):
             columns.append((INTERVAL_HEADER, [_format_interval(outcome, row, finer) for row in selected]))
+
+    differences = {(row["scenario"], row["point"]): row for row in outcome.select_rows(results, "differences")}
+    for scenario in compared:
+        title = results.scenario_title(scenario, _SCENARIO_TITLE_LENGTH)
+        subject = f"in {outcome.label} ({title})" if len(results.scenarios) > 2 else ""
+        header = _wrap_header(f"Paired difference {subject}", _DIFFERENCE_HEADER_WIDTH)
+        cells = [_format_paired_difference(outcome, differences.get((scenario, point))) for point in points]
+        columns.append((f"{header}\n[{INTERVAL_HEADER}]", cells))
     return columns
+
+
+def _format_paired_difference(outcome: SweptOutcome, row: Row | None) -> str:
+    """Format a row of the `differences` table. A point has none if all its runs failed."""
+    if row is None:
+        return MISSING_VALUE
+    difference = OutcomeDifference(outcome.outcome, row)
+    return difference.difference_text if math.isnan(row["ci_low"]) else difference.cell_text
 
 
 def tabulate_matrices(
     results: StudyResults, grid: SweepGrid, outcome: SweptOutcome, max_rows: int
 ) -> Iterator[TextTable]:
-    """Yield a table of one outcome over two dimensions for each scenario. Values that do not fit are skipped."""
+    """Yield a table of one outcome over two dimensions for each scenario, and then for each paired difference.
+
+    Values that do not fit are skipped.
+    """
     # The longer dimension runs downwards, where there is more room.
     down, across = sorted(grid.axes, key=lambda axis: -len(axis))
     point_at = {
@@ -87,7 +114,16 @@ def tabulate_matrices(
     finer = outcome.choose_extra_decimals([row["mean"] for row in rows.values()])
     cells = {key: outcome.format_number(row["mean"], finer) for key, row in rows.items()}
 
-    cell_width = _COLUMN_GAP + max(map(len, [*cells.values(), *across.labels]))
+    compared = list_compared_scenarios(results, outcome)
+    differences = {(row["scenario"], row["point"]): row for row in outcome.select_rows(results, "differences")}
+    difference_cells = {
+        key: format_outcome_difference(outcome.outcome, row["difference"], finer)
+        + (" " if is_significant_row(row) else "?")
+        for key, row in differences.items()
+        if key[0] in compared
+    }
+
+    cell_width = _COLUMN_GAP + max(map(len, [*cells.values(), *difference_cells.values(), *across.labels]))
     row_levels = _select_evenly(len(down), max_rows)
     column_levels = _select_evenly(len(across), max(2, (SCREEN_WIDTH - _MATRIX_LABEL_WIDTH) // cell_width))
     headers = [_wrap_header(down.title, _MATRIX_LABEL_WIDTH), *(across.labels[level] for level in column_levels)]
@@ -101,15 +137,31 @@ def tabulate_matrices(
             notes.append(f"Showing {n_shown} of {len(point_at):,} points.")
         yield TextTable(headers, body, title, " ".join(filter(None, notes)))
 
+    for scenario in compared:
+        body = [
+            [down.labels[y], *(difference_cells.get((scenario, point_at[y, x]), MISSING_VALUE) for x in column_levels)]
+            for y in row_levels
+        ]
+        subject = f"{results.scenario_title(scenario)} minus {results.scenario_title(results.scenarios[0])}"
+        has_unclear = any(cell.endswith("?") for row in body for cell in row[1:])
+        note = "? Not statistically significant." if has_unclear else ""
+        yield TextTable(headers, body, f"Paired difference: {subject}", note)
+
 
 def _describe_widest_interval(outcome: SweptOutcome, rows: Sequence[Row]) -> str:
-    """State the largest distance from a mean to an end of its interval; empty if there are no intervals."""
+    """State how wide the intervals of some means are at most; empty if there are no intervals."""
+    margin = format_widest_margin(outcome, rows)
+    return f"{INTERVAL_HEADER} of each value: {margin} at most." if margin else ""
+
+
+def format_widest_margin(outcome: SweptOutcome, rows: Sequence[Row]) -> str:
+    """Format the largest distance from a mean to an end of its interval; empty if there are no intervals."""
     margins = [abs(end - row["mean"]) for row in rows for end in _get_interval(row) if not math.isnan(end)]
     if not any(margins):
         return ""
     is_percent = outcome.outcome.display == "percent"
     margin = format_number(max(margins) * (100 if is_percent else 1), 2)
-    return f"{INTERVAL_HEADER} of each value: \N{PLUS-MINUS SIGN}{margin}{' points' if is_percent else ''} at most."
+    return f"\N{PLUS-MINUS SIGN}{margin}{' points' if is_percent else ''}"
 
 
 def tabulate_main_effects(results: StudyResults, outcome: SweptOutcome, max_rows: int) -> Iterator[TextTable]:

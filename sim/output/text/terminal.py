@@ -8,13 +8,11 @@ from typing import Any
 from rich.console import Group, RenderableType
 from rich.text import Text
 
-from sim.common.utils.page import Section, drop_empty_sections
 from sim.output.text import choices
 from sim.output.text.details import build_details_page, build_explanation_details_page
 from sim.output.text.overview.explanation import format_explanation_overview
 from sim.output.text.overview.page import has_overview, render_overview_answer, render_overview_outcomes
-from sim.output.text.sweep_page import format_sweep_page
-from sim.output.text.sweep_tables import tabulate_strongest_effects
+from sim.output.text.sweep_page import build_sweep_page
 from sim.output.text.terminal_page import TerminalText
 from sim.studies.analysis.results import StudyResults, dataframe_to_dicts
 from sim.studies.sweeps.effects import sweep_effects_to_json
@@ -51,7 +49,7 @@ def list_terminal_parts(results: StudyResults, *, details: bool = False) -> list
     if choices.list_explained_choices(results):
         return [lambda results: _render_explanation(results, details=details)]
     if results.manifest.kind == "sweep":
-        return [lambda results: _render_sweep(results, details=details)]
+        return [lambda results: TerminalText(build_sweep_page(results, details=details))]
     if not has_overview(results):
         return []
     overview: list[PartRenderer] = [render_overview_answer, render_overview_outcomes]
@@ -67,14 +65,6 @@ def _render_explanation(results: StudyResults, *, details: bool) -> RenderableTy
     parts: list[RenderableType] = [Text(overview[0], "bold"), *map(Text, overview[1:])]
     if details:
         parts += [Text(), TerminalText(build_explanation_details_page(results, overview))]
-    return Group(*parts)
-
-
-def _render_sweep(results: StudyResults, *, details: bool) -> RenderableType:
-    title, *lines = format_sweep_page(results, details=details)
-    parts: list[RenderableType] = [Text(title, "bold"), *map(Text, lines)]
-    if details:
-        parts += [Text(), TerminalText(drop_empty_sections([Section("", tabulate_strongest_effects(results))]))]
     return Group(*parts)
 
 

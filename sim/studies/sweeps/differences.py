@@ -10,6 +10,7 @@ from sim.common.schema.outcomes import ALL, Outcome
 from sim.common.schema.parameter_names import to_display_path
 from sim.common.utils.formatting import format_axis_value, format_count, format_outcome_difference, join_words
 from sim.studies.analysis.results import Row, StudyResults, dataframe_to_dicts
+from sim.studies.sweeps.outcomes import SweptOutcome
 
 PointVerdict = Literal["better", "worse", "unclear"]
 
@@ -50,6 +51,12 @@ class BaselineDifferenceGrid:
         return format_outcome_difference(self.outcome, value, int(is_small))
 
 
+def list_compared_scenarios(results: StudyResults, outcome: SweptOutcome) -> Sequence[str]:
+    """List the scenarios whose paired difference in an outcome is shown: none if the baseline cannot have it."""
+    first, *others = outcome.list_scenarios(results)
+    return others if first == results.scenarios[0] and "differences" in results.tables else []
+
+
 def list_sweep_grid_comparisons(results: StudyResults) -> list[BaselineDifferenceGrid]:
     """Return the comparisons of a sweep's main regional outcomes. Only a grid with several scenarios has any."""
     if "differences" not in results.tables or "points" not in results.tables:
@@ -57,7 +64,8 @@ def list_sweep_grid_comparisons(results: StudyResults) -> list[BaselineDifferenc
     table = results.frame("differences")
     table = table[table["scope"] == ALL].merge(results.frame("points"), on="point")
     directed = {name for name in table["outcome"] if results.outcomes[name].better in ("higher", "lower")}
-    names = results.select_headline_outcomes(directed)[:MAX_DESCRIBED_OUTCOMES]
+    requested = [name for name in results.manifest.options.get("show") or () if name in directed]
+    names = list(dict.fromkeys([*requested, *results.select_headline_outcomes(directed)]))[:MAX_DESCRIBED_OUTCOMES]
 
     comparisons = []
     for scenario in results.scenarios[1:]:

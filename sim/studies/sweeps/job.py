@@ -34,6 +34,7 @@ from sim.studies.sweeps.loader import load_scenario_sweep, load_sweep_file
 from sim.studies.sweeps.plan import PRESENTATION_FIELDS, PreparedSweep, SweepPlan
 from sim.studies.sweeps.runner import run_pending_sweep_units
 from sim.studies.sweeps.tables import build_sweep_dimensions_table, build_sweep_tables
+from sim.studies.sweeps.unswept import BASE_TARIFFS_OPTION, find_base_year_tariffs
 from sim.version import program_version
 
 if TYPE_CHECKING:
@@ -247,6 +248,9 @@ def _build_sweep_manifest(plan: SweepPlan, evidence: Evidence) -> Manifest:
         "left_out": to_jsonable_python({item.path: item.left_out for item in plan.dimensions if item.left_out}),
         "points": plan.points,
     }
+    evidence_used = evidence.for_scenarios(first_base)
+    if tariffs := find_base_year_tariffs(options["dimensions"], evidence_used, first_base["include"]):
+        options[BASE_TARIFFS_OPTION] = tariffs
     return Manifest(
         study=plan.study,
         kind="sweep",

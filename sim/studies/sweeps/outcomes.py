@@ -87,7 +87,7 @@ class SweptOutcome:
         return int(0 < spread < 3 * 10**-self.outcome.decimals)
 
     def select_rows(self, results: StudyResults, table: str) -> Sequence[Row]:
-        """Return the outcome's rows in the table `summary`, `responses` or `effects`, if the study has that table."""
+        """Return its rows in `summary`, `responses`, `effects` or `differences`, if there is that table."""
         if table not in results.tables:
             return []
         frame = results.frame(table)

@@ -12,7 +12,7 @@ from pydantic import ValidationError
 import sim
 from sim.common.schema.manifest import SEAL_KEY, Manifest, is_manifest_edited
 from sim.common.schema.provenance import format_data_year
-from sim.output.text.changes_json import serialize_changes
+from sim.output.text.changes import list_all_changes
 
 
 def round_trip(manifest: Manifest) -> Manifest:
@@ -87,19 +87,19 @@ def test_overrides_are_grouped_by_scenario(small: Any) -> None:
     names = ("calm", "storm", "flood")
     overrides = {"calm": [TRUST], "storm": [TRUST, QUORUM], "flood": [TRUST, ADDED]}
     manifest = small.make_manifest(names, overrides=overrides)
-    assert serialize_changes(manifest) == [
-        "Changed in all scenarios: countries.JPN.trust_in_us 0.48 -> 0.3",
-        "Changed in B (Storm): policies.pact.quorum 3 -> 2",
-        "Changed in C (Flood): add = [BRN, KHM]",
+    assert list_all_changes(manifest) == [
+        "Changed: JPN trust_in_us: 0.48 -> 0.30",
+        "Changed: pact quorum: 3 -> 2 (only in Storm)",
+        "Changed: add: [BRN, KHM] (only in Flood)",
     ]
     assert round_trip(manifest) == manifest
 
 
 def test_overrides_with_different_old_values_are_listed_separately(small: Any) -> None:
     manifest = small.make_manifest(overrides={"calm": [TRUST], "storm": [{**TRUST, "before": 0.6}]})
-    assert serialize_changes(manifest) == [
-        "Changed in A (Calm): countries.JPN.trust_in_us 0.48 -> 0.3",
-        "Changed in B (Storm): countries.JPN.trust_in_us 0.6 -> 0.3",
+    assert list_all_changes(manifest) == [
+        "Changed: JPN trust_in_us: 0.48 -> 0.30 (in Calm)",
+        "Changed: JPN trust_in_us: 0.60 -> 0.30 (in Storm)",
     ]
 
 

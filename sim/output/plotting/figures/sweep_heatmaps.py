@@ -14,7 +14,10 @@ from matplotlib.colors import Normalize, to_hex
 from matplotlib.figure import Figure
 from numpy.typing import NDArray
 
+from sim.common.schema.manifest import find_common_year_range
+from sim.common.schema.outcomes import Outcome
 from sim.common.utils.formatting import format_count, format_outcome_value, format_outcome_value_pair
+from sim.common.utils.messages import capitalize_first
 from sim.output.plotting.charts import FigureLayout, set_subplot_title
 from sim.output.plotting.figures.panels import format_sweep_title, get_axis_multiplier_and_unit, select_axis_ticks
 from sim.output.plotting.style import (
@@ -25,9 +28,12 @@ from sim.output.plotting.style import (
     wrap_label,
 )
 from sim.output.plotting.tooltips import add_area_tooltip
+from sim.output.text.sweep_tables import format_widest_margin
+from sim.scenario.description import label_parameter_in_sentence
 from sim.studies.analysis.results import StudyResults
 from sim.studies.sweeps.grid import SweepGridAxis, read_sweep_grid
 from sim.studies.sweeps.outcomes import SweptOutcome, select_outcomes_to_draw, select_shown_outcomes
+from sim.studies.sweeps.unswept import find_unswept_value
 
 MAX_EXTRA_HEATMAPS = 3
 
@@ -137,7 +143,7 @@ def _draw_heatmaps(
     runs = format_count(results.manifest.replicates, "run")
     layout = FigureLayout(
         title=_format_title(results, panels, (y_axis, x_axis)),
-        subtitle=f"{format_sweep_title(results, None)} Each cell is the mean of {runs}.",
+        subtitle=f"{format_sweep_title(results, None)} Each cell is the mean of {runs}.{_describe_defaults(results)}",
         source=results.format_source_note(),
         height=n_rows * row_height,
     )
@@ -180,6 +186,16 @@ def _draw_heatmaps(
     bar.set_label(wrap_label(label, int(14 * height)), size=9.5, color=TEXT_COLOUR, labelpad=6)
     bar_axes.spines[:].set_visible(False)
     return layout.figure
+
+
+def _describe_defaults(results: StudyResults) -> str:
+    """Return a sentence on each dimension's value without the sweep, if that is known."""
+    sentences = []
+    for dimension in results.rows("dimensions"):
+        if usual := find_unswept_value(results, dimension):
+            name = capitalize_first(label_parameter_in_sentence(results.manifest, dimension))
+            sentences.append(f" {name}: {usual.label}.")
+    return "".join(sentences)
 
 
 def _name_panel(results: StudyResults, panel: _HeatmapPanel) -> str:
@@ -237,17 +253,34 @@ def _add_cell_tooltips(axes: Axes, panel: _HeatmapPanel, x_axis: SweepGridAxis, 
             add_area_tooltip(axes, (x - 0.5, x + 0.5), (y - 0.5, y + 0.5), tooltip)
 
 
+def _describe_period(results: StudyResults, outcome: Outcome) -> str:
+    """Return the years over which an outcome is summed, which its label does not give. Empty for other outcomes."""
+    years = find_common_year_range(results.manifest)
+    if years is None or outcome.when != "sum" or outcome.until is not None:
+        return ""
+    return f"{years[0]}\N{EN DASH}{years[1]}"
+
+
 def _format_title(results: StudyResults, panels: Sequence[_HeatmapPanel], axes: Sequence[SweepGridAxis]) -> str:
     """State the range of the values that are drawn, and the direction of the largest significant effect on them."""
     outcome = panels[0].outcome
     is_single_outcome = all(panel.outcome == outcome for panel in panels)
     label = outcome.label if is_single_outcome else outcome.outcome.label
     low, high = format_outcome_value_pair(outcome.outcome, *_find_range(panels))
+    if period := _describe_period(results, outcome.outcome):
+        label += f", {period}"
     if low == high:
-        return f"{label} is {low} at every point"
-    title = f"{label} ranges from {low} to {high}"
-
+        return f"{label}: {low} at every point"
+    title = f"{label}: from {low} to {high}"
     scenarios = [panel.scenario for panel in panels]
+    rows = [
+        row
+        for shown in dict.fromkeys(panel.outcome for panel in panels)
+        for row in shown.select_rows(results, "summary")
+    ]
+    if margin := format_widest_margin(outcome, [row for row in rows if row["scenario"] in scenarios]):
+        title += f" ({margin})"
+
     effects = [effect for effect in outcome.rank_effects(results) if effect.row["scenario"] in scenarios]
     significant = [effect.row for effect in effects if effect.is_significant]
     if not significant or not is_single_outcome:
