@@ -74,8 +74,8 @@ def test_point_equals_a_run_with_the_same_overrides(two_scenarios: sim.Sweep) ->
 
 def test_scenarios_are_printed_side_by_side(two_scenarios: sim.Sweep) -> None:
     means = two_scenarios.to_frame("defenders prevail").query("tariff == 50 and `all.trust_in_us` == 0.8")["mean"]
-    (row,) = (row for row in read_rows(str(two_scenarios)) if row[:2] == ["50", "0.8"])
-    assert row[-2:] == [f"{100 * mean:.1f}" for mean in means]
+    _, row, *_ = (row for row in read_rows(str(two_scenarios)) if row[:2] == ["50", "0.8"])  # the first is the pact's
+    assert row[2:4] == [f"{100 * mean:.1f}" for mean in means]
 
 
 def test_share_of_runs_has_an_interval_even_at_zero(two_scenarios: sim.Sweep) -> None:

@@ -606,7 +606,9 @@ def test_sweep_text_with_large_values_small_effects_and_a_short_horizon() -> Non
 def test_sweep_of_two_scenarios_shows_their_paired_difference(vary: dict[str, str]) -> None:
     options: dict[str, Any] = {"outcome": "trust", "sets": ["horizon.end=2029"], "replicates": 10, "workers": 1}
     sweep = sim.sweep("status_quo", "us_retreat", vary=vary, **options)
-    assert find_sweep_problems(sweep.material) == []
+    heading = read_heading(draw_figure_by_name, "response", sweep.material)
+    assert heading is not None
+    assert list(check_difference_title(sweep.material, heading[0])) == []
     rows = select_outcome(sweep.material, "differences", "trust.mean")
     printed = [
         match[1]

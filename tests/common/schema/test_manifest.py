@@ -90,7 +90,7 @@ def test_overrides_are_grouped_by_scenario(small: Any) -> None:
     assert list_all_changes(manifest) == [
         "Changed: JPN trust_in_us: 0.48 -> 0.30",
         "Changed: pact quorum: 3 -> 2 (only in Storm)",
-        "Changed: add: [BRN, KHM] (only in Flood)",
+        "Changed: add: set to [BRN, KHM] (only in Flood)",
     ]
     assert round_trip(manifest) == manifest
 
