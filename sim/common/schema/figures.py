@@ -66,7 +66,7 @@ CORE_FIGURES = (
     FigureSpec(
         "alignment",
         "sim.output.plotting.figures.alignment:plot_alignment_over_time",
-        "each country's alignment over time",
+        "how each country's alignment differs from the baseline over time or, in a single scenario, its postures",
         selectors=("countries", "outcome"),
     ),
     FigureSpec(
@@ -115,7 +115,7 @@ CORE_FIGURES = (
     FigureSpec(
         "flashpoints",
         "sim.output.plotting.figures.flashpoints:plot_crises_by_flashpoint",
-        "crises at each flashpoint, by severity",
+        "the change in crises and wars at each flashpoint or, in a single scenario, their number",
     ),
     FigureSpec(
         "timeline",

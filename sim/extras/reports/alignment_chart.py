@@ -11,7 +11,7 @@ from matplotlib.ticker import MaxNLocator
 
 from sim.common.utils.formatting import format_fixed_decimals
 from sim.extras.reports.templating import REPORT_PACKAGE, render_template
-from sim.output.plotting.figures.alignment import (
+from sim.output.plotting.figures.yearly import (
     Paths,
     choose_most_changed_scopes,
     describe_largest_alignment_shift,

@@ -10,8 +10,8 @@ from sim.extras.reports.alignment_chart import render_alignment_chart
 from sim.extras.reports.fonts import build_font_css
 from sim.extras.reports.html_charts import render_votes_or_postures_chart
 from sim.extras.reports.templating import REPORT_PACKAGE, read_template_asset, render_template
-from sim.output.plotting.figures.alignment import read_yearly_paths
 from sim.output.plotting.figures.pact import group_pact_votes_by_scenario
+from sim.output.plotting.figures.yearly import read_yearly_paths
 from sim.output.plotting.quantities import ALIGNMENT
 from sim.output.text.scorecard import INTERVALS_NOTE, explain_the_term_run
 from sim.studies.analysis.results import StudyResults

@@ -264,11 +264,11 @@ def create_subplot_grid(
     return layout.figure, panels
 
 
-def set_subplot_title(axes: Axes, title: str, left: float, right: float = 0.0) -> None:
+def set_subplot_title(axes: Axes, title: str, left: float, right: float = 0.0, pad: float = 5) -> None:
     """Set a title that starts `left` inches before the axes, truncated to end at most `right` inches after them."""
     width = axes.bbox.width / DPI
     max_length = int((left + width + right) / _LABEL_CHAR_WIDTH)
-    axes.set_title(truncate_text(title, max_length), size=9.5, pad=5, x=-left / width)
+    axes.set_title(truncate_text(title, max_length), size=9.5, pad=pad, x=-left / width)
 
 
 def label_and_shade_chart_rows(

@@ -14,12 +14,12 @@ from sim.output.plotting.tooltips import add_point_tooltip
 UNCLEAR_COLOUR = "#74787e"
 """For a difference whose interval includes zero."""
 
-INTERVAL_NOTE = "Lines: 90% CI of the mean difference. Grey: the interval includes zero."
+INTERVAL_NOTE = "Lines: 90% CI of the mean difference. Grey: not statistically significant, or negligible."
 
 
 def choose_direction_colour(difference: float, *, is_significant: bool) -> str:
-    """Return blue for a move towards the hub, orange for one away from it, and grey if the direction is unclear."""
-    if not is_significant:
+    """Return blue for a move towards the hub, orange for one away from it, and grey for an unclear or negligible one."""
+    if not is_significant or not round(difference, 2):
         return UNCLEAR_COLOUR
     return GAIN_COLOUR if difference > 0 else LOSS_COLOUR
 

@@ -53,10 +53,11 @@ _SHARE_OF_RUNS = "% of runs"
 _ALIGNMENT_SCALE = "\N{MINUS SIGN}1 = with {challenger}, +1 = with {hub}"
 
 ALIGNMENT = YearlyQuantity("alignment", "countries.alignment", "Alignment", _ALIGNMENT_SCALE)
+SIDE = YearlyQuantity("side", "countries.side", "Side taken", _ALIGNMENT_SCALE)
 
 _QUANTITIES = (
     ALIGNMENT,
-    YearlyQuantity("side", "countries.side", "Side taken", _ALIGNMENT_SCALE),
+    SIDE,
     YearlyQuantity("trust", "countries.trust", "Trust in {hub}", "probability", aliases=("trust_in_us", "hub_trust")),
     YearlyQuantity("cooperation", "countries.cooperation", "Cooperation with {hub}", "index, 0 to 1"),
     YearlyQuantity("effort", "countries.effort", "Defence spending", "% of GDP", aliases=("defence_effort", "defence")),
@@ -70,7 +71,7 @@ _QUANTITIES = (
     YearlyQuantity("member", "countries.member", "Pact membership", _SHARE_OF_RUNS, 100, 0, ("members", "membership")),
     YearlyQuantity("signed", "countries.signed", "Pact signed", _SHARE_OF_RUNS, 100, 0),
     YearlyQuantity("deterrence", "countries.deterrence", "Chance to prevail against {challenger}", "%", 100, 0),
-    YearlyQuantity("attack_risk", "countries.attack_risk", "Risk of invasion", "% a year", 100),
+    YearlyQuantity("attack_risk", "countries.attack_risk", "Risk of invasion", "% a year", 100, 2, ("wars", "war")),
     YearlyQuantity("conquest_risk", "countries.conquest_risk", "Risk of conquest", "% a year", 100),
     YearlyQuantity("conquered", "countries.fallen", "Conquered", _SHARE_OF_RUNS, 100, 0),
     YearlyQuantity("nuclear", "countries.nuclear", "Nuclear deterrent", "0 = none, 1 = armed"),

@@ -7,7 +7,7 @@ from collections.abc import Mapping, Sequence
 from sim.common.utils.formatting import join_words
 from sim.common.utils.statistics import CONFIDENCE_LEVEL, student_t_quantile
 from sim.output.text.changes import describe_changes, is_before_after
-from sim.output.text.phrases import format_country_name
+from sim.output.text.phrases import format_country_name, is_significant_row
 from sim.studies.analysis.results import Row, StudyResults
 
 FALSE_FINDING_RATE = 0.05
@@ -46,6 +46,12 @@ def name_cause(results: StudyResults, scenario: str) -> str:
     return f"{results.scenario_title(results.scenarios[0])}, after the change{'' if len(changes) == 1 else 's'}"
 
 
+def name_baseline(results: StudyResults) -> str:
+    """Name the baseline so that it can follow "difference from"."""
+    title = results.scenario_title(results.scenarios[0])
+    return f"{title} before the change" if is_before_after(results) else title
+
+
 def name_scenario(results: StudyResults, scenario: str, max_length: int = 36) -> str:
     """Return a scenario's name for a legend: its title, or `Before` and `After`."""
     if is_before_after(results):
@@ -80,7 +86,8 @@ def describe_alignment_changes(
     conquered = [
         code
         for code in codes
-        if code in conquests and -conquests[code]["difference"] / rows[code]["difference"] >= _MIN_SHARE_OF_CONQUEST
+        if code in conquests and is_significant_row(conquests[code])
+        if -conquests[code]["difference"] / rows[code]["difference"] >= _MIN_SHARE_OF_CONQUEST
     ]
     clauses = [
         f"{format_country_name(results, code)} is conquered {'more' if rows[code]['difference'] < 0 else 'less'} often"

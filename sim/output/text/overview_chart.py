@@ -137,7 +137,7 @@ class OverviewChart:
         subtitle: What is compared, and in which runs the effects are measured.
         war: The outcome of the first war that the scenario starts, if any.
         pact: How often the pact forms, if that is in question.
-        countries: Changes of alignment. It has no rows for studies that did not record alignment.
+        countries: Changes of alignment or, in studies that did not record it, of the side taken.
         outcomes: Changes in the main outcomes, as fractions of the baseline's level.
     """
 
@@ -164,7 +164,7 @@ def build_overview_chart(results: StudyResults) -> OverviewChart | None:
         effects = results
         leading_effect = _find_leading_finding(results)
 
-    alignments = get_alignment_changes(effects, scenario)
+    alignments = get_alignment_changes(effects, scenario) or effects.comparison_rows("side.end", scenario, "country")
     moves = describe_alignment_changes(results, scenario, alignments)
     outcomes = _select_outcomes(results, effects, leading_effect)
     changes = _describe_regional_changes(results, [row for _, row in outcomes], has_war=war is not None)
@@ -274,7 +274,8 @@ def _build_pact_panel(results: StudyResults) -> PactPanel | None:
         subject = "the pact" if name == scenario else "the baseline's pact"
         heading = f"{subject} {_describe_frequency(share, results.world_count)}"
     elif is_finding(row, 1):
-        heading = f"the pact forms {'more' if row['difference'] > 0 else 'less'} often"
+        points = format_signed(100 * row["difference"], 0)
+        heading = f"the pact forms {'more' if row['difference'] > 0 else 'less'} often ({points} points)"
     else:
         heading = "no clear change in how often the pact forms"
     label = ""

@@ -23,7 +23,7 @@ _REGIONAL_OUTCOMES = (
     "trade_loss.mean",
     "nuclear.end",
 )
-_COUNTRY_OUTCOMES = ("alignment.end", "attack_risk.mean")
+_COUNTRY_OUTCOMES = ("alignment.end", "side.end", "attack_risk.mean")
 
 
 def compare_runs_with_pact(results: StudyResults) -> Sequence[Row]:

@@ -10,7 +10,7 @@ from matplotlib.figure import Figure
 
 import sim
 from sim.extras.reports.alignment_chart import render_alignment_chart
-from sim.output.plotting.figures.alignment import read_yearly_paths
+from sim.output.plotting.figures.yearly import read_yearly_paths
 from sim.output.plotting.quantities import ALIGNMENT
 from sim.output.plotting.style import scenario_style, use_figure_style
 

@@ -1,329 +1,222 @@
-"""The `alignment` figure: every country's alignment over time, with the scenarios overlaid.
-
-The same layout draws any other yearly quantity that the user selects.
-"""
+"""The `alignment` figure: how scenarios move each country over time, or its postures in a single scenario."""
 
 from __future__ import annotations
 
-import math
 from collections.abc import Mapping, Sequence
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
-import numpy as np
-from matplotlib.artist import Artist
 from matplotlib.axes import Axes
 from matplotlib.figure import Figure
-from matplotlib.patches import Patch
-from matplotlib.ticker import MaxNLocator
 
-from sim.common.utils.formatting import format_count, format_fixed_decimals, format_year, join_words
-from sim.common.utils.statistics import wilson_interval
-from sim.errors import InputError
-from sim.output.plotting.charts import (
-    FigureLayout,
-    add_text_annotation,
-    format_year_axis,
-    make_scenario_legend_line,
-    set_subplot_title,
+from sim.common.schema.replaceable import find_columns_replaced_by_rule
+from sim.common.utils.formatting import format_fixed_decimals, format_signed, format_year
+from sim.output.plotting.charts import add_text_annotation, make_scenario_legend_line
+from sim.output.plotting.differences import choose_direction_colour, find_limits_around_zero
+from sim.output.plotting.figures.comparison import (
+    build_posture_legend,
+    describe_compared_scenarios,
+    describe_postures_of_single_scenario,
+    draw_posture_area_chart,
+    read_yearly_posture_shares,
 )
-from sim.output.plotting.figures.comparison import describe_compared_scenarios
-from sim.output.plotting.options import DPI
-from sim.output.plotting.quantities import ALIGNMENT, YearlyQuantity, find_yearly_quantity
-from sim.output.plotting.style import GRID_COLOUR, SCENARIO_COLOURS, format_tick, scenario_colour, scenario_style
+from sim.output.plotting.figures.yearly import has_yearly_paths, plot_yearly_levels
+from sim.output.plotting.panel_grid import MAX_PANELS, YearlyPanelGrid
+from sim.output.plotting.quantities import ALIGNMENT, SIDE, YearlyQuantity, find_yearly_quantity
+from sim.output.plotting.style import MUTED_COLOUR, SCENARIO_COLOURS, TEXT_COLOUR, ScenarioStyle, scenario_style
 from sim.output.plotting.tooltips import add_point_tooltips
+from sim.output.text.findings import describe_alignment_changes, list_alignment_findings, name_baseline, name_cause
 from sim.output.text.phrases import format_country_name, is_significant_row
-from sim.studies.analysis.results import StudyResults
+from sim.studies.analysis.results import Row, StudyResults
 
 if TYPE_CHECKING:
     import pandas as pd
 
-Paths = Mapping[str, Mapping[str, "pd.DataFrame"]]
-"""The year, mean, low and high in the displayed unit, by scope (such as a country code) and then by scenario."""
+Differences = Mapping[str, Mapping[str, "pd.DataFrame"]]
+"""Rows of the `paths` table in order of year, by scenario (without the baseline) and then by country code."""
 
-MAX_PANELS = 24
-"""Beyond this, only the countries that change most are drawn, unless the user selects them."""
-
-MIN_REPORTED_SHIFT = 0.01
-"""The smallest change of alignment that the subtitle reports."""
-
-_MAX_COLUMNS = 4
-_MAX_NAMED_COUNTRIES = 3
-_MAX_LABELLED_SCENARIOS = 4
+_MIN_SPAN = 0.1
+_MAX_LABELLED_SCENARIOS = 5
 _MAX_LEGEND_LABEL_LENGTH = 40
-_BAND_OPACITY = 0.16
-
-# Lengths in inches.
-_PANEL_HEIGHTS = {1: 2.8, 2: 2.2, 3: 1.7, 4: 1.25}
-"""Height of a panel, by the number of columns."""
-_LEFT_MARGIN = 0.7
-_END_LABEL_WIDTH = 0.46
-_END_LABEL_HEIGHT = 0.13
-_ABOVE_PANEL = 0.28
-_BELOW_PANEL = 0.24
-_MIN_WIDTH_FOR_INNER_YEARS = 2.8
-_AXIS_LABEL_HEIGHT = 0.2
-_AXIS_LABEL_CHAR_WIDTH = 0.075
 
 
 def plot_alignment_over_time(
     results: StudyResults, *, countries: Sequence[str] = (), outcome: str | None = None
 ) -> dict[str, Figure]:
-    """Draw one panel per country, with a line and a band for each scenario. Studies of older models have none.
+    """Draw one panel per country.
 
     Args:
         results: The study.
-        countries: Codes of the countries to draw, in order. By default, all from the highest initial value down.
-        outcome: A yearly quantity to draw instead of alignment. Some have a panel per flashpoint, or only one.
+        countries: Codes of the countries to draw, in order. By default, all.
+        outcome: A yearly quantity whose levels are drawn instead.
     """
-    if not _has_yearly_paths(results):
+    if not has_yearly_paths(results):
         return {}
-    quantity = ALIGNMENT if outcome is None else find_yearly_quantity(results, outcome)
-    if countries and quantity.table != "countries":
-        raise InputError.at("country", f"'{quantity.name}' is not measured by country; omit the countries")
-    all_paths = read_yearly_paths(results, quantity)
-    if not all_paths:
-        return {}
-    paths = {scope: all_paths[scope] for scope in countries or choose_most_changed_scopes(all_paths)}
+    if outcome is not None and (quantity := find_yearly_quantity(results, outcome)) != ALIGNMENT:
+        return plot_yearly_levels(results, quantity, countries)
+    if len(results.scenarios) == 1:
+        return {"alignment": _draw_posture_shares(results, countries)}
+    # Older studies did not record alignment, and a custom rule may record something else under that name.
+    is_replaced = ALIGNMENT.column in find_columns_replaced_by_rule(results.manifest.options)
+    for quantity in (SIDE,) if is_replaced else (ALIGNMENT, SIDE):
+        if differences := _read_differences(results, quantity):
+            return {"alignment": _draw_differences(results, quantity, differences, countries)}
+    return {}
 
-    n_rows = math.ceil(len(paths) / _MAX_COLUMNS)
-    n_columns = math.ceil(len(paths) / n_rows)
-    panel_height = _PANEL_HEIGHTS[n_columns]
-    row_height = _ABOVE_PANEL + panel_height + _BELOW_PANEL
-    sentences = [describe_largest_alignment_shift(results, paths) if quantity == ALIGNMENT else ""]
-    sentences.append(f"Labels: means in {results.last_year}." if _has_end_labels(results) else "")
-    sentences.append("Scales differ by row." if n_rows > 1 else "")
-    if not countries and len(paths) < len(all_paths):
-        sentences.append(f"The {len(paths)} of {len(all_paths)} that change most are shown.")
-    layout = FigureLayout(
-        title=_format_title(results, quantity, list(paths)),
-        subtitle=" ".join(filter(None, sentences)),
-        source=results.format_source_note(),
-        height=n_rows * row_height + _AXIS_LABEL_HEIGHT,
-        legend=_build_legend(results, quantity),
+
+# --- Several scenarios ---
+
+
+def _read_differences(results: StudyResults, quantity: YearlyQuantity) -> Differences:
+    """Read each country's paired difference from the baseline. Empty if the study lacks it."""
+    differences = {}
+    for scenario in results.scenarios[1:]:
+        frame = results.path_frame(scenario, quantity.path).sort_values("year")
+        if "difference" not in frame or frame["difference"].isna().all():
+            return {}
+        differences[scenario] = {str(code): rows for code, rows in frame.groupby("scope", observed=True)}
+    return differences
+
+
+def _draw_differences(
+    results: StudyResults, quantity: YearlyQuantity, differences: Differences, countries: Sequence[str]
+) -> Figure:
+    """Draw the differences on one scale, starting with the country that moves most."""
+    scenarios = list(differences)
+    is_pair = len(scenarios) == 1
+    final: dict[str, dict[str, Row]] = {
+        name: {code: path.iloc[-1].to_dict() for code, path in paths.items()} for name, paths in differences.items()
+    }
+    ranked = sorted(
+        final[scenarios[0]], key=lambda code: -max(abs(rows[code]["difference"]) for rows in final.values())
+    )
+    codes = list(countries or ranked[:MAX_PANELS])
+    final = {name: {code: rows[code] for code in codes} for name, rows in final.items()}
+    styles = {name: scenario_style(results.scenarios.index(name)) for name in scenarios}
+    has_end_labels = 1 < len(scenarios) <= _MAX_LABELLED_SCENARIOS
+    has_bands = len(results.scenarios) <= len(SCENARIO_COLOURS)
+
+    subtitle = _explain_differences(results, has_bands=has_bands)
+    if not countries and len(codes) < len(ranked):
+        subtitle += f" The {len(codes)} of {len(ranked)} countries that move most are shown."
+    legend = [
+        make_scenario_legend_line(results.scenario_title(name, _MAX_LEGEND_LABEL_LENGTH), style)
+        for name, style in styles.items()
+    ]
+    title = _format_differences_title(results, final, len(codes) if countries else len(ranked), countries)
+    grid = YearlyPanelGrid(
+        results,
+        title,
+        subtitle,
+        len(codes),
+        () if is_pair else legend,
+        has_captions=is_pair,
+        has_end_labels=not is_pair,
+    )
+    columns = ["difference", "ci_low", "ci_high"] if has_bands else ["difference"]
+    values = [
+        value for paths in differences.values() for code in codes for value in paths[code][columns].to_numpy().flat
+    ]
+    limits = find_limits_around_zero(values, _MIN_SPAN, padding=0.05)
+
+    for index, code in enumerate(codes):
+        axes = grid.add_panel(index, results.manifest.country(code), limits)
+        axes.hlines(0, results.years[0], results.years[-1], color=TEXT_COLOUR, linewidth=0.8, zorder=1)
+        ends = []
+        for name in scenarios:
+            row = final[name][code]
+            style = styles[name]
+            if is_pair:
+                colour = choose_direction_colour(row["difference"], is_significant=is_significant_row(row))
+                style = style._replace(colour=colour)
+                _caption_panel(axes, row, colour)
+            subject = f"{results.manifest.country(code)}, {results.scenario_title(name)}"
+            _draw_difference_path(axes, differences[name][code], style, subject, 0.25 / len(styles) ** 0.5 * has_bands)
+            if is_significant_row(row) and round(row["difference"], 2):
+                ends.append((format_signed(row["difference"]), float(row["difference"]), style.colour))
+        if has_end_labels and ends:
+            grid.label_line_ends(axes, ends)
+    grid.label_y_axis(f"Difference in {quantity.label.lower()}")
+    return grid.figure
+
+
+def _draw_difference_path(axes: Axes, path: pd.DataFrame, style: ScenarioStyle, subject: str, opacity: float) -> None:
+    """Draw one scenario's difference, with its interval as a band of the given opacity."""
+    years, means, lows, highs = (path[column].to_numpy() for column in ("year", "difference", "ci_low", "ci_high"))
+    if opacity:
+        axes.fill_between(years, lows, highs, color=style.colour, alpha=opacity, linewidth=0)
+    axes.plot(years, means, color=style.colour, linewidth=1.9, linestyle=style.linestyle)
+    points = zip(years.tolist(), means.tolist(), strict=True)
+    tooltips = [f"{subject}, {format_year(year)}: {format_signed(mean)}" for year, mean in points]
+    add_point_tooltips(axes, years, means, tooltips)
+
+
+def _caption_panel(axes: Axes, row: Row, colour: str) -> None:
+    """Write the final difference and both levels between a panel and its title."""
+    before, after = (format_fixed_decimals(level) for level in (row["mean"] - row["difference"], row["mean"]))
+    levels = f"{before} \N{RIGHTWARDS ARROW} {after}"
+    add_text_annotation(axes, levels, (0, 1), (0, 8), xycoords="axes fraction", size=8.5, color=MUTED_COLOUR)
+    difference = format_signed(row["difference"])
+    add_text_annotation(
+        axes, difference, (1, 1), (0, 8), xycoords="axes fraction", ha="right", size=9.5, weight="bold", color=colour
     )
 
-    column_width = (layout.inner_width - _LEFT_MARGIN) / n_columns
-    scopes = list(paths)
-    for row in range(n_rows):
-        row_scopes = scopes[row * n_columns : (row + 1) * n_columns]
-        drawn = [path for scope in row_scopes for path in paths[scope].values()]
-        if not _has_bands(results):
-            drawn = [path.assign(low=path["mean"], high=path["mean"]) for path in drawn]
-        limits = find_value_limits(quantity, drawn)
-        for column, scope in enumerate(row_scopes):
-            left = _LEFT_MARGIN + column * column_width
-            axes = layout.add_axes(row * row_height + _ABOVE_PANEL, panel_height, left, column_width - _END_LABEL_WIDTH)
-            name = _name_scope(results, quantity, scope)
-            set_subplot_title(axes, name, 0, right=_END_LABEL_WIDTH)
-            _format_panel_axes(axes, results, limits, is_first_column=column == 0)
-            _draw_scenario_paths(axes, results, quantity, paths[scope], name)
-            if _has_end_labels(results):
-                _label_final_values(axes, quantity, paths[scope], panel_height)
-            if row * n_columns + column + n_columns >= len(scopes):  # no panel below
-                axes.set_xlabel("Year", labelpad=2)
-    layout.add_shared_y_label(_format_axis_label(results, quantity, n_rows * row_height), n_rows * row_height / 2)
-    return {quantity.name: layout.figure}
+
+def _explain_differences(results: StudyResults, *, has_bands: bool) -> str:
+    """Say what the lines, the bands and the numbers are."""
+    has_offer = any(results.scenario_rows("pact_votes", name) for name in results.scenarios)
+    runs = "over all runs, whether or not a pact forms" if has_offer else "over all runs"
+    sentences = [
+        f"Difference from {name_baseline(results)}, {runs}.",
+        results.insert_power_names("Above zero is closer to {hub}; the full scale is \N{MINUS SIGN}1 to +1."),
+        "Bands: 90% CI." if has_bands else "",
+        f"Numbers: {results.last_year}." if len(results.scenarios) - 1 <= _MAX_LABELLED_SCENARIOS else "",
+        "Grey: not significant, or negligible." if len(results.scenarios) == 2 else "",
+    ]
+    return " ".join(filter(None, sentences))
 
 
-# --- Data ---
+def _format_differences_title(
+    results: StudyResults, final: Mapping[str, Mapping[str, Row]], n_countries: int, selected: Sequence[str]
+) -> str:
+    """Say who moves under the scenario that has the largest clear effect in the last year."""
+    n_candidates = n_countries * len(final)
+    largest = {}
+    for scenario, rows in final.items():
+        if codes := list_alignment_findings(rows, n_candidates):
+            largest[scenario] = abs(rows[codes[0]]["difference"])
+    if largest:
+        scenario = max(largest, key=lambda name: largest[name])
+        moves = describe_alignment_changes(results, scenario, final[scenario], n_candidates)
+        cause = name_cause(results, scenario)
+        return f"{cause}: {moves}" if len(final) == 1 else f"{cause} has the largest effect: {moves}"
+    cause = name_cause(results, results.scenarios[1]) if len(final) == 1 else describe_compared_scenarios(results)
+    subject = format_country_name(results, selected[0]) if len(selected) == 1 else "any country shown"
+    return f"{cause}: no clear change in the alignment of {subject} by {results.last_year}"
 
 
-def _has_yearly_paths(results: StudyResults) -> bool:
-    """Return whether the study has anything to draw over time."""
-    return "paths" in results.tables and len(results.years) > 1
+# --- A single scenario ---
 
 
-def read_yearly_paths(results: StudyResults, quantity: YearlyQuantity) -> Paths:
-    """Read a quantity from the `paths` table, if it has it. For a share of runs, the band is its 90% interval."""
-    if not _has_yearly_paths(results):
-        return {}
-    paths: dict[str, dict[str, pd.DataFrame]] = {}
-    for scenario in results.scenarios:
-        frame = results.path_frame(scenario, quantity.path).dropna(subset="mean").sort_values("year")
-        if frame.empty:
-            return {}
-        if quantity.is_share_of_runs:
-            n_worlds = int(frame["worlds"].iloc[0])
-            low, high = wilson_interval(frame["mean"].to_numpy() * n_worlds, n_worlds)
-            frame = frame.assign(low=low, high=high)
-        frame = frame.assign(**{column: quantity.factor * frame[column] for column in ("mean", "low", "high")})
-        for scope, rows in frame.groupby("scope", observed=True):
-            paths.setdefault(str(scope), {})[scenario] = rows
-    return paths
+def _draw_posture_shares(results: StudyResults, countries: Sequence[str]) -> Figure:
+    """Draw the share of runs in each posture, from the country closest to the hub to the one furthest from it."""
+    (scenario,) = results.scenarios
+    paths = read_yearly_posture_shares(results)
+    changes = {code: abs(paths[scenario, code][-1] - paths[scenario, code][0]).sum() for code in results.countries}
+    most_changed = sorted(changes, key=lambda code: -changes[code])[:MAX_PANELS]
+    codes = list(countries) or [code for code in results.countries_by_change if code in most_changed]
 
-
-def choose_most_changed_scopes(paths: Paths, limit: int = MAX_PANELS) -> list[str]:
-    """Return the scopes that change most, ordered from the highest initial value to the lowest."""
-    by_shift = sorted(paths, key=lambda scope: -max(map(abs, _measure_shifts(paths[scope]).values())))
-    initial_values = {scope: next(iter(paths[scope].values()))["mean"].iloc[0] for scope in by_shift[:limit]}
-    return sorted(initial_values, key=lambda scope: (-initial_values[scope], scope))
-
-
-def _measure_shifts(paths: Mapping[str, pd.DataFrame]) -> dict[str, float]:
-    """Return each scenario's final mean minus the baseline's. A single scenario is compared with its first year."""
-    baseline, *others = paths
-    reference = paths[baseline]["mean"].iloc[-1 if others else 0]
-    return {scenario: float(paths[scenario]["mean"].iloc[-1] - reference) for scenario in others or [baseline]}
-
-
-def find_value_limits(quantity: YearlyQuantity, paths: Sequence[pd.DataFrame]) -> tuple[float, float]:
-    """Return axis limits that contain all lines and bands, and that do not magnify differences too small to display."""
-    values = np.concatenate([path[column].to_numpy() for path in paths for column in ("mean", "low", "high")])
-    low = float(values.min())
-    high = float(values.max())
-    min_span = 10.0 ** (1 - quantity.decimals)
-    padding = max(0.05 * (high - low), (min_span - (high - low)) / 2)
-    return low - padding, high + padding
-
-
-# --- Text ---
-
-
-def _name_scope(results: StudyResults, quantity: YearlyQuantity, scope: str) -> str:
-    """Return the title of a panel."""
-    if quantity.table == "theatre":
-        return "Whole region"
-    return results.manifest.country(scope) if quantity.table == "countries" else results.manifest.flashpoint(scope)
-
-
-def _format_title(results: StudyResults, quantity: YearlyQuantity, scopes: Sequence[str]) -> str:
-    """State the quantity, the places, the period and the scenarios."""
-    subject = results.insert_power_names(quantity.label)
-    if quantity.table == "flashpoints":
-        subject += " by flashpoint"
-    elif quantity.table == "countries" and len(scopes) <= _MAX_NAMED_COUNTRIES:
-        subject += f" for {join_words([format_country_name(results, code) for code in scopes])}"
-    elif quantity.table == "countries":
-        subject += f" in {format_count(len(scopes), 'country', 'countries')}"
-    period = f"{int(results.years[0])}\N{EN DASH}{results.last_year}"
-    return f"{subject}, {period}: {describe_compared_scenarios(results)}"
-
-
-def describe_largest_alignment_shift(results: StudyResults, paths: Paths) -> str:
-    """Name the drawn country whose mean alignment moves most. In a comparison, only significant shifts count."""
-    shifts = [(shift, code, name) for code in paths for name, shift in _measure_shifts(paths[code]).items()]
-    for shift, code, scenario in sorted(shifts, key=lambda item: -abs(item[0])):
-        if abs(shift) < MIN_REPORTED_SHIFT:
-            break
-        final = paths[code][scenario]["mean"].iloc[-1]
-        after = format_fixed_decimals(final)
-        before = format_fixed_decimals(final - shift)
-        country = results.manifest.country(code)
-        if not results.is_comparison:
-            return f"Largest change: {country}, from {before} to {after}."
-        row = results.comparison_rows("alignment.end", scenario, "country").get(code)
-        if row is not None and is_significant_row(row):
-            qualifier = f" under {results.scenario_title(scenario)}" if len(results.scenarios) > 2 else ""
-            return f"Largest difference: {country}{qualifier}, {after} instead of {before}."
-    kind = "statistically significant difference" if results.is_comparison else "change"
-    return f"No {kind} of {MIN_REPORTED_SHIFT} or more."
-
-
-def _format_axis_label(results: StudyResults, quantity: YearlyQuantity, length: float) -> str:
-    """Return the quantity's name with its unit, in two lines if one is longer than `length` inches."""
-    label = results.insert_power_names(quantity.label)
-    if not quantity.unit:
-        return label
-    unit = results.insert_power_names(f"({quantity.unit})")
-    fits = len(label + unit) * _AXIS_LABEL_CHAR_WIDTH < length
-    return f"{label} {unit}" if fits else f"{label}\n{unit}"
-
-
-def _build_legend(results: StudyResults, quantity: YearlyQuantity) -> list[Artist]:
-    """Return an entry for each scenario's line, and one that explains the bands."""
-    handles: list[Artist] = []
-    for index, scenario in enumerate(results.scenarios):
-        label = f"{results.scenario_title(scenario, _MAX_LEGEND_LABEL_LENGTH)}, mean"
-        handles.append(make_scenario_legend_line(label, scenario_style(index), **_get_line_style(results, index)))
-    if not _has_bands(results):
-        return handles
-    band = "90% CI" if quantity.is_share_of_runs else "Middle 90% of runs"
-    if len(results.scenarios) == 2:
-        band += " (grey: baseline)"
-    colour = scenario_colour(1 if len(results.scenarios) <= 2 else 0)
-    return [*handles, Patch(facecolor=colour, alpha=1.5 * _BAND_OPACITY, label=band)]
-
-
-# --- Panels ---
-
-
-def _get_line_style(results: StudyResults, index: int) -> dict[str, Any]:
-    """Return the style of a scenario's line. A baseline is dashed and on top, so that it shows where lines coincide."""
-    if len(results.scenarios) == 1:
-        return {"color": scenario_colour(1), "linewidth": 2.0}
-    if index == 0:
-        return {"color": scenario_colour(0), "linewidth": 1.3, "linestyle": (0, (2.5, 1.5)), "zorder": 3}
-    style = scenario_style(index)
-    return {"color": style.colour, "linewidth": 2.0, "linestyle": style.linestyle}
-
-
-def _has_bands(results: StudyResults) -> bool:
-    """Return whether bands are drawn. Those of scenarios that share a colour could not be told apart."""
-    return len(results.scenarios) <= len(SCENARIO_COLOURS)
-
-
-def _draw_scenario_paths(
-    axes: Axes, results: StudyResults, quantity: YearlyQuantity, paths: Mapping[str, pd.DataFrame], name: str
-) -> None:
-    """Draw the mean and the band of every scenario in one panel."""
-    for index, (scenario, path) in enumerate(paths.items()):
-        years, means, lows, highs = (path[column].to_numpy() for column in ("year", "mean", "low", "high"))
-        style = _get_line_style(results, index)
-        if _has_bands(results):
-            axes.fill_between(years, lows, highs, color=style["color"], alpha=_BAND_OPACITY, linewidth=0)
-        axes.plot(years, means, **style)
-        subject = f"{name}, {results.scenario_title(scenario)}"
-        tooltips = [
-            f"{subject}, {format_year(year)}: {format_fixed_decimals(mean, quantity.decimals)}"
-            for year, mean in zip(years.tolist(), means.tolist(), strict=True)
-        ]
-        add_point_tooltips(axes, years, means, tooltips)
-
-
-def _has_end_labels(results: StudyResults) -> bool:
-    """Return whether there is room to write each scenario's final value beside its line."""
-    return len(results.scenarios) <= _MAX_LABELLED_SCENARIOS
-
-
-def _label_final_values(
-    axes: Axes, quantity: YearlyQuantity, paths: Mapping[str, pd.DataFrame], panel_height: float
-) -> None:
-    """Write the final means to the right of a panel, moved apart so that they do not overlap. Equal ones are merged."""
-    labels: dict[str, tuple[float, str]] = {}
-    for index, path in enumerate(paths.values()):
-        value = float(path["mean"].iloc[-1])
-        colour = scenario_colour(index if len(paths) > 1 else 1)
-        labels.setdefault(format_fixed_decimals(value, quantity.decimals), (value, colour))
-
-    low, high = axes.get_ylim()
-    spacing = (high - low) * _END_LABEL_HEIGHT / panel_height
-    texts = sorted(labels, key=lambda text: labels[text][0])
-    values = np.array([labels[text][0] for text in texts])
-    steps = spacing * np.arange(len(values))
-    positions = np.maximum.accumulate(values - steps) + steps
-    positions -= (positions - values).mean()
-    positions += max(0.0, low + spacing / 2 - positions[0]) - max(0.0, positions[-1] - high)
-    for text, y in zip(texts, positions.tolist(), strict=True):
-        add_text_annotation(axes, text, (axes.get_xlim()[1], y), (2.5, 0), size=8, color=labels[text][1])
-
-
-def _format_panel_axes(
-    axes: Axes, results: StudyResults, limits: tuple[float, float], *, is_first_column: bool
-) -> None:
-    """Set a panel's limits and grid. Lines stand in for the ticks of later columns, because ticks are slow to draw."""
-    first_year = results.years[0]
-    last_year = results.years[-1]
-    axes.set(xlim=(first_year, last_year), ylim=limits)
-    levels = MaxNLocator(5, steps=[1, 2, 5, 10]).tick_values(*limits)
-    ticks = [round(float(level), 9) + 0.0 for level in levels if limits[0] <= level <= limits[1]]
-    axes.hlines(ticks, first_year, last_year, color=GRID_COLOUR, linewidth=0.5, zorder=0)
-    labelled_ticks = ticks if is_first_column else []
-    axes.set_yticks(labelled_ticks, [format_tick(tick) for tick in labelled_ticks])
-    if axes.bbox.width / DPI >= _MIN_WIDTH_FOR_INNER_YEARS:
-        format_year_axis(axes, results.years)
-        axes.tick_params(axis="x", pad=3.5)
-        return
-    axes.set_xticks([first_year, last_year], [str(int(first_year)), str(int(last_year))])
-    first_label, last_label = axes.get_xticklabels()
-    first_label.set_horizontalalignment("left")
-    last_label.set_horizontalalignment("right")
+    war_years = sorted({row["year"] for row in results.rows("wars")})
+    subtitle = "Share of runs in each posture."
+    if war_years:
+        subtitle += f" Dashed: the attack in {', '.join(str(int(year)) for year in war_years)}."
+    if not countries and len(codes) < len(changes):
+        subtitle += f" The {len(codes)} of {len(changes)} countries that change most are shown."
+    title = f"{results.scenario_title(scenario)}: {describe_postures_of_single_scenario(results, codes)}"
+    legend = build_posture_legend(results, [paths[scenario, code] for code in codes])
+    grid = YearlyPanelGrid(results, title, subtitle, len(codes), legend)
+    for index, code in enumerate(codes):
+        axes = grid.add_panel(index, results.manifest.country(code), (0, 100))
+        draw_posture_area_chart(axes, results, scenario, code, paths[scenario, code])
+        axes.vlines(war_years, 0, 100, color="white", linewidth=1, linestyle="dashed")
+    grid.label_y_axis("% of runs")
+    return grid.figure

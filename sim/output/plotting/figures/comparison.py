@@ -16,10 +16,10 @@ from sim.common.utils.formatting import (
     PERCENT,
     format_count,
     format_percent,
-    format_percent_without_symbol,
     format_year,
     join_words,
 )
+from sim.common.utils.statistics import wilson_interval
 from sim.output.plotting.charts import (
     MAX_SERIES_LENGTH,
     FigureLayout,
@@ -32,7 +32,14 @@ from sim.output.plotting.colours import posture_colour
 from sim.output.plotting.style import MUTED_COLOUR, choose_font_weight, pick_contrasting_text_colour, wrap_label
 from sim.output.plotting.tooltips import add_area_tooltip
 from sim.output.text.effects import ScenarioEffect, has_significant_difference, list_ranked_effects_of_scenario
-from sim.output.text.phrases import MIN_HEADLINE_EFFECT, MIN_REPORTED_EFFECT, format_country_name, is_significant_row
+from sim.output.text.phrases import (
+    MIN_HEADLINE_EFFECT,
+    MIN_REPORTED_EFFECT,
+    format_country_name,
+    format_posture_as_verb_phrase,
+    format_run_share,
+    is_significant_row,
+)
 from sim.studies.analysis.results import StudyResults
 
 Array = NDArray[np.float64]
@@ -88,7 +95,7 @@ def plot_final_posture_shares(results: StudyResults, *, countries: Sequence[str]
         source=results.format_source_note(),
         bands=[results.manifest.country(code) for code in codes],
         series=series,
-        legend=_build_posture_legend(results, shares.values()),
+        legend=build_posture_legend(results, shares.values()),
         xlabel="Share of runs (%)",
         below=0.3 if footnote else 0.1,
     )
@@ -129,7 +136,8 @@ def _draw_stacked_bar(axes: Axes, results: StudyResults, y: float, shares: Seque
 def _format_final_postures_title(results: StudyResults) -> str:
     """State the largest change, or for a single scenario how certain the final postures are."""
     if "comparison" not in results.tables:
-        return f"{results.scenario_title(results.scenarios[0])}: {_describe_modal_posture_shares(results)}"
+        finding = _describe_least_certain_posture(results, results.countries)
+        return f"{results.scenario_title(results.scenarios[0])}: {finding}"
     if largest := find_largest_posture_change(results):
         scenario, effect = largest
         return f"{results.scenario_title(scenario)}: {effect.sentence}"
@@ -138,13 +146,36 @@ def _format_final_postures_title(results: StudyResults) -> str:
     return f"Postures in {results.last_year} show no statistically significant difference"
 
 
-def _describe_modal_posture_shares(results: StudyResults) -> str:
-    """Say in how many worlds the countries end in their most common posture under the baseline."""
-    modal_shares = [max(shares) for shares in results.final_posture_shares(results.scenarios[0]).values()]
-    low = format_percent_without_symbol(min(modal_shares))
-    high = format_percent_without_symbol(max(modal_shares))
-    span = f"{low}%" if low == high else f"{low}% to {high}%"
-    return f"countries end {results.last_year} in their most common posture in {span} of runs"
+def describe_postures_of_single_scenario(results: StudyResults, codes: Sequence[str]) -> str:
+    """State which of some countries takes up a posture most, or else how certain their final postures are."""
+    paths = read_yearly_posture_shares(results)
+    shares = {code: paths[results.scenarios[0], code] for code in codes}
+    code = max(codes, key=lambda code: (shares[code][-1] - shares[code][0]).max())
+    first, last = shares[code][0], shares[code][-1]
+    index = int((last - first).argmax())
+    n_worlds = int(results.frame("paths")["worlds"].min()) if "paths" in results.tables else results.world_count
+    lows, highs = wilson_interval(n_worlds * np.array([first[index], last[index]]), n_worlds)
+    if last[index] - first[index] >= MIN_HEADLINE_EFFECT and lows[1] > highs[0]:
+        predicate = format_posture_as_verb_phrase(results, results.postures[index])
+        return (
+            f"{format_country_name(results, code)} {predicate} in {format_run_share(last[index])} by "
+            f"{results.last_year}, up from {format_percent(first[index])}"
+        )
+    return _describe_least_certain_posture(results, codes)
+
+
+def _describe_least_certain_posture(results: StudyResults, codes: Sequence[str]) -> str:
+    """Name the one of some countries whose final posture under the baseline varies most between runs."""
+    shares = results.final_posture_shares(results.scenarios[0])
+    code = min(codes, key=lambda code: max(shares[code]))
+    share = max(shares[code])
+    predicate = format_posture_as_verb_phrase(results, results.postures[shares[code].index(share)])
+    country = format_country_name(results, code)
+    if len(codes) == 1:
+        return f"{country} {predicate} in {format_run_share(share)} in {results.last_year}"
+    if share == 1:
+        return f"every run ends {results.last_year} with the same postures"
+    return f"the least certain is {country}, which {predicate} in {format_run_share(share)} in {results.last_year}"
 
 
 # --- Postures over time ---
@@ -157,7 +188,7 @@ def plot_posture_shares_over_time(results: StudyResults, *, countries: Sequence[
     """
     if "postures" not in results.tables:
         return {}
-    paths = _read_yearly_posture_shares(results)
+    paths = read_yearly_posture_shares(results)
     subtitle = f"Share of runs in each posture, {format_year(results.years[0])} to {results.last_year}"
     if countries:
         scenarios = results.scenarios
@@ -179,7 +210,7 @@ def plot_posture_shares_over_time(results: StudyResults, *, countries: Sequence[
         subtitle=f"{subtitle}.",
         source=results.format_source_note(),
         height=block_height * len(blocks),
-        legend=_build_posture_legend(results, [paths[key] for key in product(scenarios, codes)]),
+        legend=build_posture_legend(results, [paths[key] for key in product(scenarios, codes)]),
     )
     left = 1.5 if len(scenarios) > 1 else 0.5
     width = (layout.inner_width - left - (_N_COLUMNS - 1) * _COLUMN_GAP) / _N_COLUMNS
@@ -188,12 +219,12 @@ def plot_posture_shares_over_time(results: StudyResults, *, countries: Sequence[
             top = 0.25 + block_index * block_height + row * _ROW_HEIGHT
             for column, code in enumerate(block):
                 axes = layout.add_axes(top, _PANEL_HEIGHT, left + column * (width + _COLUMN_GAP), width)
-                _draw_posture_area_chart(axes, results, scenario, code, paths[scenario, code])
+                draw_posture_area_chart(axes, results, scenario, code, paths[scenario, code])
                 _label_edge_subplot(axes, results, scenarios, code, row, column)
     return {"postures": layout.figure}
 
 
-def _read_yearly_posture_shares(results: StudyResults) -> PosturePaths:
+def read_yearly_posture_shares(results: StudyResults) -> PosturePaths:
     """Read the `postures` table into arrays."""
     paths = {}
     for scenario in results.scenarios:
@@ -223,7 +254,7 @@ def _rank_posture_changes(results: StudyResults, paths: PosturePaths) -> tuple[t
     return scenarios, {code: changes[code] for code in ranked}
 
 
-def _draw_posture_area_chart(axes: Axes, results: StudyResults, scenario: str, code: str, shares: Array) -> None:
+def draw_posture_area_chart(axes: Axes, results: StudyResults, scenario: str, code: str, shares: Array) -> None:
     """Draw a stacked area chart of one country's posture shares, with one tooltip per year."""
     years = np.array(results.years, dtype=float)
     if len(years) == 1:
@@ -234,8 +265,8 @@ def _draw_posture_area_chart(axes: Axes, results: StudyResults, scenario: str, c
         x = years
         heights = shares
     colours = [get_study_posture_colour(results, posture) for posture in results.postures]
-    axes.stackplot(x, heights.T, colors=colours, linewidth=0)
-    axes.set(xlim=(x[0], x[-1]), ylim=(0, 1))
+    axes.stackplot(x, 100 * heights.T, colors=colours, linewidth=0)
+    axes.set(xlim=(x[0], x[-1]), ylim=(0, 100))
 
     name = f"{results.manifest.country(code)}, {results.scenario_title(scenario)}"
     midpoints = (years[1:] + years[:-1]) / 2
@@ -246,7 +277,7 @@ def _draw_posture_area_chart(axes: Axes, results: StudyResults, scenario: str, c
             for posture, share in zip(results.postures, year_shares, strict=True)
             if share > _ROUNDING_NOISE
         ]
-        add_area_tooltip(axes, span, (0, 1), f"{name}, {format_year(year)}: {', '.join(reversed(details))}")
+        add_area_tooltip(axes, span, (0, 100), f"{name}, {format_year(year)}: {', '.join(reversed(details))}")
 
 
 def _label_edge_subplot(
@@ -261,7 +292,7 @@ def _label_edge_subplot(
         axes.set_xticks(years, [str(int(year)) for year in years])
         axes.set_xlabel("Year", labelpad=0, size=8)
     if column == 0:
-        axes.set_yticks([0, 0.5, 1], ["0", "50", "100"], size=7)
+        axes.set_yticks([0, 50, 100], ["0", "50", "100"], size=7)
         axes.set_ylabel("% of runs", labelpad=2, size=8)
     if column == 0 and len(scenarios) > 1:
         label = wrap_label(results.scenario_title(scenarios[row]), 12)
@@ -415,7 +446,7 @@ def _list_posture_outcomes(results: StudyResults) -> list[str]:
     return [name for name in names if name in results.outcomes]
 
 
-def _build_posture_legend(results: StudyResults, drawn_shares: Iterable[ArrayLike]) -> dict[str, str]:
+def build_posture_legend(results: StudyResults, drawn_shares: Iterable[ArrayLike]) -> dict[str, str]:
     """Return the colour of each posture that is visible in any of the drawn shares, by label."""
     largest = np.concatenate([np.atleast_2d(shares) for shares in drawn_shares]).max(axis=0)
     return {

@@ -1,127 +1,198 @@
-"""The `flashpoints` figure: the number and severity of crises at each flashpoint."""
+"""The `flashpoints` figure: how scenarios change crises and wars at each flashpoint, or their number in a run."""
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
+from typing import Any
 
 from matplotlib.axes import Axes
 from matplotlib.figure import Figure
+from matplotlib.lines import Line2D
 
 from sim.common.schema.outcomes import ALL
-from sim.common.utils.formatting import format_fixed_decimals, format_year, join_words
+from sim.common.utils.formatting import format_fixed_decimals, format_outcome_value_pair, format_signed, format_year
 from sim.common.utils.messages import capitalize_first
 from sim.output.plotting.charts import (
-    MAX_SERIES_LENGTH,
+    FigureLayout,
     add_text_annotation,
     create_grouped_bar_axes,
     draw_horizontal_bar,
+    label_and_shade_chart_rows,
+    set_subplot_title,
 )
-from sim.output.plotting.style import SEVERITY_COLOURS, choose_font_weight
-from sim.output.text.effects import list_effects_except_imposed_events
+from sim.output.plotting.differences import (
+    UNCLEAR_COLOUR,
+    draw_difference,
+    find_limits_around_zero,
+    format_difference_axis,
+)
+from sim.output.plotting.figures.comparison import describe_compared_scenarios
+from sim.output.plotting.style import SEVERITY_COLOURS, TEXT_COLOUR, scenario_style, wrap_label
+from sim.output.text.findings import is_finding, name_baseline, name_cause
 from sim.output.text.phrases import is_significant_row
-from sim.studies.analysis.results import StudyResults
+from sim.studies.analysis.results import Row, StudyResults
 
 _CRISES = "crises.sum"
+_WARS = "wars.sum"
+
+_PANELS = {_CRISES: ("Crises of any severity", 2, 0.2), _WARS: ("Of which wars", 3, 0.02)}
+"""The title of each panel of differences, the decimals of its labels and the least span of its axis."""
+
+_MIN_STATED_CHANGE = 0.01
+"""Smallest relative change in crises that the title states."""
+
+# Lengths in inches.
+_LABEL_WIDTH = 1.5
+_PANEL_GAP = 0.3
+_LINE_HEIGHT = 0.17
+_ROW_PADDING = 0.2
+_ABOVE = 0.3
+_BELOW = 0.5
 
 _SEVERITIES = {
     "minor": ("crises_minor.sum", "minor crises"),
     "serious": ("crises_serious.sum", "serious crises"),
-    "war": ("wars.sum", "wars"),
+    "war": (_WARS, "wars"),
 }
 """The outcome and the label of each severity."""
 
 
 def plot_crises_by_flashpoint(results: StudyResults) -> dict[str, Figure]:
-    """Draw the mean number of crises at each flashpoint, with one bar per scenario stacked by severity."""
+    """Draw each scenario's difference from the baseline or, for a single scenario, the crises by severity."""
     if "levels" not in results.tables:
         return {}
-    scenarios = results.scenarios
-    levels = results.level_rows(scenarios[0], _CRISES, "flashpoint")
+    levels = results.level_rows(results.scenarios[0], _CRISES, "flashpoint")
     if not levels:
         return {}
     flashpoints = sorted(levels, key=lambda name: (-levels[name]["mean"], name))
+    draw = _draw_differences if results.is_comparison else _draw_levels
+    return {"flashpoints": draw(results, flashpoints)}
 
-    series = [""]
-    subtitle = f"Crises from {format_year(results.years[0])} to {results.last_year}, mean over runs."
-    if len(scenarios) > 1:
-        series = [results.scenario_title(scenario, MAX_SERIES_LENGTH) for scenario in scenarios]
-        totals = [
-            f"{_format_regional_crisis_total(results, name)} ({results.scenario_title(name)})" for name in scenarios
+
+def _format_period(results: StudyResults) -> str:
+    return f"{format_year(results.years[0])}\N{EN DASH}{results.last_year}"
+
+
+# --- Several scenarios ---
+
+
+def _read_differences(results: StudyResults, outcome: str, scenario: str) -> dict[str, Row]:
+    """Return the difference in an outcome in the whole region and at each flashpoint, by scope."""
+    return {**results.comparison_rows(outcome, scenario), **results.comparison_rows(outcome, scenario, "flashpoint")}
+
+
+def _draw_differences(results: StudyResults, flashpoints: Sequence[str]) -> Figure:
+    """Draw a panel for crises and one for wars, with a row for the region and one for each flashpoint."""
+    scenarios = results.scenarios[1:]
+    scopes = [ALL, *flashpoints]
+    names = ["Whole region", *map(results.manifest.flashpoint, flashpoints)]
+    subtitle = f"Difference from {name_baseline(results)}, over all runs. Lines: 90% CI."
+    subtitle += " Labelled: statistically significant."
+    if results.rows("wars"):
+        subtitle += " The counts include wars that a scenario starts."
+    legend = []
+    for index, scenario in enumerate(scenarios if len(scenarios) > 1 else (), start=1):
+        style = scenario_style(index)
+        legend.append(Line2D([], [], color=style.colour, marker=style.marker, label=results.scenario_title(scenario)))
+    height = len(scopes) * (_LINE_HEIGHT * len(scenarios) + _ROW_PADDING)
+    title = _describe_largest_change(results)
+    layout = FigureLayout(title, subtitle, results.format_source_note(), _ABOVE + height + _BELOW, legend)
+
+    width = (layout.inner_width - _LABEL_WIDTH - _PANEL_GAP) / len(_PANELS)
+    for column, (outcome, (heading, decimals, min_span)) in enumerate(_PANELS.items()):
+        axes = layout.add_axes(_ABOVE, height, _LABEL_WIDTH + column * (width + _PANEL_GAP), width)
+        set_subplot_title(axes, heading, 0)
+        label_and_shade_chart_rows(axes, ["" if column else wrap_label(name, 18) for name in names])
+        rows = [_read_differences(results, outcome, scenario) for scenario in scenarios]
+        bounds = [
+            row[key] for by_scope in rows for row in by_scope.values() for key in ("difference", "ci_low", "ci_high")
         ]
-        subtitle += (
-            f" In the whole region: {join_words(totals)}."
-            " Bold: statistically significant difference from the first bar."
+        limits = find_limits_around_zero(bounds, min_span, padding=0.33)
+        format_difference_axis(axes, limits, f"Change per run, {_format_period(results)}")
+        for index, by_scope in enumerate(rows):
+            offset = 0.5 + (index - (len(scenarios) - 1) / 2) * _LINE_HEIGHT * len(scopes) / height
+            for position, (scope, name) in enumerate(zip(scopes, names, strict=True)):
+                _draw_change(axes, results, index + 1, by_scope[scope], position + offset, name, decimals)
+    return layout.figure
+
+
+def _draw_change(axes: Axes, results: StudyResults, index: int, row: Row, y: float, name: str, decimals: int) -> None:
+    """Draw the difference of the scenario at `index`, and label it if it is significant."""
+    style = scenario_style(index)
+    colour = style.colour
+    if len(results.scenarios) == 2:
+        colour = TEXT_COLOUR if is_significant_row(row) else UNCLEAR_COLOUR
+    text = format_signed(row["difference"], decimals)
+    tooltip = f"{name}, {results.scenario_title(results.scenarios[index])}: {text}"
+    draw_difference(axes, y, row["difference"], (row["ci_low"], row["ci_high"]), colour, tooltip, style.marker)
+    if is_significant_row(row):
+        is_rise = row["difference"] > 0
+        placement: Any = {"ha": "left" if is_rise else "right", "size": 8.5, "color": colour, "weight": "bold"}
+        add_text_annotation(
+            axes, text, (row["ci_high" if is_rise else "ci_low"], y), (5 if is_rise else -5, 0), **placement
         )
-    figure, axes, positions = create_grouped_bar_axes(
-        title=_format_flashpoint_figure_title(results, flashpoints),
-        subtitle=subtitle,
+
+
+def _describe_largest_change(results: StudyResults) -> str:
+    """State the largest clear change in the region's crises or, if there is none, at one flashpoint."""
+    by_scenario: Mapping[str, Mapping[str, Row]] = {
+        scenario: _read_differences(results, _CRISES, scenario) for scenario in results.scenarios[1:]
+    }
+    findings = [
+        (scenario, row)
+        for scenario, rows in by_scenario.items()
+        for row in rows.values()
+        if abs(row["difference"]) >= _MIN_STATED_CHANGE * row["level_a"]
+        and is_finding(row, len(rows) * len(by_scenario))
+    ]
+    if not findings:
+        is_pair = len(by_scenario) == 1
+        cause = name_cause(results, results.scenarios[1]) if is_pair else describe_compared_scenarios(results)
+        return f"{cause}: no clear change in the number of crises"
+    scenario, row = max(findings, key=lambda item: (item[1]["scope"] == ALL, abs(item[1]["difference"])))
+    before, after = format_outcome_value_pair(results.outcomes[_CRISES], row["level_a"], row["level_b"])
+    place = "the region" if row["scope"] == ALL else f"the {results.manifest.flashpoint(row['scope'])} flashpoint"
+    return f"{name_cause(results, scenario)}: {place} has {after} crises by {results.last_year}, instead of {before}"
+
+
+# --- A single scenario ---
+
+
+def _draw_levels(results: StudyResults, flashpoints: Sequence[str]) -> Figure:
+    """Draw the mean number of crises at each flashpoint, stacked by severity."""
+    figure, axes, (positions,) = create_grouped_bar_axes(
+        title=_describe_busiest_flashpoint(results, flashpoints),
+        subtitle=f"Crises from {format_year(results.years[0])} to {results.last_year}, mean over runs.",
         source=results.format_source_note(),
         bands=[results.manifest.flashpoint(name) for name in flashpoints],
-        series=series,
+        series=[""],
         legend={capitalize_first(label): SEVERITY_COLOURS[severity] for severity, (_, label) in _SEVERITIES.items()},
-        xlabel=f"Crises per run, {format_year(results.years[0])}\N{EN DASH}{results.last_year}",
+        xlabel=f"Crises per run, {_format_period(results)}",
     )
-    longest = 0.0
-    for scenario, ys in zip(scenarios, positions, strict=True):
-        for flashpoint, y in zip(flashpoints, ys, strict=True):
-            longest = max(longest, _draw_crisis_bar(axes, results, scenario, flashpoint, y))
-    axes.set_xlim(0, longest * 1.1 or 1)
-    return {"flashpoints": figure}
+    lengths = [_draw_crisis_bar(axes, results, name, y) for name, y in zip(flashpoints, positions, strict=True)]
+    axes.set_xlim(0, max(lengths) * 1.1 or 1)
+    return figure
 
 
-def _draw_crisis_bar(axes: Axes, results: StudyResults, scenario: str, flashpoint: str, y: float) -> float:
-    """Draw one stacked bar and return its length. Its label is bold if it differs from the baseline's."""
-    name = f"{results.manifest.flashpoint(flashpoint)}, {results.scenario_title(scenario)}"
+def _draw_crisis_bar(axes: Axes, results: StudyResults, flashpoint: str, y: float) -> float:
+    """Draw one stacked bar and return its length."""
     total = 0.0
     for severity, (outcome, label) in _SEVERITIES.items():
-        count = float(results.level_rows(scenario, outcome, "flashpoint")[flashpoint]["mean"])
-        draw_horizontal_bar(
-            axes, y, total, count, SEVERITY_COLOURS[severity], f"{name}, {label}: {format_fixed_decimals(count)}"
-        )
+        count = float(results.level_rows(results.scenarios[0], outcome, "flashpoint")[flashpoint]["mean"])
+        tooltip = f"{results.manifest.flashpoint(flashpoint)}, {label}: {format_fixed_decimals(count)}"
+        draw_horizontal_bar(axes, y, total, count, SEVERITY_COLOURS[severity], tooltip)
         total += count
-
-    text = format_fixed_decimals(total, 1)
-    row = results.comparison_rows(_CRISES, scenario, "flashpoint").get(flashpoint)
-    differs = row is not None and is_significant_row(row) and text != format_fixed_decimals(row["level_a"], 1)
-    add_text_annotation(axes, text, (total, y), (4, 0), size=8.5, weight=choose_font_weight(differs))
+    add_text_annotation(axes, format_fixed_decimals(total, 1), (total, y), (4, 0), size=8.5)
     return total
 
 
-def _format_regional_crisis_total(results: StudyResults, scenario: str) -> str:
-    """Format the mean number of crises in the whole region."""
-    return format_fixed_decimals(results.level_rows(scenario, _CRISES)[ALL]["mean"], 1)
-
-
-def _format_flashpoint_figure_title(results: StudyResults, flashpoints: Sequence[str]) -> str:
-    """State the largest change in crises, or for a single scenario where most of them occur."""
-    if "comparison" in results.tables:
-        return _describe_largest_crisis_change(results)
+def _describe_busiest_flashpoint(results: StudyResults, flashpoints: Sequence[str]) -> str:
+    """State the number of crises, and how many of them occur at the first of the flashpoints."""
     scenario = results.scenarios[0]
-    title = (
-        f"{results.scenario_title(scenario)}: {_format_regional_crisis_total(results, scenario)} "
-        f"crises by {results.last_year}"
-    )
-    busiest = flashpoints[0]
-    count = results.level_rows(scenario, _CRISES, "flashpoint")[busiest]["mean"]
+    total = format_fixed_decimals(results.level_rows(scenario, _CRISES)[ALL]["mean"], 1)
+    title = f"{results.scenario_title(scenario)}: {total} crises by {results.last_year}"
+    count = results.level_rows(scenario, _CRISES, "flashpoint")[flashpoints[0]]["mean"]
     if count == 0 or len(flashpoints) == 1:
         return title
-    return (
-        f"{title}, of which {format_fixed_decimals(count, 1)} at the {results.manifest.flashpoint(busiest)} flashpoint"
-    )
-
-
-def _describe_largest_crisis_change(results: StudyResults) -> str:
-    """State the effect of the scenario that changes the number of crises most."""
-    candidates = []
-    for scenario in results.scenarios[1:]:
-        candidates += [
-            (scenario, effect)
-            for effect in list_effects_except_imposed_events(results, scenario)
-            if effect.outcome == _CRISES
-        ]
-    if candidates:
-        scenario, effect = max(candidates, key=lambda candidate: candidate[1].size)
-        return f"{results.scenario_title(scenario)}: {effect.sentence}"
-    if any(is_significant_row(results.comparison_rows(_CRISES, name)[ALL]) for name in results.scenarios[1:]):
-        return "The total number of crises changes little"
-    return "The total number of crises shows no statistically significant difference"
+    place = results.manifest.flashpoint(flashpoints[0])
+    return f"{title}, of which {format_fixed_decimals(count, 1)} at the {place} flashpoint"

@@ -112,7 +112,10 @@ def _list_notes(chart: OverviewChart, shows_pact: bool) -> list[str]:
 def _draw_pact(axes: Axes, results: StudyResults, pact: PactPanel) -> None:
     """Draw the share of runs with a pact over time, and mark the share in which it has formed by the deadline."""
     styles = {name: scenario_style(results.scenarios.index(name)) for name in pact.shares}
-    peaks = [draw_pact_probability_curve(axes, results, name, style, len(styles)) for name, style in styles.items()]
+    peaks = [
+        draw_pact_probability_curve(axes, results, name, style, has_band=len(styles) == 1)
+        for name, style in styles.items()
+    ]
     y_max = (1.3 if pact.ends else 1.12) * max(0.1, *peaks, *pact.shares.values(), *pact.ends.values())
     year = max(year for year in results.years if int(year) <= pact.deadline)
     mark_pact_shares(axes, year, [(share, styles[name].colour) for name, share in pact.shares.items()], y_max)

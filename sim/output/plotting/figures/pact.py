@@ -6,14 +6,16 @@ A "vote" is a row of the `pact_votes` table: how often one country is willing to
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from typing import Any, NamedTuple
+from typing import TYPE_CHECKING, Any, NamedTuple
 
+import numpy as np
 from matplotlib.axes import Axes
 from matplotlib.figure import Figure
 from matplotlib.lines import Line2D
 
-from sim.common.schema.tables import REFUSAL_THRESHOLD
+from sim.common.schema.tables import PACT_TERMS, REFUSAL_THRESHOLD
 from sim.common.utils.formatting import (
+    NEGLIGIBLE_UTILITY,
     format_percent,
     format_signed,
     format_year,
@@ -33,11 +35,17 @@ from sim.output.plotting.charts import (
     make_scenario_legend_line,
 )
 from sim.output.plotting.colours import TERM_COLOURS
+from sim.output.plotting.differences import find_limits_around_zero, format_signed_tick
 from sim.output.plotting.style import MUTED_COLOUR, TEXT_COLOUR, ScenarioStyle, scenario_style
+from sim.output.text.changes import is_before_after
+from sim.output.text.findings import is_finding, name_cause, name_scenario
 from sim.output.text.pacts import describe_refusal_reason
 from sim.output.text.phrases import format_country_name, format_first_decade_end, format_run_share
 from sim.output.text.summary_tables import list_relevant_pact_vote_terms
 from sim.studies.analysis.results import Row, StudyResults
+
+if TYPE_CHECKING:
+    import pandas as pd
 
 VOTES_SUBTITLE = (
     "Mean utility of signing when the pact is first offered, in % of GDP a year. The net value is the gains (right) "
@@ -54,6 +62,8 @@ _NAME_CHAR_WIDTH = 0.08  # inches
 
 _IN_FORCE_PATH = "theatre.pact_in_force"
 _CURVE_HEIGHT = 2.6  # inches
+_DIFFERENCE_HEIGHT = 1.3  # inches
+_PANEL_GAP = 0.45  # inches
 _MIN_LABEL_ROOM = 0.11
 """The height that a label needs beside a curve, as a fraction of the axis."""
 
@@ -71,22 +81,34 @@ class UtilityTermBarSegment(NamedTuple):
 
 
 def plot_pact_signing_utility(results: StudyResults) -> dict[str, Figure]:
-    """Draw what signing is worth to each invited country, with one figure per scenario that offers a pact."""
+    """Draw what signing is worth to each invited country.
+
+    Each scenario that offers a pact gets a figure, but a scenario before and after a change shares one.
+    """
     votes_by_scenario = group_pact_votes_by_scenario(results)
+    if len(votes_by_scenario) == 2 and is_before_after(results):
+        title = _describe_change_of_votes(results, votes_by_scenario)
+        return {"votes": _draw_signing_utility_bars(results, title, votes_by_scenario)}
     figures = {}
     for scenario, votes in votes_by_scenario.items():
         stem = f"votes-{scenario}" if len(votes_by_scenario) > 1 else "votes"
-        figures[stem] = _draw_signing_utility_bars(results, scenario, votes)
+        title = format_pact_votes_title(results, scenario, votes)
+        figures[stem] = _draw_signing_utility_bars(results, title, {scenario: votes})
     return figures
 
 
-def _draw_signing_utility_bars(results: StudyResults, scenario: str, votes: Sequence[Row]) -> Figure:
-    """Draw one stacked bar per country, with gains to the right of zero and losses to the left."""
-    countries = [results.manifest.country(vote["country"]) for vote in votes]
+def _draw_signing_utility_bars(
+    results: StudyResults, title: str, votes_by_scenario: Mapping[str, Sequence[Row]]
+) -> Figure:
+    """Draw a stacked bar for each country and scenario, with gains to the right of zero and losses to the left."""
+    votes = [vote for rows in votes_by_scenario.values() for vote in rows]
+    codes = list(dict.fromkeys(vote["country"] for vote in votes))
+    countries = [results.manifest.country(code) for code in codes]
     term_colours = [(results.term_label(term), colour) for term, colour in select_utility_term_colours(votes).items()]
-    height = 0.62 * len(votes)
+    n_series = len(votes_by_scenario)
+    height = 0.62 * len(codes) * n_series
     layout = FigureLayout(
-        title=format_pact_votes_title(results, scenario, votes),
+        title=title,
         subtitle=VOTES_SUBTITLE,
         source=results.format_source_note(),
         height=height + 0.5,
@@ -94,36 +116,75 @@ def _draw_signing_utility_bars(results: StudyResults, scenario: str, votes: Sequ
     )
     left = max(1.05, 0.12 + _NAME_CHAR_WIDTH * max(map(len, countries)))
     axes = layout.add_axes(0, height, left, layout.inner_width - left - _NET_LABEL_WIDTH)
-    label_and_shade_chart_rows(axes, countries)
+    label_and_shade_chart_rows(axes, countries, n_series)
 
-    x_min = x_max = 0.0
-    for row, (country, vote) in enumerate(zip(countries, votes, strict=True)):
-        y = row + 0.36
-        ends = [0.0]
-        for segment in iter_utility_bar_segments(results, votes, vote):
-            tooltip = f"{country}, {segment.name}: {format_signed(segment.size)}% of GDP a year"
-            draw_horizontal_bar(axes, y, segment.start, segment.size, segment.colour, tooltip, height=0.36)
-            ends.append(segment.start + segment.size)
-        axes.vlines(0, row + 0.1, row + 0.62, color=MUTED_COLOUR, linewidth=0.9, zorder=3)
-        axes.plot(vote["worth"], y, zorder=4, **_NET_MARKER)
-        net = f"net {format_signed(vote['worth'])}"
-        add_text_annotation(axes, net, (1, y), (6, 0), xycoords=EDGE_COORDS, size=9.5, weight="bold")
-        add_text_annotation(
-            axes,
-            describe_country_signing_frequency(results, vote),
-            (0, row + 0.78),
-            (5, 0),
-            xycoords=EDGE_COORDS,
-            size=8.5,
-        )
-        x_min = min(x_min, *ends)
-        x_max = max(x_max, *ends)
+    ends = [0.0]
+    earlier: dict[str, Row] = {}
+    for index, (scenario, rows) in enumerate(votes_by_scenario.items()):
+        for vote in rows:
+            code = vote["country"]
+            if code in earlier:
+                note = _describe_vote_after_change(results, earlier[code], vote)
+            else:
+                note = describe_country_signing_frequency(results, vote)
+            if n_series > 1:
+                note = f"{name_scenario(results, scenario)}: {note}"
+            ends += _draw_vote(axes, results, votes, vote, codes.index(code) * n_series + index, note)
+            earlier[code] = vote
 
-    span = (x_max - x_min) or 1.0
-    axes.set_xlim(x_min - 0.03 * span, x_max + 0.03 * span)
+    span = (max(ends) - min(ends)) or 1.0
+    axes.set_xlim(min(ends) - 0.03 * span, max(ends) + 0.03 * span)
     format_value_axis(axes, "x", 8, grid=False)
     axes.set_xlabel("Utility of signing (% of GDP a year)")
     return layout.figure
+
+
+def _draw_vote(axes: Axes, results: StudyResults, votes: Sequence[Row], vote: Row, top: int, note: str) -> list[float]:
+    """Draw one of the `votes` as a stacked bar with its net value and a note, and return the ends of its segments."""
+    y = top + 0.36
+    ends = []
+    for segment in iter_utility_bar_segments(results, votes, vote):
+        country = results.manifest.country(vote["country"])
+        tooltip = f"{country}, {segment.name}: {format_signed(segment.size)}% of GDP a year"
+        draw_horizontal_bar(axes, y, segment.start, segment.size, segment.colour, tooltip, height=0.36)
+        ends.append(segment.start + segment.size)
+    axes.vlines(0, top + 0.1, top + 0.62, color=MUTED_COLOUR, linewidth=0.9, zorder=3)
+    axes.plot(vote["worth"], y, zorder=4, **_NET_MARKER)
+    net = f"net {format_signed(vote['worth'])}"
+    add_text_annotation(axes, net, (1, y), (6, 0), xycoords=EDGE_COORDS, size=9.5, weight="bold")
+    add_text_annotation(axes, note, (0, top + 0.78), (5, 0), xycoords=EDGE_COORDS, size=8.5)
+    return ends
+
+
+def _describe_vote_after_change(results: StudyResults, before: Row, after: Row) -> str:
+    """Say how often a country signs or refuses after a change, and which term has changed most."""
+    if before["signs"] >= REFUSAL_THRESHOLD:
+        frequency = f"willing to sign in {format_run_share(after['signs'])}"
+    else:
+        frequency = f"refuses in {format_run_share(1 - after['signs'])}"
+    term = max(PACT_TERMS, key=lambda term: abs(after[term] - before[term]))
+    change = after[term] - before[term]
+    if abs(change) < NEGLIGIBLE_UTILITY:
+        return f"{frequency}; no term changes"
+    return f"{frequency}; the largest change is in {results.term_label(term)} ({format_signed(change)})"
+
+
+def _describe_change_of_votes(results: StudyResults, votes_by_scenario: Mapping[str, Sequence[Row]]) -> str:
+    """State the largest clear change in how often a country is willing to sign."""
+    before, after = ({vote["country"]: vote for vote in votes} for votes in votes_by_scenario.values())
+    cause = name_cause(results, results.scenarios[1])
+    changes = {code: abs(vote["signs"] - before[code]["signs"]) for code, vote in after.items() if code in before}
+    for code in sorted(changes, key=lambda code: -changes[code])[:1]:
+        # The votes are not stored run by run. Comparing them as unpaired shares errs on the side of no finding.
+        shares = np.array([before[code]["signs"], after[code]["signs"]])
+        n_worlds = int(after[code]["worlds"])
+        lows, highs = wilson_interval(shares * n_worlds, n_worlds)
+        if lows.max() > highs.min():
+            return (
+                f"{cause}: {format_country_name(results, code)} is willing to sign in "
+                f"{format_run_share(shares[1])}, instead of {format_percent(shares[0])}"
+            )
+    return f"{cause}: no clear change in who is willing to sign"
 
 
 def group_pact_votes_by_scenario(results: StudyResults) -> Mapping[str, Sequence[Row]]:
@@ -196,27 +257,58 @@ def plot_pact_probability_over_time(results: StudyResults) -> dict[str, Figure]:
     marked_scenarios = scenarios if len(scenarios) == 2 else [likeliest]
     marked = {scenario: _get_decade_and_final_pact_shares(results, scenario) for scenario in marked_scenarios}
     styles = {scenario: scenario_style(results.scenarios.index(scenario)) for scenario in scenarios}
-    legend = [make_scenario_legend_line(results.scenario_title(scenario), style) for scenario, style in styles.items()]
+    legend = [make_scenario_legend_line(name_scenario(results, scenario), style) for scenario, style in styles.items()]
 
+    difference = _read_pact_difference(results) if len(scenarios) == len(results.scenarios) == 2 else None
+    subtitle = "Share of runs with a pact in force in each year. The band is the 90% CI."
+    if difference is not None:
+        subtitle = "Share of runs with a pact in force in each year and, below, the paired difference with its 90% CI."
     layout = FigureLayout(
-        title=_format_pact_title(results, marked),
-        subtitle="Share of runs with a pact in force in each year. The band is the 90% CI.",
+        title=_format_pact_title(results, marked, difference),
+        subtitle=subtitle,
         source=results.format_source_note(),
-        height=_CURVE_HEIGHT + 0.8,
+        height=_CURVE_HEIGHT + 0.8 + (0 if difference is None else _DIFFERENCE_HEIGHT + _PANEL_GAP),
         legend=legend if len(legend) > 1 else (),
     )
     axes = layout.add_axes(0.25, _CURVE_HEIGHT, 0.5, layout.inner_width - 0.7)
-    highest = 0.05
-    for scenario, style in styles.items():
-        highest = max(highest, draw_pact_probability_curve(axes, results, scenario, style, len(styles)))
-    y_max = min(1.02, highest * 1.12)
+    has_bands = difference is None  # overlapping bands would hide a clear paired effect
+    peaks = [
+        draw_pact_probability_curve(axes, results, scenario, style, has_band=has_bands, n_curves=len(styles))
+        for scenario, style in styles.items()
+    ]
+    y_max = min(1.02, max(0.05, *peaks) * 1.12)
     for year in marked[likeliest]:
         mark_pact_shares(axes, year, [(shares[year], styles[name].colour) for name, shares in marked.items()], y_max)
     axes.set_ylim(0, 100 * y_max)
     format_value_axis(axes)
     format_year_axis(axes, results.years)
-    axes.set(xlabel="Year", ylabel="Pact in force (% of runs)")
+    axes.set(xlabel="Year" if difference is None else "", ylabel="Pact in force (% of runs)")
+    if difference is not None:
+        axes = layout.add_axes(0.25 + _CURVE_HEIGHT + _PANEL_GAP, _DIFFERENCE_HEIGHT, 0.5, layout.inner_width - 0.7)
+        _draw_pact_difference(axes, results, difference, styles[scenarios[1]].colour)
     return {"pact": layout.figure}
+
+
+def _read_pact_difference(results: StudyResults) -> pd.DataFrame | None:
+    """Return the second scenario's yearly difference in the share of runs with a pact, if the study has it."""
+    path = results.path_frame(results.scenarios[1], _IN_FORCE_PATH).sort_values("year")
+    return path if "difference" in path and path["difference"].notna().all() else None
+
+
+def _draw_pact_difference(axes: Axes, results: StudyResults, path: pd.DataFrame, colour: str) -> None:
+    """Draw the paired difference in percentage points, with its interval."""
+    years = path["year"].to_numpy(dtype=float)
+    points, lows, highs = (100 * path[column].to_numpy(dtype=float) for column in ("difference", "ci_low", "ci_high"))
+    tooltips = [
+        f"{format_year(year)}: {format_signed(value, 0)} points" for year, value in zip(years, points, strict=True)
+    ]
+    draw_line_with_interval(axes, years, points, colour, tooltips, (lows, highs))
+    axes.axhline(0, color=TEXT_COLOUR, linewidth=0.8)
+    axes.set_ylim(find_limits_around_zero([*points, *lows, *highs], min_span=10))
+    format_value_axis(axes, ticks=3)
+    axes.yaxis.set_major_formatter(format_signed_tick)
+    format_year_axis(axes, results.years)
+    axes.set(xlabel="Year", ylabel="Difference (points)")
 
 
 def mark_pact_shares(axes: Axes, year: float, points: Sequence[tuple[float, str]], y_max: float) -> None:
@@ -234,7 +326,7 @@ def mark_pact_shares(axes: Axes, year: float, points: Sequence[tuple[float, str]
 
 
 def draw_pact_probability_curve(
-    axes: Axes, results: StudyResults, scenario: str, style: ScenarioStyle, n_curves: int
+    axes: Axes, results: StudyResults, scenario: str, style: ScenarioStyle, *, has_band: bool, n_curves: int = 1
 ) -> float:
     """Draw one scenario's curve in per cent, and return the highest share that its interval reaches."""
     path = results.path_frame(scenario, _IN_FORCE_PATH).sort_values("year")
@@ -253,7 +345,7 @@ def draw_pact_probability_curve(
         100 * shares,
         style.colour,
         tooltips,
-        (100 * lows, 100 * highs),
+        (100 * lows, 100 * highs) if has_band else None,
         n_curves,
         linestyle=style.linestyle,
     )
@@ -268,16 +360,20 @@ def _get_decade_and_final_pact_shares(results: StudyResults, scenario: str) -> d
     return {year: shares[year] for year in (tenth_year, max(shares))}
 
 
-def _format_pact_title(results: StudyResults, marked: Mapping[str, Mapping[float, float]]) -> str:
+def _format_pact_title(
+    results: StudyResults, marked: Mapping[str, Mapping[float, float]], difference: pd.DataFrame | None
+) -> str:
     """State the shares that are marked, by scenario and year. Two scenarios are compared in the last year."""
     *references, scenario = marked
     if references:
         year = max(marked[scenario])
-        return (
-            f"{results.scenario_title(scenario)}: a pact is in force in {format_run_share(marked[scenario][year])} in "
-            f"{int(year)}, against {format_percent(marked[references[0]][year])} for "
-            f"{results.scenario_title(references[0])}"
-        )
+        title = f"{name_cause(results, scenario)}: a pact is in force in {format_run_share(marked[scenario][year])}"
+        reference = format_percent(marked[references[0]][year])
+        if difference is None:
+            return f"{title} in {int(year)}, against {reference} for {results.scenario_title(references[0])}"
+        if is_finding(difference.iloc[-1].to_dict(), 1):
+            return f"{title} in {int(year)}, instead of {reference}"
+        return f"{title} in {int(year)}, not clearly different from {reference}"
     (first_year, first_share), *later = marked[scenario].items()
     clauses = [f"{format_run_share(first_share)} in {int(first_year)}"]
     clauses += [f"{format_percent(share)} in {int(year)}" for year, share in later]

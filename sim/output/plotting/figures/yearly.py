@@ -1,0 +1,275 @@
+"""The levels of a yearly quantity that the user selects, with a panel per country and the scenarios overlaid."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from typing import TYPE_CHECKING, Any
+
+import numpy as np
+from matplotlib.artist import Artist
+from matplotlib.axes import Axes
+from matplotlib.figure import Figure
+from matplotlib.lines import Line2D
+from matplotlib.patches import Patch
+
+from sim.common.schema.outcomes import ALL
+from sim.common.utils.formatting import format_count, format_fixed_decimals, format_year, join_words
+from sim.common.utils.statistics import wilson_interval
+from sim.errors import InputError
+from sim.output.plotting.charts import (
+    add_text_annotation,
+    make_scenario_legend_line,
+)
+from sim.output.plotting.figures.comparison import describe_compared_scenarios
+from sim.output.plotting.panel_grid import MAX_PANELS, YearlyPanelGrid, count_grid_columns
+from sim.output.plotting.quantities import YearlyQuantity
+from sim.output.plotting.style import MUTED_COLOUR, SCENARIO_COLOURS, scenario_colour, scenario_style
+from sim.output.plotting.tooltips import add_point_tooltips
+from sim.output.text.phrases import format_country_name, is_significant_row
+from sim.studies.analysis.results import Row, StudyResults
+
+if TYPE_CHECKING:
+    import pandas as pd
+
+Paths = Mapping[str, Mapping[str, "pd.DataFrame"]]
+"""The year, mean, low and high in the displayed unit, by scope (such as a country code) and then by scenario."""
+
+MIN_REPORTED_SHIFT = 0.01
+"""The smallest change of alignment that the subtitle reports."""
+
+_MAX_NAMED_COUNTRIES = 3
+_MAX_LABELLED_SCENARIOS = 4
+_MAX_LEGEND_LABEL_LENGTH = 40
+_BAND_OPACITY = 0.16
+_IMPOSED_STYLE: Any = {"color": scenario_colour(2), "linewidth": 1.6, "linestyle": "dotted"}
+
+
+def plot_yearly_levels(results: StudyResults, quantity: YearlyQuantity, countries: Sequence[str]) -> dict[str, Figure]:
+    """Draw a line and a band for each scenario. Some quantities have a panel per flashpoint, or only one.
+
+    Args:
+        results: The study.
+        quantity: What to draw.
+        countries: Codes of the countries to draw, in order. By default, all from the highest initial value down.
+    """
+    if countries and quantity.table != "countries":
+        raise InputError.at("country", f"'{quantity.name}' is not measured by country; omit the countries")
+    all_paths = read_yearly_paths(results, quantity)
+    if not all_paths:
+        return {}
+    paths = {scope: all_paths[scope] for scope in countries or choose_most_changed_scopes(all_paths)}
+    scopes = list(paths)
+    imposed = _read_effects_of_imposed_pact(results, quantity)
+
+    n_columns = count_grid_columns(len(paths))
+    sentences = [f"Labels: means in {results.last_year}." if _has_end_labels(results) else ""]
+    sentences.append("Scales differ by row." if n_columns < len(paths) else "")
+    if imposed:
+        sentences.append("Imposed: the mean over all years without a pact, and with it imposed on all invited.")
+    if not countries and len(paths) < len(all_paths):
+        sentences.append(f"The {len(paths)} of {len(all_paths)} that change most are shown.")
+    grid = YearlyPanelGrid(
+        results,
+        _format_title(results, quantity, scopes),
+        " ".join(filter(None, sentences)),
+        len(paths),
+        _build_legend(results, quantity, has_imposed_pact=bool(imposed)),
+        has_captions=bool(imposed),
+        has_end_labels=True,
+    )
+    for start in range(0, len(scopes), n_columns):
+        row_scopes = scopes[start : start + n_columns]
+        drawn = [path for scope in row_scopes for path in paths[scope].values()]
+        if not _has_bands(results):
+            drawn = [path.assign(low=path["mean"], high=path["mean"]) for path in drawn]
+        low, high = find_value_limits(quantity, drawn)
+        levels = [quantity.factor * imposed[scope]["in_force"] for scope in row_scopes if scope in imposed]
+        for index, scope in enumerate(row_scopes, start):
+            name = _name_scope(results, quantity, scope)
+            axes = grid.add_panel(index, name, (min([low, *levels]), max([high, *levels])))
+            _draw_scenario_paths(axes, results, quantity, paths[scope], name)
+            if scope in imposed:
+                _draw_imposed_pact(axes, quantity, imposed[scope])
+            if _has_end_labels(results):
+                grid.label_line_ends(axes, _list_final_values(quantity, paths[scope]))
+    grid.label_y_axis(results.insert_power_names(quantity.label), results.insert_power_names(quantity.unit))
+    return {quantity.name: grid.figure}
+
+
+# --- Data ---
+
+
+def has_yearly_paths(results: StudyResults) -> bool:
+    """Return whether the study has anything to draw over time."""
+    return "paths" in results.tables and len(results.years) > 1
+
+
+def read_yearly_paths(results: StudyResults, quantity: YearlyQuantity) -> Paths:
+    """Read a quantity from the `paths` table, if it has it. For a share of runs, the band is its 90% interval."""
+    if not has_yearly_paths(results):
+        return {}
+    paths: dict[str, dict[str, pd.DataFrame]] = {}
+    for scenario in results.scenarios:
+        frame = results.path_frame(scenario, quantity.path).dropna(subset="mean").sort_values("year")
+        if frame.empty:
+            return {}
+        if quantity.is_share_of_runs:
+            n_worlds = int(frame["worlds"].iloc[0])
+            low, high = wilson_interval(frame["mean"].to_numpy() * n_worlds, n_worlds)
+            frame = frame.assign(low=low, high=high)
+        frame = frame.assign(**{column: quantity.factor * frame[column] for column in ("mean", "low", "high")})
+        for scope, rows in frame.groupby("scope", observed=True):
+            paths.setdefault(str(scope), {})[scenario] = rows
+    return paths
+
+
+def _read_effects_of_imposed_pact(results: StudyResults, quantity: YearlyQuantity) -> dict[str, Row]:
+    """Return the quantity's mean over all years with the last scenario's pact imposed, by scope, if it is known."""
+    return {
+        row["scope"]: row
+        for row in results.scenario_rows("pact_effects", results.scenarios[-1])
+        if len(results.scenarios) <= 2 and row["outcome"] == f"{quantity.name}.mean" and row["kind"] != ALL
+    }
+
+
+def choose_most_changed_scopes(paths: Paths, limit: int = MAX_PANELS) -> list[str]:
+    """Return the scopes that change most, ordered from the highest initial value to the lowest."""
+    by_shift = sorted(paths, key=lambda scope: -max(map(abs, _measure_shifts(paths[scope]).values())))
+    initial_values = {scope: next(iter(paths[scope].values()))["mean"].iloc[0] for scope in by_shift[:limit]}
+    return sorted(initial_values, key=lambda scope: (-initial_values[scope], scope))
+
+
+def _measure_shifts(paths: Mapping[str, pd.DataFrame]) -> dict[str, float]:
+    """Return each scenario's final mean minus the baseline's. A single scenario is compared with its first year."""
+    baseline, *others = paths
+    reference = paths[baseline]["mean"].iloc[-1 if others else 0]
+    return {scenario: float(paths[scenario]["mean"].iloc[-1] - reference) for scenario in others or [baseline]}
+
+
+def find_value_limits(quantity: YearlyQuantity, paths: Sequence[pd.DataFrame]) -> tuple[float, float]:
+    """Return axis limits that contain all lines and bands, and that do not magnify differences too small to display."""
+    values = np.concatenate([path[column].to_numpy() for path in paths for column in ("mean", "low", "high")])
+    low = float(values.min())
+    high = float(values.max())
+    min_span = 10.0 ** (1 - quantity.decimals)
+    padding = max(0.05 * (high - low), (min_span - (high - low)) / 2)
+    return low - padding, high + padding
+
+
+# --- Text ---
+
+
+def _name_scope(results: StudyResults, quantity: YearlyQuantity, scope: str) -> str:
+    """Return the title of a panel."""
+    if quantity.table == "theatre":
+        return "Whole region"
+    return results.manifest.country(scope) if quantity.table == "countries" else results.manifest.flashpoint(scope)
+
+
+def _format_title(results: StudyResults, quantity: YearlyQuantity, scopes: Sequence[str]) -> str:
+    """State the quantity, the places, the period and the scenarios."""
+    subject = results.insert_power_names(quantity.label)
+    if quantity.table == "flashpoints":
+        subject += " by flashpoint"
+    elif quantity.table == "countries" and len(scopes) <= _MAX_NAMED_COUNTRIES:
+        subject += f" for {join_words([format_country_name(results, code) for code in scopes])}"
+    elif quantity.table == "countries":
+        subject += f" in {format_count(len(scopes), 'country', 'countries')}"
+    period = f"{int(results.years[0])}\N{EN DASH}{results.last_year}"
+    return f"{subject}, {period}: {describe_compared_scenarios(results)}"
+
+
+def describe_largest_alignment_shift(results: StudyResults, paths: Paths) -> str:
+    """Name the drawn country whose mean alignment moves most. In a comparison, only significant shifts count."""
+    shifts = [(shift, code, name) for code in paths for name, shift in _measure_shifts(paths[code]).items()]
+    for shift, code, scenario in sorted(shifts, key=lambda item: -abs(item[0])):
+        if abs(shift) < MIN_REPORTED_SHIFT:
+            break
+        final = paths[code][scenario]["mean"].iloc[-1]
+        after = format_fixed_decimals(final)
+        before = format_fixed_decimals(final - shift)
+        country = results.manifest.country(code)
+        if not results.is_comparison:
+            return f"Largest change: {country}, from {before} to {after}."
+        row = results.comparison_rows("alignment.end", scenario, "country").get(code)
+        if row is not None and is_significant_row(row):
+            qualifier = f" under {results.scenario_title(scenario)}" if len(results.scenarios) > 2 else ""
+            return f"Largest difference: {country}{qualifier}, {after} instead of {before}."
+    kind = "statistically significant difference" if results.is_comparison else "change"
+    return f"No {kind} of {MIN_REPORTED_SHIFT} or more."
+
+
+def _build_legend(results: StudyResults, quantity: YearlyQuantity, *, has_imposed_pact: bool) -> list[Artist]:
+    """Return an entry for each scenario's line, and one that explains the bands."""
+    handles: list[Artist] = []
+    for index, scenario in enumerate(results.scenarios):
+        label = f"{results.scenario_title(scenario, _MAX_LEGEND_LABEL_LENGTH)}, mean"
+        handles.append(make_scenario_legend_line(label, scenario_style(index), **_get_line_style(results, index)))
+    if has_imposed_pact:
+        handles.append(Line2D([], [], label="If the pact is imposed, mean of all years", **_IMPOSED_STYLE))
+    if not _has_bands(results):
+        return handles
+    band = "90% CI" if quantity.is_share_of_runs else "Middle 90% of runs"
+    if len(results.scenarios) == 2:
+        band += " (grey: baseline)"
+    colour = scenario_colour(1 if len(results.scenarios) <= 2 else 0)
+    return [*handles, Patch(facecolor=colour, alpha=1.5 * _BAND_OPACITY, label=band)]
+
+
+# --- Panels ---
+
+
+def _get_line_style(results: StudyResults, index: int) -> dict[str, Any]:
+    """Return the style of a scenario's line. A baseline is dashed and on top, so that it shows where lines coincide."""
+    if len(results.scenarios) == 1:
+        return {"color": scenario_colour(1), "linewidth": 2.0}
+    if index == 0:
+        return {"color": scenario_colour(0), "linewidth": 1.3, "linestyle": (0, (2.5, 1.5)), "zorder": 3}
+    style = scenario_style(index)
+    return {"color": style.colour, "linewidth": 2.0, "linestyle": style.linestyle}
+
+
+def _has_bands(results: StudyResults) -> bool:
+    """Return whether bands are drawn. Those of scenarios that share a colour could not be told apart."""
+    return len(results.scenarios) <= len(SCENARIO_COLOURS)
+
+
+def _draw_scenario_paths(
+    axes: Axes, results: StudyResults, quantity: YearlyQuantity, paths: Mapping[str, pd.DataFrame], name: str
+) -> None:
+    """Draw the mean and the band of every scenario in one panel."""
+    for index, (scenario, path) in enumerate(paths.items()):
+        years, means, lows, highs = (path[column].to_numpy() for column in ("year", "mean", "low", "high"))
+        style = _get_line_style(results, index)
+        if _has_bands(results):
+            axes.fill_between(years, lows, highs, color=style["color"], alpha=_BAND_OPACITY, linewidth=0)
+        axes.plot(years, means, **style)
+        subject = f"{name}, {results.scenario_title(scenario)}"
+        tooltips = [
+            f"{subject}, {format_year(year)}: {format_fixed_decimals(mean, quantity.decimals)}"
+            for year, mean in zip(years.tolist(), means.tolist(), strict=True)
+        ]
+        add_point_tooltips(axes, years, means, tooltips)
+
+
+def _has_end_labels(results: StudyResults) -> bool:
+    """Return whether there is room to write each scenario's final value beside its line."""
+    return len(results.scenarios) <= _MAX_LABELLED_SCENARIOS
+
+
+def _list_final_values(quantity: YearlyQuantity, paths: Mapping[str, pd.DataFrame]) -> list[tuple[str, float, str]]:
+    """List the text, the value and the colour of each scenario's final mean."""
+    values = [float(path["mean"].iloc[-1]) for path in paths.values()]
+    return [
+        (format_fixed_decimals(value, quantity.decimals), value, scenario_colour(index if len(paths) > 1 else 1))
+        for index, value in enumerate(values)
+    ]
+
+
+def _draw_imposed_pact(axes: Axes, quantity: YearlyQuantity, effect: Row) -> None:
+    """Draw the mean with the pact imposed as a level line, and caption the panel with the means without and with it."""
+    without, in_force = (quantity.factor * effect[column] for column in ("without", "in_force"))
+    axes.axhline(in_force, clip_on=False, **_IMPOSED_STYLE)
+    before, after = (format_fixed_decimals(value, quantity.decimals) for value in (without, in_force))
+    caption = f"Imposed: {before} \N{RIGHTWARDS ARROW} {after}"
+    add_text_annotation(axes, caption, (0, 1), (0, 8), xycoords="axes fraction", size=8.5, color=MUTED_COLOUR)
