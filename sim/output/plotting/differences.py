@@ -18,7 +18,7 @@ INTERVAL_NOTE = "Lines: 90% CI of the mean difference. Grey: not statistically s
 
 
 def choose_direction_colour(difference: float, *, is_significant: bool) -> str:
-    """Return blue for a move towards the hub, orange for one away from it, and grey for an unclear or negligible one."""
+    """Return blue for a move towards the hub, orange for one away, and grey for an unclear or negligible one."""
     if not is_significant or not round(difference, 2):
         return UNCLEAR_COLOUR
     return GAIN_COLOUR if difference > 0 else LOSS_COLOUR
