@@ -25,10 +25,12 @@ class DeferredTableStep:
     Attributes:
         names: Names of the tables that the study lacks without this step.
         compute: The function that computes them.
+        is_started: Whether another process is already at work on them, so that `compute` only waits.
     """
 
     names: tuple[str, ...]
     compute: Callable[[], Mapping[str, TableData]]
+    is_started: bool = False
 
     def __call__(self) -> Mapping[str, TableData]:
         """Compute the tables."""

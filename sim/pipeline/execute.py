@@ -5,7 +5,7 @@ from __future__ import annotations
 import inspect
 import time
 from collections.abc import Mapping, Sequence
-from contextlib import ExitStack
+from contextlib import ExitStack, suppress
 from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
@@ -75,6 +75,7 @@ def run_question_and_save(
             scratch_dir=resources.enter_context(temporary_folder(session.output_dir, "outcomes")),
             resources=resources,
             on_work_started=renderers.start_early if figures else None,
+            on_core_idle=renderers.start_on_idle_core if figures else None,
         )
 
         # Compute the answer. Simulations show their headline from here, through the reporter.
@@ -172,6 +173,11 @@ class _FigureRendererProvider:
             self._early_renderer = self._resources.enter_context(
                 ParallelFigureRenderer(self._expected_names, self._workers)
             )
+
+    def start_on_idle_core(self) -> None:
+        """Start a renderer with one process of its own, which draws while this one computes the remaining tables."""
+        with suppress(OSError, NotImplementedError):  # some systems allow no processes or semaphores
+            self._early_renderer = self._resources.enter_context(ParallelFigureRenderer(self._expected_names, 2))
 
     def get_renderer(self, names: tuple[str, ...]) -> ParallelFigureRenderer:
         """Return a renderer for the given figures."""

@@ -80,6 +80,7 @@ class QuestionSession:
         scratch_dir: Temporary folder for tables that are too large for memory. Set by the pipeline.
         resources: Context managers that must stay open until the study is saved. Set by the pipeline.
         on_work_started: Called with the number of worlds whenever a progress bar is created. Set by the pipeline.
+        on_core_idle: Called if the work that follows leaves a core free for drawing. Set by the pipeline.
     """
 
     reporter: ProgressReporter
@@ -97,6 +98,7 @@ class QuestionSession:
     scratch_dir: Path | None = None
     resources: ExitStack = field(default_factory=ExitStack)
     on_work_started: Callable[[int], None] | None = None
+    on_core_idle: Callable[[], None] | None = None
 
     @cached_property
     def evidence(self) -> Evidence:

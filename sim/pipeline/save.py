@@ -144,19 +144,24 @@ def analyse_and_report_simulation(
             reporter.on_analysis_saved()
         n_deferred = len(deferred_tables)
         _send_results_to_reporter(study, reporter, parts_left=n_deferred)
+        draws_first = any(step.is_started for step in deferred_tables)  # instead of waiting for them
+        if draws_first:
+            figure_files = renderer.finish(progress)
         for step, compute_tables in enumerate(deferred_tables, start=1):
             if progress is not None:
                 progress("counterfactuals", step, n_deferred + 2)
             add_tables_to_study(study_dir, compute_tables())
             study = study.reopen()
             _send_results_to_reporter(study, reporter, parts_left=n_deferred - step)
-        figure_files = renderer.finish(progress)
+        if not draws_first:
+            figure_files = renderer.finish(progress)
     except KeyboardInterrupt:
         if reporter is None or not reporter.shows_results:
             raise
         # The user has seen the results, so keep the study behind them.
         clear_interrupt()
         renderer.stop()
+        figure_files = []
         study = study.reopen()
         _send_results_to_reporter(study, reporter, parts_left=0)
 

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 import time
 from collections.abc import Callable, Mapping
-from contextlib import ExitStack
+from contextlib import ExitStack, suppress
 from dataclasses import dataclass, replace
 from functools import partial
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, TypeAlias
 
 import numpy as np
 
@@ -38,6 +38,7 @@ from sim.studies.explanation.counterfactuals import iter_pact_refusal_tables, si
 from sim.studies.explanation.pact_terms import iter_pact_tables, scenario_offers_pact
 from sim.studies.explanation.reruns import RecordedWorlds, make_rerun_factory
 from sim.studies.explanation.utility_breakdown import validate_and_fill_explain_request
+from sim.studies.simulation.background import BackgroundJob, leaves_a_core_idle
 from sim.studies.simulation.diagnostics import (
     describe_invalid_custom_rule_choices,
     describe_unfollowed_decision_policies,
@@ -55,6 +56,8 @@ if TYPE_CHECKING:
 
 ENGINE_NAMES = ("ensemble", "mesa")
 """Accepted values of the deprecated `engine` option."""
+
+_DeferredTablesJob: TypeAlias = "BackgroundJob[list[Mapping[str, TableData]]]"
 
 
 @dataclass(frozen=True)
@@ -121,10 +124,13 @@ def simulate_and_build_answer(
     request = replace(request, workers=session.workers, agent=session.agent)
     n_requested = count_requested_worlds(request)
     names = " and ".join(scenario.name for scenario in request.scenarios)
+    pact_job = _use_idle_cores(session, request, n_requested)
     with session.progress_bar(n_requested, f"simulating {names}") as bar:
         study = simulate_study(
             request, session.evidence, session.scratch_dir, bar.advance, session.table_format or "parquet"
         )
+    if pact_job is not None and study.output.n_finished == n_requested:
+        study = replace(study, deferred_tables=_take_steps_from_job(study.deferred_tables, pact_job))
     # A table counts as missing until it is added to the study.
     missing_tables = tuple(sorted(name for step in study.deferred_tables for name in step.names))
     entries = {"varies": varies, "missing_tables": missing_tables}
@@ -157,6 +163,39 @@ def simulate_and_build_answer(
         kind=request.kind,
         manifest=study.manifest,
     )
+
+
+def _use_idle_cores(session: QuestionSession, request: RunRequest, n_worlds: int) -> _DeferredTablesJob | None:
+    """Give an idle core to the deferred tables on a pact, and a further one to the figures. Return the former's job."""
+    if request.kind == "explain" or not leaves_a_core_idle(request, n_worlds):
+        return None
+    job = None
+    if any(map(scenario_offers_pact, request.scenarios)):
+        factory = ModelFactory(session.evidence.for_scenarios(*request.scenarios), request.scenarios, None)
+        with suppress(OSError, NotImplementedError):  # some systems allow no processes or semaphores
+            job = session.resources.enter_context(BackgroundJob(factory, _build_deferred_tables, n_worlds))
+    if session.on_core_idle is not None and (job is None or count_usable_cores() > 2):
+        session.on_core_idle()
+    return job
+
+
+def _build_deferred_tables(factory: ModelFactory, n_worlds: int) -> list[Mapping[str, TableData]]:
+    """Return the tables of each deferred step, for a study in which all worlds finish."""
+    rerun_factory = make_rerun_factory(factory)
+    ids = np.arange(n_worlds)
+    _, pact_tables = iter_pact_tables(rerun_factory, ids)
+    _, refusal_tables = iter_pact_refusal_tables(rerun_factory, ids)
+    return [pact_tables, refusal_tables]
+
+
+def _take_steps_from_job(steps: DeferredTables, job: _DeferredTablesJob) -> DeferredTables:
+    """Make each step wait for the job's result. If its process was killed, the step computes its tables itself."""
+
+    def wait_for_tables(index: int) -> Mapping[str, TableData]:
+        tables = job.wait_for_result()
+        return steps[index]() if tables is None else tables[index]
+
+    return [replace(step, compute=partial(wait_for_tables, index), is_started=True) for index, step in enumerate(steps)]
 
 
 def simulate_study(

@@ -83,6 +83,7 @@ CORE_FIGURES = (
         "sides",
         "sim.output.plotting.figures.comparison:plot_final_posture_shares",
         "each country's posture in the last year",
+        supplementary=True,
         selectors=("countries",),
     ),
     FigureSpec(
@@ -132,6 +133,7 @@ CORE_FIGURES = (
         "disputed",
         "sim.output.plotting.figures.disputed:plot_results_by_disputed_parameter",
         "the main result by the disputed parameters that significantly affect it",
+        supplementary=True,
         absence="sim.output.plotting.figures.disputed:explain_missing_disputed_figure",
     ),
     FigureSpec(

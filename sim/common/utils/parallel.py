@@ -133,6 +133,15 @@ def can_start_processes() -> bool:
     return True
 
 
+def has_spare_core() -> bool:
+    """Return whether a process may be started that the user did not ask for. If not, the user is not told."""
+    from multiprocessing import current_process, parent_process
+
+    if count_usable_cores() < 2 or parent_process() is not None or getattr(current_process(), "_inheriting", False):
+        return False
+    return _is_under_main_guard()
+
+
 @cache
 def _warn_missing_main_guard() -> None:
     log_warning(MISSING_MAIN_GUARD_MESSAGE)

@@ -85,6 +85,7 @@ class ParallelFigureRenderer:
         """Start the worker processes. `workers` includes the current process.
 
         By default there are no others, because starting one takes about as long as drawing all figures of a study.
+        The pipeline asks for one if it can start during a simulation.
         """
         self.names = tuple(names)
         self.stopped = False

@@ -64,13 +64,13 @@ def _map_jobs_in_pool(
     rule = factory.agent
     unsubmitted = deque(jobs)
     n_done = 0
-    setup = _WorkerSetup.from_factory(factory)
+    setup = WorkerSetup.from_factory(factory)
     # A user's rule or plugin may hold open files or use libraries that do not survive a fork.
     has_user_code = rule is not None or bool(setup.plugin_files)
-    with process_pool(n_workers, _initialize_worker, setup, may_fork=not has_user_code) as pool:
+    with process_pool(n_workers, initialize_worker, setup, may_fork=not has_user_code) as pool:
         futures: deque[Future[_WorkerJobResult[JobResult] | None]] = deque()
         while unsubmitted and len(futures) < QUEUED_JOBS_PER_WORKER * n_workers:
-            futures.append(pool.submit(_run_job_in_worker, function, unsubmitted.popleft()))
+            futures.append(pool.submit(run_job_in_worker, function, unsubmitted.popleft()))
 
         while futures:
             reply = futures.popleft().result()
@@ -80,7 +80,7 @@ def _map_jobs_in_pool(
             if rule is not None:
                 get_files_read_by_rule(rule).update(reply.files_read)
             if unsubmitted:
-                futures.append(pool.submit(_run_job_in_worker, function, unsubmitted.popleft()))
+                futures.append(pool.submit(run_job_in_worker, function, unsubmitted.popleft()))
             n_done += 1
             yield reply.result
 
@@ -95,7 +95,7 @@ def _map_jobs_in_pool(
 
 
 @dataclass(frozen=True)
-class _WorkerSetup:
+class WorkerSetup:
     """Picklable data from which a worker rebuilds the model factory.
 
     Attributes:
@@ -142,12 +142,12 @@ class _WorkerJobResult(Generic[JobResult]):
     files_read: set[Path]
 
 
-# State of a worker process, set once by `_initialize_worker`.
+# State of a worker process, set once by `initialize_worker`.
 _worker_factory: ModelFactory | None = None
 _rule_differs = False
 
 
-def _initialize_worker(setup: _WorkerSetup) -> None:
+def initialize_worker(setup: WorkerSetup) -> None:
     """Rebuild the model factory in a new worker process."""
     global _worker_factory, _rule_differs
     _rule_differs = setup.rule is not None and hash_rule(setup.rule) != setup.rule_hash
@@ -157,7 +157,7 @@ def _initialize_worker(setup: _WorkerSetup) -> None:
     _worker_factory = ModelFactory(evidence, scenarios, setup.rule)
 
 
-def _run_job_in_worker(
+def run_job_in_worker(
     function: Callable[[ModelFactory, Job], JobResult], job: Job
 ) -> _WorkerJobResult[JobResult] | None:
     """Run one job in a worker process.
