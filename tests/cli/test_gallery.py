@@ -40,7 +40,7 @@ def test_check_passes_until_a_file_is_edited(tmp_path: Path, inside: Callable[..
 def test_gallery_includes_figures(tmp_path: Path, inside: Callable[..., Any]) -> None:
     assert inside("gallery", "comparison", "--results", str(tmp_path)).code == 0
     pictures = {path.name for path in (tmp_path / "example").glob("*.png")}
-    assert {"votes.png", "network.png", "pact.png"} <= pictures
+    assert {"overview.png", "votes.png", "network.png", "pact.png"} <= pictures
 
 
 def test_every_gallery_part_is_committed() -> None:

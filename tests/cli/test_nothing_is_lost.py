@@ -108,16 +108,20 @@ def test_repeated_sweep_keeps_what_was_added(inside: Call, tmp_path: Path) -> No
 def test_repeated_study_keeps_its_figures(inside: Call, tmp_path: Path) -> None:
     inside(*RUN)
     folder = find_study(tmp_path)
-    inside("plot", "--figure", "sides", "--format", "pdf")
+    inside("plot", "--figure", "alignment", "--format", "pdf")
     before = read_files(folder)
     assert not any(b"\r\n" in content for file, content in before.items() if file.endswith((".md", ".svg")))
-    for words in ((*RUN, "--no-figures"), ("run", "--from", "latest", "--no-figures"), ("plot", "--figure", "sides")):
+    for words in (
+        (*RUN, "--no-figures"),
+        ("run", "--from", "latest", "--no-figures"),
+        ("plot", "--figure", "alignment"),
+    ):
         assert inside(*words).code == 0
         assert read_files(folder) == before
 
-    (folder / "figures" / "sides.svg").write_bytes(b"mine")
-    assert "sides.svg is kept as sides_old1.svg" in inside(*RUN).err
-    expected = before | {"figures/sides_old1.svg": b"mine", "manifest.json": b""}
+    (folder / "figures" / "alignment.svg").write_bytes(b"mine")
+    assert "alignment.svg is kept as alignment_old1.svg" in inside(*RUN).err
+    expected = before | {"figures/alignment_old1.svg": b"mine", "manifest.json": b""}
     assert read_files(folder) | {"manifest.json": b""} == expected
 
 

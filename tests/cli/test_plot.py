@@ -74,8 +74,8 @@ def test_headline_and_resolution(plot: Call, figures: Path) -> None:
         assert plain.height < 1.7 * standard.height
     standard_texts = set(read_svg_texts(figures / "flashpoints.svg"))
     plain_texts = set(read_svg_texts(figures / "flashpoints-no-headline-300dpi.svg"))
-    assert {"Taiwan Strait", "Wars"} <= plain_texts < standard_texts
-    assert not any("seed" in text or "mean over runs" in text for text in plain_texts)
+    assert {"Taiwan Strait", "Of which wars"} <= plain_texts < standard_texts
+    assert not any("seed" in text or "over all runs" in text for text in plain_texts)
 
 
 def test_options_without_effect_are_reported(plot: Call) -> None:

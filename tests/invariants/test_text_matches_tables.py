@@ -227,18 +227,23 @@ def check_flashpoints_title(tables: StudyTables, title: str) -> Problems:
             yield f"{place} has {crises[place]:.1f} of {total:.1f} crises: {title}"
         return
     row = tables.get_difference("crises.sum")
-    if "statistically significant" in title and is_significant(row):
-        yield f"the difference in crises is significant: {title}"
-    if "little" in title and abs(row["difference"]) > 0.05 * row["level_a"]:
+    is_clear = abs(row["difference"]) > max(row["ci_high"] - row["ci_low"], 0.01 * row["level_a"])
+    if "no clear change" in title and is_clear and row["worlds"] >= 20:
         yield f"crises change from {row['level_a']:.1f} to {row['level_b']:.1f}: {title}"
+    if stated := re.search(r"crises (increase|decrease) at the (.*) flashpoint", title):
+        place = next(code for code, flashpoint in tables.facts.flashpoints.items() if flashpoint.name == stated[2])
+        local = tables.get_difference("crises.sum", place)
+        if not is_significant(local) or (local["difference"] > 0) != (stated[1] == "increase"):
+            yield f"crises at {place} change by {local['difference']:.2f}: {title}"
     yield from find_false_clauses(tables, title)
 
 
 def check_votes_title(tables: StudyTables, title: str) -> Problems:
     refusing = {row["country"]: 1 - row["signs"] for row in tables.select("pact_votes")}
-    named = re.findall(rf"({tables.country}) (?:refuses the first offer )?in ([<>]?\d+)", title)
+    refusing["hub"] = 1 - tables.select("pact_votes")[0]["hub_consents"]
+    named = re.findall(rf"({tables.country}|the US) (?:refuses the first offer )?in ([<>]?\d+)", title)
     for country, size in named:
-        if not matches_share(size, refusing.pop(*tables.find_countries(country))):
+        if not matches_share(size, refusing.pop(*(["hub"] if country == "the US" else tables.find_countries(country)))):
             yield f"{country} refuses in another share of worlds: {title}"
     smallest_named = float(named[-1][1].lstrip("<>")) if named else 10
     if 100 * max(refusing.values(), default=0) > smallest_named + 1:

@@ -662,7 +662,7 @@ ANALYSIS_TABLES = _index_by_name(
     ),
     define_table(
         "pact_runs",
-        "one outcome of scenario B against scenario A, in the paired runs in which B's pact forms",
+        "one outcome of scenario B against scenario A, in the paired runs that end with B's pact in force",
         "a b outcome kind scope",
         A,
         B,

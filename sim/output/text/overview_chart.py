@@ -12,6 +12,7 @@ from dataclasses import dataclass, replace
 import numpy as np
 
 from sim.common.schema.outcomes import ALL, Outcome
+from sim.common.schema.tables import ALL_RUNS, WHERE_FORMED
 from sim.common.utils.formatting import (
     format_count,
     format_fixed_decimals,
@@ -29,7 +30,7 @@ from sim.output.text.effects import ScenarioEffect, get_alignment_changes, get_s
 from sim.output.text.findings import describe_alignment_changes, is_finding, name_cause
 from sim.output.text.headlines import find_leading_effect
 from sim.output.text.overview.outcomes import select_overview_outcomes
-from sim.output.text.pacts import get_pact_formation_outcome
+from sim.output.text.pacts import describe_hub_as_obstacle, get_pact_formation_outcome
 from sim.output.text.phrases import (
     MIN_HEADLINE_EFFECT,
     format_country_name,
@@ -37,14 +38,18 @@ from sim.output.text.phrases import (
     format_run_share,
     is_significant_row,
 )
+from sim.output.text.reversals import find_conclusions
 from sim.output.text.war_chart import WarChart, list_war_charts
 from sim.studies.analysis.pact_runs import compare_runs_with_pact
-from sim.studies.analysis.results import Row, StudyResults
+from sim.studies.analysis.results import OutcomeAndScope, Row, StudyResults
 
 MAX_COUNTRIES = 18
 """Beyond this, only the countries that move most get a row."""
 
 MAX_OUTCOMES = 9
+
+REVERSAL_MARK = "*"
+"""Follows a finding whose sign depends on an assumption. The finding's row has the `reversal`."""
 
 MIN_RUNS_WITH_PACT = 20
 """With fewer, a pact's effects are given over all runs."""
@@ -70,6 +75,9 @@ _CLAUSES = {
 }
 """By regional outcome, in order of importance: the clause for a rise, that for a fall, and whether a rise is good."""
 
+_Reversals = Mapping[OutcomeAndScope, str]
+"""What reverses an effect, for the effects whose sign depends on an assumption."""
+
 _COUNTRY_EVENTS = {"nuclear.end": "has nuclear weapons", "conquered.end": "is conquered"}
 
 
@@ -86,7 +94,7 @@ class DifferenceRow:
         text: The difference in words or figures.
         levels: The means in the baseline and in the scenario.
         is_significant: Whether the interval excludes zero.
-        reversal: The assumption under which the difference has the other sign, if any.
+        reversal: If the sign depends on a sampled assumption, a phrase that says how.
     """
 
     key: str
@@ -97,7 +105,7 @@ class DifferenceRow:
     text: str
     levels: str
     is_significant: bool
-    reversal: str = ""
+    reversal: str
 
 
 @dataclass(frozen=True)
@@ -119,6 +127,7 @@ class PactPanel:
         shares: Share of runs in which the pact has formed by then, by scenario. One that has no pact is left out.
         assumption: The assumption on which that share depends most, if any does significantly.
         ends: The share where that assumption is `low` and `high`.
+        obstacle: A sentence on how often only the hub's refusal prevents the pact, if that matters.
     """
 
     heading: str
@@ -126,6 +135,7 @@ class PactPanel:
     shares: Mapping[str, float]
     assumption: str
     ends: Mapping[str, float]
+    obstacle: str
 
 
 @dataclass(frozen=True)
@@ -164,10 +174,12 @@ def build_overview_chart(results: StudyResults) -> OverviewChart | None:
         effects = results
         leading_effect = _find_leading_finding(results)
 
+    conclusions = find_conclusions(results, scenario, WHERE_FORMED if pact_rows else ALL_RUNS)
+    reversals = {key: conclusion.phrase for key, conclusion in conclusions.items() if conclusion.verdict == "reverses"}
     alignments = get_alignment_changes(effects, scenario) or effects.comparison_rows("side.end", scenario, "country")
     moves = describe_alignment_changes(results, scenario, alignments)
     outcomes = _select_outcomes(results, effects, leading_effect)
-    changes = _describe_regional_changes(results, [row for _, row in outcomes], has_war=war is not None)
+    changes = _describe_regional_changes(results, [row for _, row in outcomes], reversals, has_war=war is not None)
 
     if war and war.is_news:
         finding = war.finding
@@ -175,6 +187,7 @@ def build_overview_chart(results: StudyResults) -> OverviewChart | None:
         finding = f"{formation}; where it does, {changes}" if pact_rows and changes else formation
     elif leading_effect:
         finding = _drop_details(leading_effect.sentence)
+        finding += REVERSAL_MARK * ((leading_effect.outcome, leading_effect.scope) in reversals)
     else:
         finding = changes or moves or _describe_lack_of_findings(results)
     return OverviewChart(
@@ -182,11 +195,11 @@ def build_overview_chart(results: StudyResults) -> OverviewChart | None:
         subtitle=_describe_basis(results, pact_rows, has_pact=pact is not None),
         war=war,
         pact=pact,
-        countries=_build_country_panel(results, alignments, moves),
+        countries=_build_country_panel(results, alignments, moves, reversals),
         outcomes=DifferencePanel(
             heading=capitalize_first(changes) or "No clear change of 1% or more in the region",
             caption=f"Change relative to {'before' if is_before_after(results) else 'the baseline'}",
-            rows=[_build_outcome_row(outcome, row) for outcome, row in outcomes],
+            rows=[_build_outcome_row(outcome, row, reversals) for outcome, row in outcomes],
         ),
     )
 
@@ -227,7 +240,7 @@ def _describe_basis(results: StudyResults, pact_rows: Sequence[Row], *, has_pact
     runs = format_count(results.world_count, "run")
     if pact_rows:
         n_runs = pact_rows[0]["worlds"]
-        return f"{compared} Effects are in the {n_runs:,} of {runs} where the pact forms by {results.last_year}."
+        return f"{compared} Effects are in the {n_runs:,} of {runs} where the pact forms and is in force in {results.last_year}."
     if has_pact:
         return f"{compared} Effects are over all {runs}, whether or not a pact forms."
     if any(policy.get("in_force") for policy in _list_added_policies(results)):
@@ -285,7 +298,8 @@ def _build_pact_panel(results: StudyResults) -> PactPanel | None:
         strongest = assumptions.significant[0]
         label = assumptions.label(strongest)
         ends = {end: float(strongest[f"{end}_result"]) for end in ENDS}
-    return PactPanel(capitalize_first(heading), int(deadline), shares, label, ends)
+    obstacle = " ".join(describe_hub_as_obstacle(results, scenario))
+    return PactPanel(capitalize_first(heading), int(deadline), shares, label, ends, obstacle)
 
 
 def _describe_frequency(share: float, n_worlds: int) -> str:
@@ -316,7 +330,9 @@ def _describe_formation(results: StudyResults, pact: PactPanel) -> str:
 # --- Countries ---
 
 
-def _build_country_panel(results: StudyResults, alignments: Mapping[str, Row], moves: str) -> DifferencePanel:
+def _build_country_panel(
+    results: StudyResults, alignments: Mapping[str, Row], moves: str, reversals: _Reversals
+) -> DifferencePanel:
     """List the countries from the largest move towards the hub to the largest move away."""
     codes = sorted(alignments, key=lambda code: -abs(alignments[code]["difference"]))[:MAX_COUNTRIES]
     codes.sort(key=lambda code: -alignments[code]["difference"])
@@ -326,9 +342,9 @@ def _build_country_panel(results: StudyResults, alignments: Mapping[str, Row], m
         levels = f"{format_fixed_decimals(row['level_a'])} {_ARROW} {format_fixed_decimals(row['level_b'])}"
         interval = (row["difference"], row["ci_low"], row["ci_high"])
         text = format_signed(row["difference"])
-        rows.append(
-            DifferenceRow(code, results.manifest.country(code), *interval, text, levels, is_significant_row(row))
-        )
+        reversal = reversals.get((row["outcome"], code), "")
+        name = results.manifest.country(code)
+        rows.append(DifferenceRow(code, name, *interval, text, levels, is_significant_row(row), reversal))
     caption = f"Change in alignment by {results.last_year}"
     if len(codes) < len(alignments):
         caption += f", largest {len(codes)} of {len(alignments)}"
@@ -373,7 +389,7 @@ def _relate_to_baseline(value: float, baseline: float) -> float:
     return value / abs(baseline)
 
 
-def _build_outcome_row(outcome: Outcome, row: Row) -> DifferenceRow:
+def _build_outcome_row(outcome: Outcome, row: Row, reversals: _Reversals) -> DifferenceRow:
     """Express a difference relative to the baseline. Its text is absolute if a percentage would be hard to read."""
     value, low, high = (_relate_to_baseline(row[key], row["level_a"]) for key in ("difference", "ci_low", "ci_high"))
     is_significant = is_significant_row(row)
@@ -391,10 +407,14 @@ def _build_outcome_row(outcome: Outcome, row: Row) -> DifferenceRow:
         text = f"{format_signed(100 * value, 1 if abs(value) < 0.01 else 0)}%"
     before, after = format_outcome_value_pair(outcome, row["level_a"], row["level_b"])
     label = outcome.label.removesuffix(", %")  # the levels have the sign
-    return DifferenceRow(outcome.name, label, value, low, high, text, f"{before} {_ARROW} {after}", is_significant)
+    levels = f"{before} {_ARROW} {after}"
+    reversal = reversals.get((outcome.name, row["scope"]), "")
+    return DifferenceRow(outcome.name, label, value, low, high, text, levels, is_significant, reversal)
 
 
-def _describe_regional_changes(results: StudyResults, rows: Sequence[Row], *, has_war: bool) -> str:
+def _describe_regional_changes(
+    results: StudyResults, rows: Sequence[Row], reversals: _Reversals, *, has_war: bool
+) -> str:
     """State the two most important regional findings. Empty if there is none."""
     regional = {row["outcome"]: row for row in rows if row["scope"] == ALL}
     sizes = {
@@ -411,6 +431,8 @@ def _describe_regional_changes(results: StudyResults, rows: Sequence[Row], *, ha
     for name in names:
         rise, fall, is_rise_good = _CLAUSES[name]
         is_rise = regional[name]["difference"] > 0
-        clauses.append(results.insert_power_names(rise if is_rise else fall))
+        clauses.append(
+            results.insert_power_names(rise if is_rise else fall) + REVERSAL_MARK * ((name, ALL) in reversals)
+        )
         verdicts.add(is_rise == is_rise_good)
     return ", but ".join(clauses) if len(verdicts) > 1 else join_words(clauses)

@@ -1,4 +1,4 @@
-"""Build the `pact_runs` table, which compares two scenarios in the worlds in which the second one's pact forms.
+"""Build the `pact_runs` table, which compares two scenarios in the worlds that end with the second one's pact.
 
 This module runs in the browser, so it must not import pandas.
 """
@@ -12,7 +12,7 @@ import numpy as np
 from sim.common.schema.outcomes import ALL
 from sim.studies.analysis.results import Row, StudyResults
 
-_FORMS = "pact_in_force.ever"
+_FORMS = "pact_in_force.end"
 
 _REGIONAL_OUTCOMES = (
     "flashpoint_deterrence.mean",
@@ -29,8 +29,8 @@ _COUNTRY_OUTCOMES = ("alignment.end", "side.end", "attack_risk.mean")
 def compare_runs_with_pact(results: StudyResults) -> Sequence[Row]:
     """Return the rows of `pact_runs`, computed from the results' `source` if they have one.
 
-    There are rows only for two scenarios, and only if a pact forms in the second and never in the first. The baseline
-    is measured in the same worlds, so the differences are still paired.
+    There are rows only for two scenarios, and only if the second can end with a pact and the first never does.
+    The baseline is measured in the same worlds, so the differences are still paired.
     """
     source = results.source
     if source is None:

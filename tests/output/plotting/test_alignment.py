@@ -1,15 +1,19 @@
-"""The figure of every country's alignment over time."""
+"""The figure of how every country moves over time."""
 
 from __future__ import annotations
+
+from dataclasses import replace
 
 import numpy as np
 import pytest
 from legible import RenderedFigure
 
 import sim
-from sim.common.utils.formatting import format_fixed_decimals
+from sim.output.plotting.options import FigureOptions
 from sim.output.plotting.renderer import draw_figure_by_name
 from sim.output.plotting.style import use_figure_style
+from sim.pipeline.figure_selection import add_missing_figure_tables
+from sim.studies.analysis.loader import load_and_analyse_study
 
 
 @pytest.fixture(scope="module")
@@ -22,27 +26,67 @@ def draw(results):
         return draw_figure_by_name("alignment", results)["alignment"]
 
 
-def test_lines_are_the_mean_alignment_of_the_countries_table(study) -> None:
-    means = study.table("countries").groupby(["country", "scenario", "year"], observed=True)["alignment"].mean()
-    panels = {axes.get_title(loc="left"): axes for axes in draw(study.material).axes}
-    assert len(panels) == 12
-    for line, scenario in zip(panels["Japan"].lines, ("status_quo", "us_retreat"), strict=True):
-        np.testing.assert_allclose(line.get_ydata(), means["JPN", scenario], atol=1e-6)
+def read_title(figure) -> str:
+    return figure.texts[0].get_text().replace("\n", " ")
 
 
-def test_subtitle_names_the_largest_shift_and_all_text_is_legible(study) -> None:
-    final = study.table("countries").query("year == 2045")
-    means = final.pivot_table(index="country", columns="scenario", values="alignment", observed=True)
-    code = (means["us_retreat"] - means["status_quo"]).abs().idxmax()
-    after, before = (format_fixed_decimals(means.loc[code, name]) for name in ("us_retreat", "status_quo"))
-
-    figure = draw(study.material)
-    title, subtitle = (text.get_text().replace("\n", " ") for text in figure.texts[:2])
-    assert title == "Alignment in 12 countries, 2026\N{EN DASH}2045: US retreat vs. Status quo"
-    assert f"{study.material.manifest.country(code)}, {after} instead of {before}" in subtitle
+def assert_is_legible(figure) -> None:
     with use_figure_style():
         rendered = RenderedFigure(figure)
     assert rendered.cut_off == rendered.covered == []
+
+
+def test_lines_and_bands_are_paired_differences_on_one_scale(study) -> None:
+    rows = study.table("countries").query("country == 'JPN'")
+    wide = rows.pivot(index=["year", "replicate"], columns="scenario", values="alignment")
+    paired = (wide["us_retreat"] - wide["status_quo"]).groupby("year")
+    figure = draw(study.material)
+    panels = {axes.get_title(loc="left"): axes for axes in figure.axes}
+    assert len(panels) == 12
+    assert len({axes.get_ylim() for axes in panels.values()}) == 1
+    (line,) = panels["Japan"].lines
+    np.testing.assert_allclose(line.get_ydata(), paired.mean(), atol=1e-6)
+    band = panels["Japan"].collections[-1].get_paths()[0].vertices
+    t_quantile = 1.7291  # 95%, with 19 degrees of freedom
+    assert np.ptp(band[band[:, 0] == 2045, 1]) == pytest.approx(2 * t_quantile * paired.sem()[2045], rel=1e-3)
+    assert_is_legible(figure)
+
+
+def test_title_names_the_country_that_moves_most(study) -> None:
+    figure = draw(study.material)
+    title = read_title(figure)
+    assert title.startswith("US retreat: ")
+    assert "away from the US" in title
+    assert any(axes.get_title(loc="left") in title for axes in figure.axes[:2])
+
+
+def test_study_saved_without_differences_gives_the_same_lines(study) -> None:
+    paths = study.table("paths").drop(columns=["difference", "ci_low", "ci_high"])
+    older = add_missing_figure_tables(
+        study.store, replace(study.material, tables={**study.material.tables, "paths": paths})
+    )
+    np.testing.assert_allclose(
+        draw(older).axes[0].lines[0].get_ydata(), draw(study.material).axes[0].lines[0].get_ydata(), atol=1e-6
+    )
+
+
+def test_single_scenario_shows_posture_shares(worlds, tmp_path) -> None:
+    stored = worlds.write_random_study(tmp_path, ("asian_nato",))
+    results = load_and_analyse_study(stored.path)
+    (panel,) = [axes for axes in draw(results).axes if axes.get_title(loc="left") == "Japan"]
+    final = stored.table("countries").query(f"country == 'JPN' and year == {results.last_year}")
+    areas = [area.get_paths()[0].vertices for area in panel.collections[1 : 1 + len(results.postures)]]
+    heights = [np.ptp(area[area[:, 0] == results.last_year, 1]) for area in areas]
+    assert heights == pytest.approx([100 * (final["posture"] == posture).mean() for posture in results.postures])
+
+
+def test_each_further_scenario_has_its_own_line(worlds, tmp_path) -> None:
+    names = ("status_quo", *(f"variant_{index}" for index in range(5)))
+    results = load_and_analyse_study(worlds.write_random_study(tmp_path, names).path)
+    with use_figure_style():
+        (figure,) = draw_figure_by_name("alignment", results, FigureOptions(("JPN", "IND"))).values()
+    assert [len({line.get_color() for line in axes.lines}) for axes in figure.axes] == [5, 5]
+    assert_is_legible(figure)
 
 
 @pytest.mark.parametrize(
@@ -53,10 +97,8 @@ def test_selected_outcome_is_drawn_for_the_selected_countries(study, outcome: st
     assert [axes.get_title(loc="left") for axes in figure.axes] == ["South Korea", "Japan"]
     rows = study.table("countries").query("country == 'KOR' and scenario == 'us_retreat'")
     np.testing.assert_allclose(figure.axes[0].lines[1].get_ydata(), rows.groupby("year")[column].mean(), atol=1e-6)
-    with use_figure_style():
-        rendered = RenderedFigure(figure)
-    assert rendered.cut_off == rendered.covered == []
-    assert not any("US retreat vs." in text for text, _ in rendered.boxes)
+    assert_is_legible(figure)
+    assert not any("US retreat vs." in text.get_text() for text in figure.texts)
 
 
 def test_outcome_of_flashpoints_has_their_panels_and_rejects_countries(study) -> None:

@@ -133,7 +133,7 @@ def test_default_figures_have_distinct_titles_and_labelled_axes(worlds, tmp_path
     results = load_and_analyse_study(worlds.write_random_study(tmp_path, **STUDIES[name]).path)
     names = default_figure_names(results.manifest.kind)
     figures = {stem: figure for name in names for stem, figure in draw_figure_by_name(name, results).items()}
-    assert len({figure.texts[0].get_text() for figure in figures.values()}) == len(figures) >= 4
+    assert len({figure.texts[0].get_text() for figure in figures.values()}) == len(figures) >= 3
     for stem, figure in figures.items():
         panels = [axes for axes in figure.axes if axes.axison]
         assert bool(panels) == (stem != "network")
@@ -164,7 +164,7 @@ def test_equal_studies_give_identical_files_without_importing_mesa_or_pyplot(wor
         for figure in default_figure_names("compare")
         for file in render_figure_to_folder(local_study, figure, results)
     ]
-    assert len(written) == 14
+    assert len(written) == 12
     assert not any(get_figure_spec(file.stem).supplementary for file in written)
     assert {file.name: file.read_bytes() for file in written} == {
         file.name: file.read_bytes() for file in (subprocess_study / "figures").iterdir()
@@ -216,7 +216,7 @@ def test_posture_shares_fill_each_panel(random_results) -> None:
     for axes in figure.axes:
         year = axes.get_xlim()[1]
         ends = [{y for x, y in band.get_paths()[0].vertices if x == year} for band in axes.collections]
-        assert sum(max(heights) - min(heights) for heights in ends) == pytest.approx(1)
+        assert sum(max(heights) - min(heights) for heights in ends) == pytest.approx(100)
 
 
 def test_wrapping_never_starts_a_line_with_a_per_cent_sign() -> None:

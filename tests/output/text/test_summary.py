@@ -44,7 +44,7 @@ def test_finish_writes_the_same_files_with_and_without_workers(worlds, tmp_path)
 
     analyse_and_report_simulation(path, lambda *step: steps.append(step))
     first = files()
-    assert {file.name for file in first} >= {"comparison.parquet", "baselines.parquet", "sides.svg", "summary.md"}
+    assert {file.name for file in first} >= {"comparison.parquet", "baselines.parquet", "overview.svg", "summary.md"}
     assert len(open_study(path).table("comparison")) == open_study(path).manifest.tables["comparison"].rows
     assert steps[0] == ("analysis", 0, 1)
     assert all(0 <= done < total for _, done, total in steps)

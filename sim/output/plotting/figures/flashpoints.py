@@ -10,7 +10,7 @@ from matplotlib.figure import Figure
 from matplotlib.lines import Line2D
 
 from sim.common.schema.outcomes import ALL
-from sim.common.utils.formatting import format_fixed_decimals, format_outcome_value_pair, format_signed, format_year
+from sim.common.utils.formatting import format_fixed_decimals, format_signed, format_year
 from sim.common.utils.messages import capitalize_first
 from sim.output.plotting.charts import (
     FigureLayout,
@@ -28,6 +28,7 @@ from sim.output.plotting.differences import (
 )
 from sim.output.plotting.figures.comparison import describe_compared_scenarios
 from sim.output.plotting.style import SEVERITY_COLOURS, TEXT_COLOUR, scenario_style, wrap_label
+from sim.output.text.effects import describe_regional_outcome_change
 from sim.output.text.findings import is_finding, name_baseline, name_cause
 from sim.output.text.phrases import is_significant_row
 from sim.studies.analysis.results import Row, StudyResults
@@ -38,7 +39,7 @@ _WARS = "wars.sum"
 _PANELS = {_CRISES: ("Crises of any severity", 2, 0.2), _WARS: ("Of which wars", 3, 0.02)}
 """The title of each panel of differences, the decimals of its labels and the least span of its axis."""
 
-_MIN_STATED_CHANGE = 0.01
+_MIN_STATED_CHANGE = 0.005
 """Smallest relative change in crises that the title states."""
 
 # Lengths in inches.
@@ -150,9 +151,12 @@ def _describe_largest_change(results: StudyResults) -> str:
         cause = name_cause(results, results.scenarios[1]) if is_pair else describe_compared_scenarios(results)
         return f"{cause}: no clear change in the number of crises"
     scenario, row = max(findings, key=lambda item: (item[1]["scope"] == ALL, abs(item[1]["difference"])))
-    before, after = format_outcome_value_pair(results.outcomes[_CRISES], row["level_a"], row["level_b"])
-    place = "the region" if row["scope"] == ALL else f"the {results.manifest.flashpoint(row['scope'])} flashpoint"
-    return f"{name_cause(results, scenario)}: {place} has {after} crises by {results.last_year}, instead of {before}"
+    cause = name_cause(results, scenario)
+    if row["scope"] == ALL:
+        return f"{cause}: {describe_regional_outcome_change(results, row).sentence}"
+    direction = "increase" if row["difference"] > 0 else "decrease"
+    place = results.manifest.flashpoint(row["scope"])
+    return f"{cause}: crises {direction} at the {place} flashpoint, with no clear change in the region's total"
 
 
 # --- A single scenario ---

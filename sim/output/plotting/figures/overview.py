@@ -9,6 +9,7 @@ from matplotlib.axes import Axes
 from matplotlib.figure import Figure
 
 from sim.common.utils.formatting import format_percent, truncate_text
+from sim.common.utils.messages import make_sentence
 from sim.output.plotting.charts import (
     EDGE_COORDS,
     FigureLayout,
@@ -29,7 +30,7 @@ from sim.output.plotting.figures.pact import draw_pact_probability_curve, mark_p
 from sim.output.plotting.figures.war import draw_survival_bars
 from sim.output.plotting.style import MUTED_COLOUR, TEXT_COLOUR, scenario_style, wrap_label, wrap_to_width
 from sim.output.text.findings import name_scenario
-from sim.output.text.overview_chart import DifferenceRow, OverviewChart, PactPanel, build_overview_chart
+from sim.output.text.overview_chart import REVERSAL_MARK, DifferenceRow, OverviewChart, PactPanel, build_overview_chart
 from sim.studies.analysis.results import StudyResults
 
 # Lengths in inches.
@@ -103,7 +104,11 @@ def plot_overview(results: StudyResults) -> dict[str, Figure]:
 
 def _list_notes(chart: OverviewChart, shows_pact: bool) -> list[str]:
     """List the lines below the panels: what reverses a result, and how to read the marks."""
-    notes = [f"* {row.label}: {row.reversal}." for row in chart.outcomes.rows if row.reversal]
+    rows = [*chart.outcomes.rows, *chart.countries.rows]
+    notes = [f"{REVERSAL_MARK} {make_sentence(row.reversal)}" for row in rows if row.reversal]
+    if chart.pact and chart.pact.obstacle and shows_pact:
+        share = format_percent(list(chart.pact.shares.values())[-1])
+        notes.append(f"The pact forms by {chart.pact.deadline} in {share} of runs. {chart.pact.obstacle}")
     if chart.pact and chart.pact.ends and shows_pact:
         notes.append("Low and high: the fifth of runs with the lowest and the highest values of the key assumption.")
     return [*notes, INTERVAL_NOTE]
@@ -158,10 +163,11 @@ def _draw_countries(axes: Axes, results: StudyResults, rows: Sequence[Difference
         is_visible = any(digit in row.text for digit in "123456789")
         colour = choose_direction_colour(row.value, is_significant=row.is_significant)
         draw_difference(axes, y, row.value, (row.low, row.high), colour, f"{row.label}: {row.levels}")
-        if is_visible:
+        if is_visible or row.reversal:
+            text = row.text + REVERSAL_MARK * bool(row.reversal)
             side = -1 if row.value > 0 else 1
             x = min(0, row.low) if side < 0 else max(0, row.high)
-            add_text_annotation(axes, row.text, (x, y), (5 * side, 0), ha="left" if side > 0 else "right", color=colour)
+            add_text_annotation(axes, text, (x, y), (5 * side, 0), ha="left" if side > 0 else "right", color=colour)
     axes.set_ylim(len(rows) - 0.4, -0.6)
     axes.set_yticks(range(len(rows)), [truncate_text(row.label, _MAX_COUNTRY_LENGTH) for row in rows])
     axes.tick_params(axis="y", labelsize=9.5, labelcolor=TEXT_COLOUR)
@@ -183,7 +189,7 @@ def _draw_outcomes(axes: Axes, rows: Sequence[DifferenceRow]) -> None:
         colour = TEXT_COLOUR if row.is_significant else UNCLEAR_COLOUR
         interval = (100 * row.low, 100 * row.high)
         x = draw_difference(axes, y, 100 * row.value, interval, colour, f"{row.label}: {row.levels}")
-        text = row.text + ("*" if row.reversal else "")
+        text = row.text + REVERSAL_MARK * bool(row.reversal)
         alignment = "center"
         if x in (low, high):
             alignment = "right" if x > 0 else "left"

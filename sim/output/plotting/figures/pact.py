@@ -5,6 +5,7 @@ A "vote" is a row of the `pact_votes` table: how often one country is willing to
 
 from __future__ import annotations
 
+import math
 from collections.abc import Iterator, Mapping, Sequence
 from typing import TYPE_CHECKING, Any, NamedTuple
 
@@ -21,6 +22,7 @@ from sim.common.utils.formatting import (
     format_year,
     join_words,
 )
+from sim.common.utils.messages import capitalize_first
 from sim.common.utils.statistics import wilson_interval
 from sim.output.plotting.charts import (
     EDGE_COORDS,
@@ -39,7 +41,7 @@ from sim.output.plotting.differences import find_limits_around_zero, format_sign
 from sim.output.plotting.style import MUTED_COLOUR, TEXT_COLOUR, ScenarioStyle, scenario_style
 from sim.output.text.changes import is_before_after
 from sim.output.text.findings import is_finding, name_cause, name_scenario
-from sim.output.text.pacts import describe_refusal_reason
+from sim.output.text.pacts import describe_refusal_reason, read_hub_share
 from sim.output.text.phrases import format_country_name, format_first_decade_end, format_run_share
 from sim.output.text.summary_tables import list_relevant_pact_vote_terms
 from sim.studies.analysis.results import Row, StudyResults
@@ -59,6 +61,7 @@ _MAX_NAMED_COUNTRIES = 3
 _NET_MARKER: Any = {"marker": "D", "markersize": 6, "color": "white", "markeredgecolor": TEXT_COLOUR, "linestyle": ""}
 _NET_LABEL_WIDTH = 0.9  # inches
 _NAME_CHAR_WIDTH = 0.08  # inches
+_HUB_NOTE_HEIGHT = 0.2  # inches
 
 _IN_FORCE_PATH = "theatre.pact_in_force"
 _CURVE_HEIGHT = 2.6  # inches
@@ -106,17 +109,22 @@ def _draw_signing_utility_bars(
     countries = [results.manifest.country(code) for code in codes]
     term_colours = [(results.term_label(term), colour) for term, colour in select_utility_term_colours(votes).items()]
     n_series = len(votes_by_scenario)
+    hub_notes = _describe_hub_consent(results, list(votes_by_scenario))
     height = 0.62 * len(codes) * n_series
+    hub_height = _HUB_NOTE_HEIGHT * len(hub_notes) + 0.1 * bool(hub_notes)
     layout = FigureLayout(
         title=title,
         subtitle=VOTES_SUBTITLE,
         source=results.format_source_note(),
-        height=height + 0.5,
+        height=hub_height + height + 0.5,
         legend=[*make_legend_handles(term_colours), Line2D([], [], label="net", **_NET_MARKER)],
     )
     left = max(1.05, 0.12 + _NAME_CHAR_WIDTH * max(map(len, countries)))
-    axes = layout.add_axes(0, height, left, layout.inner_width - left - _NET_LABEL_WIDTH)
+    axes = layout.add_axes(hub_height, height, left, layout.inner_width - left - _NET_LABEL_WIDTH)
     label_and_shade_chart_rows(axes, countries, n_series)
+    for line, note in enumerate(reversed(hub_notes)):
+        offset = (5, 72 * _HUB_NOTE_HEIGHT * (line + 0.7))
+        add_text_annotation(axes, note, (0, 1), offset, xycoords="axes fraction", size=9, weight="bold")
 
     ends = [0.0]
     earlier: dict[str, Row] = {}
@@ -156,6 +164,19 @@ def _draw_vote(axes: Axes, results: StudyResults, votes: Sequence[Row], vote: Ro
     return ends
 
 
+def _describe_hub_consent(results: StudyResults, scenarios: Sequence[str]) -> list[str]:
+    """Say for each scenario how often the hub refuses the first offer, unless it never does. It has no utility."""
+    refusals = {name: 1 - read_hub_share(results, name, "hub_consents") for name in scenarios}
+    if not any(share > 0 for share in refusals.values()):
+        return []
+    hub = results.insert_power_names("{hub}")
+    notes = []
+    for name, share in refusals.items():
+        note = f"{hub} must consent too, and refuses in {format_run_share(share)}"
+        notes.append(f"{name_scenario(results, name)}: {note}" if len(scenarios) > 1 else capitalize_first(note))
+    return notes
+
+
 def _describe_vote_after_change(results: StudyResults, before: Row, after: Row) -> str:
     """Say how often a country signs or refuses after a change, and which term has changed most."""
     if before["signs"] >= REFUSAL_THRESHOLD:
@@ -171,20 +192,25 @@ def _describe_vote_after_change(results: StudyResults, before: Row, after: Row) 
 
 def _describe_change_of_votes(results: StudyResults, votes_by_scenario: Mapping[str, Sequence[Row]]) -> str:
     """State the largest clear change in how often a country is willing to sign."""
-    before, after = ({vote["country"]: vote for vote in votes} for votes in votes_by_scenario.values())
+    before, after = (_read_shares_willing(results, *item) for item in votes_by_scenario.items())
     cause = name_cause(results, results.scenarios[1])
-    changes = {code: abs(vote["signs"] - before[code]["signs"]) for code, vote in after.items() if code in before}
-    for code in sorted(changes, key=lambda code: -changes[code])[:1]:
+    changes = {name: abs(share - before[name]) for name, share in after.items() if name in before}
+    n_worlds = int(votes_by_scenario[results.scenarios[1]][0]["worlds"])
+    if changes:
+        name = max(changes, key=lambda name: changes[name])
         # The votes are not stored run by run. Comparing them as unpaired shares errs on the side of no finding.
-        shares = np.array([before[code]["signs"], after[code]["signs"]])
-        n_worlds = int(after[code]["worlds"])
-        lows, highs = wilson_interval(shares * n_worlds, n_worlds)
+        lows, highs = wilson_interval(n_worlds * np.array([before[name], after[name]]), n_worlds)
         if lows.max() > highs.min():
-            return (
-                f"{cause}: {format_country_name(results, code)} is willing to sign in "
-                f"{format_run_share(shares[1])}, instead of {format_percent(shares[0])}"
-            )
+            frequency = f"{format_run_share(after[name])}, instead of {format_percent(before[name])}"
+            return f"{cause}: {name} is willing to sign in {frequency}"
     return f"{cause}: no clear change in who is willing to sign"
+
+
+def _read_shares_willing(results: StudyResults, scenario: str, votes: Sequence[Row]) -> dict[str, float]:
+    """Return how often each invited country, and the hub if that is known, accepts the first offer, by name."""
+    shares = {format_country_name(results, vote["country"]): float(vote["signs"]) for vote in votes}
+    hub_share = read_hub_share(results, scenario, "hub_consents")
+    return shares if math.isnan(hub_share) else {**shares, results.insert_power_names("{hub}"): hub_share}
 
 
 def group_pact_votes_by_scenario(results: StudyResults) -> Mapping[str, Sequence[Row]]:
@@ -227,16 +253,17 @@ def describe_country_signing_frequency(results: StudyResults, vote: Row) -> str:
 
 
 def format_pact_votes_title(results: StudyResults, scenario: str, votes: Sequence[Row]) -> str:
-    """State which countries refuse the first offer most often."""
-    refusals = [vote for vote in votes if 1 - vote["signs"] >= _MIN_NAMED_REFUSAL]
-    refusals.sort(key=lambda vote: float(vote["signs"]))
+    """State who refuses the first offer most often, of the invited countries and the hub."""
+    refusals = {name: 1 - share for name, share in _read_shares_willing(results, scenario, votes).items()}
+    ranked = sorted(
+        (name for name in refusals if refusals[name] >= _MIN_NAMED_REFUSAL), key=lambda name: -refusals[name]
+    )
     clauses: list[str] = []
-    for vote in refusals[:_MAX_NAMED_COUNTRIES]:
-        country = format_country_name(results, vote["country"])
+    for name in ranked[:_MAX_NAMED_COUNTRIES]:
         if clauses:
-            clauses.append(f"{country} in {format_percent(1 - vote['signs'])}")
+            clauses.append(f"{name} in {format_percent(refusals[name])}")
         else:
-            clauses.append(f"{country} refuses the first offer in {format_run_share(1 - vote['signs'])}")
+            clauses.append(f"{name} refuses the first offer in {format_run_share(refusals[name])}")
     if not clauses:
         clauses.append(f"every invited country is willing to sign in over {format_run_share(1 - _MIN_NAMED_REFUSAL)}")
     return f"{results.scenario_title(scenario)}: {join_words(clauses)}"
