@@ -99,7 +99,9 @@ def describe_alignment_changes(
         leaders = [code for code in same_way if rows[code]["difference"] / largest >= _MIN_SHARE_OF_LARGEST]
         direction, opposite = ("towards {hub}", "away") if largest > 0 else ("away from {hub}", "closer")
         direction = results.insert_power_names(direction)
-        if len(same_way) <= _MAX_NAMED_COUNTRIES and leaders == same_way:
+        if conquered and len(same_way) > 1:
+            clauses.append(f"others move {direction}")
+        elif len(same_way) <= _MAX_NAMED_COUNTRIES and leaders == same_way:
             clauses.append(
                 f"{_list_countries(results, leaders)} {'moves' if len(leaders) == 1 else 'move'} {direction}"
             )

@@ -17,6 +17,7 @@ from sim.common.utils.formatting import (
     format_count,
     format_fixed_decimals,
     format_outcome_difference,
+    format_outcome_value,
     format_outcome_value_pair,
     format_percent,
     format_signed,
@@ -60,6 +61,7 @@ MIN_STATED_CHANGE = 0.01
 _MIN_TRADE_LOSS_CHANGE = 0.01
 """In % of GDP a year. The baseline's loss is near zero, so a negligible change can be a large relative one."""
 
+_NEGLIGIBLE_CHANGE = 0.001
 _MAX_CLAUSES = 2
 _ARROW = "\N{RIGHTWARDS ARROW}"
 _PACT_OUTCOME_PREFIX = "pact_in_force."
@@ -93,7 +95,7 @@ class DifferenceRow:
         high: Upper end of the interval.
         text: The difference in words or figures.
         levels: The means in the baseline and in the scenario.
-        is_significant: Whether the interval excludes zero.
+        is_significant: Whether the interval excludes zero. False for a negligible change in an outcome.
         reversal: If the sign depends on a sampled assumption, a phrase that says how.
     """
 
@@ -189,7 +191,7 @@ def build_overview_chart(results: StudyResults) -> OverviewChart | None:
         finding = _drop_details(leading_effect.sentence)
         finding += REVERSAL_MARK * ((leading_effect.outcome, leading_effect.scope) in reversals)
     else:
-        finding = changes or moves or _describe_lack_of_findings(results)
+        finding = "; ".join(filter(None, (moves.partition("; ")[0], changes))) or _describe_lack_of_findings(results)
     return OverviewChart(
         title=f"{name_cause(results, scenario)}: {finding}",
         subtitle=_describe_basis(results, pact_rows, has_pact=pact is not None),
@@ -239,8 +241,8 @@ def _describe_basis(results: StudyResults, pact_rows: Sequence[Row], *, has_pact
         compared = f"{results.scenario_title(scenario)} compared with {results.scenario_title(baseline)}."
     runs = format_count(results.world_count, "run")
     if pact_rows:
-        n_runs = pact_rows[0]["worlds"]
-        return f"{compared} Effects are in the {n_runs:,} of {runs} where the pact forms and is in force in {results.last_year}."
+        selection = f"{pact_rows[0]['worlds']:,} of {runs} where the pact forms and is in force in {results.last_year}"
+        return f"{compared} Effects are in the {selection}."
     if has_pact:
         return f"{compared} Effects are over all {runs}, whether or not a pact forms."
     if any(policy.get("in_force") for policy in _list_added_policies(results)):
@@ -392,20 +394,23 @@ def _relate_to_baseline(value: float, baseline: float) -> float:
 def _build_outcome_row(outcome: Outcome, row: Row, reversals: _Reversals) -> DifferenceRow:
     """Express a difference relative to the baseline. Its text is absolute if a percentage would be hard to read."""
     value, low, high = (_relate_to_baseline(row[key], row["level_a"]) for key in ("difference", "ci_low", "ci_high"))
-    is_significant = is_significant_row(row)
+    is_negligible = max(abs(low), abs(high)) < _NEGLIGIBLE_CHANGE
+    is_significant = is_significant_row(row) and not is_negligible
     if row["difference"] == 0:
         text = "none"
+    elif is_negligible:
+        text = "<0.1%"
     elif not is_significant:
         text = "unclear"
     elif abs(value) > 1 or row["level_a"] < 0:
         text = format_outcome_difference(outcome, row["difference"]) + (
             " points" if outcome.display == "percent" else ""
         )
-    elif abs(value) < 0.0005:
-        text = "<0.1%"
     else:
         text = f"{format_signed(100 * value, 1 if abs(value) < 0.01 else 0)}%"
-    before, after = format_outcome_value_pair(outcome, row["level_a"], row["level_b"])
+    before, after = (format_outcome_value(outcome, row[level]) for level in ("level_a", "level_b"))
+    if is_significant:
+        before, after = format_outcome_value_pair(outcome, row["level_a"], row["level_b"])
     label = outcome.label.removesuffix(", %")  # the levels have the sign
     levels = f"{before} {_ARROW} {after}"
     reversal = reversals.get((outcome.name, row["scope"]), "")

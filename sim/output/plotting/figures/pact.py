@@ -347,7 +347,7 @@ def mark_pact_shares(axes: Axes, year: float, points: Sequence[tuple[float, str]
         is_below = index > 0 and share > _MIN_LABEL_ROOM * y_max
         if index > 0 and not is_below and ordered[0][0] - share < _MIN_LABEL_ROOM * y_max:
             continue  # no room on either side
-        offset = (0, -14 if is_below else 13)
+        offset = (7, -14) if is_below else (-7, 13)  # clear of a rising curve
         style: Any = {"ha": "center", "weight": "bold", "size": 11, "color": colour, "zorder": 4}
         add_text_annotation(axes, format_percent(share), point, offset, **style)
 
