@@ -59,8 +59,6 @@ reasons:
   An ally seldom leaves a treaty; what falls is how much the treaty is worth to it beyond the next best posture:
     Allies seldom leave a treaty; only its utility margin over the next best posture falls
   The allies among the twelve seldom leave their treaties: Allies seldom leave a treaty
-  The treaty stands, and forces from afar still do most of the work:
-    The treaty remains, and US forces based elsewhere provide most of the protection
   Yielding hands over nine tenths of what defeat would cost; Taiwan arms instead:
     Accommodating China costs 90% as much as defeat, so Taiwan spends more on defence instead
   Siding with China hands over about as much as it saves Thailand:
@@ -73,11 +71,8 @@ reasons:
     The pact forms more often in the baseline than the range assumes, so its probability can fall further
   A side costs little trade, by the cases of 2010 to 2026:
     Siding with the US causes small trade losses, as estimated from the cases of 2010 to 2026
-  "A threat is answered in part: where it doubles, effort rises by a third":
-    Defence spending responds little to a threat, as in 2001-14
   Vietnam's quarrel with China: Vietnam's dispute with China
   Pressed harder it is conquered more often; where it stays free it leans to the US a little more:
     Taiwan is conquered more often; in the other runs it moves slightly towards the US
   An ally that stays has no higher posture to take: Without a pact, an ally has no posture closer to the US
-  Japan's forces reach Taiwan through a thin tie only: Japan's security tie with Taiwan is weak, so its forces help little
   Two fifths of the gap to a demand are met: A country meets only 40% of a demanded rise in defence spending
