@@ -226,14 +226,14 @@ def test_same_action_has_same_wording_for_player_and_model(initial_state: Classr
     assert japan["model"] == [(japan["did"][0], "its voters are against a pact")]
 
 
-def test_debrief_explains_a_lead_from_the_same_actions(initial_state: ClassroomGameState) -> None:
-    data = build_game_debrief_data(initial_state.play_round({"JPN": "stay_ally"}))
-    (japan,) = data["seats"]
-    assert japan["did"] == [action for action, _ in japan["model"]]
-    assert japan["here"] != 0  # China sanctions Australia instead of Japan.
+def test_debrief_explains_a_lead_from_the_same_actions() -> None:
+    data = build_game_debrief_data(create_initial_game_state(load_game_deck(), 1).play_round({"AUS": "stay_ally"}))
+    (seat,) = data["seats"]
+    assert seat["did"] == [action for action, _ in seat["model"]]
+    assert seat["here"] != 0  # China sanctions another country instead of Australia.
     assert "The same actions can score differently" in render_debrief_page(data)
-    japan_without_lead = {**japan, "here": 0.0}
-    assert "can score differently" not in render_debrief_page({**data, "seats": [japan_without_lead]})
+    without_lead = {**seat, "here": 0.0}
+    assert "can score differently" not in render_debrief_page({**data, "seats": [without_lead]})
 
 
 @pytest.mark.slow
