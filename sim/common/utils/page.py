@@ -20,13 +20,20 @@ class Section:
 
     Attributes:
         title: The heading; may be empty.
-        blocks: The paragraphs and tables. Empty paragraphs are not shown.
+        blocks: The paragraphs and tables. Empty paragraphs are not shown. The HTML report's template takes sections
+            whose blocks have been rendered as `Markup`.
         figures: Names of the figures that the HTML report shows in this section.
+        id: The section's HTML id.
+        subsections: Sections that the HTML report nests in this one, after its blocks.
+        collapsed: Whether the reader of the HTML report has to open the section.
     """
 
     title: str
     blocks: Sequence[Block]
     figures: Sequence[str] = ()
+    id: str = ""
+    subsections: Sequence[Section] = ()
+    collapsed: bool = False
 
 
 def drop_empty_sections(sections: Iterable[Section]) -> list[Section]:

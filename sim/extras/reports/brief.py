@@ -37,6 +37,7 @@ from sim.output.text.effects import PACT_FORMATION_OUTCOMES, ScenarioEffect, lis
 from sim.output.text.headlines import build_scenario_summary_sentences
 from sim.output.text.overview.pact import describe_pact_formation
 from sim.output.text.pacts import describe_pact_prospects, describe_what_makes_refusers_sign
+from sim.output.text.reversal_tables import condense_main_conclusions, describe_main_conclusions
 from sim.output.text.scorecard import describe_model_limitations
 from sim.scenario.description import get_or_generate_scenario_texts
 from sim.studies.analysis.loader import analyse_stored_worlds
@@ -97,7 +98,7 @@ class ComparisonBrief:
 
     @property
     def shown(self) -> str:
-        """The name of the figure shown: `alignment`, or `votes` or `sides` for a study without it."""
+        """The name of the figure shown: `overview` for two scenarios, and otherwise `alignment`, `votes` or `sides`."""
         return choose_lead_figure(self.material)
 
     def picture(self) -> bytes:
@@ -214,11 +215,19 @@ def _iter_brief_section_sets(results: StudyResults, scenario: str) -> Iterator[B
     """Yield possible sets of sections for a single-scenario brief, in order of preference."""
     moves = _describe_other_posture_shifts(results, scenario)
     interventions = describe_what_makes_refusers_sign(results, scenario)
-    wordings = (describe_key_assumptions(results, scenario), condense_key_assumptions(results, scenario))
+    conclusions = [" ".join(sentences)] if (sentences := describe_main_conclusions(results, scenario)) else []
+    reversals = condense_main_conclusions(results, scenario)
+    condensed = condense_key_assumptions(results, scenario)
+    wordings = (
+        (conclusions, describe_key_assumptions(results, scenario)),
+        (conclusions, condensed),
+        (reversals, condensed),
+    )
     limitations = _list_model_limitations(results)
-    for n_interventions, assumptions in product((len(interventions), 1, 0), wordings):
+    choices = [*product((len(interventions), 1, 0), wordings), *([(0, (reversals, []))] if reversals else [])]
+    for n_interventions, (signs, assumptions) in choices:
         sections: BriefSections = {}
-        if paragraphs := [*interventions[:n_interventions], *assumptions]:
+        if paragraphs := [*signs, *interventions[:n_interventions], *assumptions]:
             sections["What would change the answer"] = paragraphs
         sections["Limitations"] = limitations
         yield {**moves, **sections}
@@ -243,11 +252,12 @@ def _build_multi_scenario_brief(results: StudyResults, scenarios: Sequence[str])
     for scenario in scenarios:
         label = get_or_generate_scenario_texts(results.manifest.scenarios[scenario]).label
         summaries.append((label, build_scenario_summary_sentences(results, scenario)))
-        assumptions += [f"{label}: {sentence}" for sentence in condense_key_assumptions(results, scenario)]
+        sentences = condense_main_conclusions(results, scenario) or condense_key_assumptions(results, scenario)
+        assumptions += [f"{label}: {sentence}" for sentence in sentences]
         labelled_effects += [(label, effect) for effect in _list_scenario_side_effects(results, scenario)]
     headline = []
     if labelled_effects:
-        label, largest = max(labelled_effects, key=lambda item: item[1].size)
+        label, largest = max(labelled_effects, key=lambda item: item[1].weight)
         headline.append(f"“{label}” changes most: {largest.sentence}.")
 
     limitations: BriefSections = {"Limitations": _list_model_limitations(results)}

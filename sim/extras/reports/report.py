@@ -17,7 +17,7 @@ from sim.common.schema.provenance import format_provenance_with_data_year, forma
 from sim.common.schema.registry import all_figure_names, default_figure_names, discover_question_specs, get_figure_spec
 from sim.common.utils.formatting import NEGLIGIBLE_UTILITY, UNEXPLAINED, format_fixed_decimals, join_words
 from sim.common.utils.local_paths import strip_local_paths_from_command
-from sim.common.utils.page import Block
+from sim.common.utils.page import Block, Section
 from sim.common.utils.quoting import format_shell_command
 from sim.common.utils.text_table import TextTable
 from sim.evidence.loader import Evidence
@@ -43,7 +43,7 @@ from sim.output.text.summary import describe_study_design, format_study_heading,
 from sim.output.text.sweep_page import render_sweep_summary
 from sim.studies.analysis.results import StudyResults, dataframe_to_dicts
 
-_EXPANDED_SECTIONS = ("Key assumptions", "The war", "What changes", "Results")
+_EXPANDED_SECTIONS = ("What would reverse it", "Key assumptions", "The war", "What changes", "Results")
 """Titles of the summary sections that are not collapsed."""
 
 
@@ -112,31 +112,12 @@ class ReportChapter:
         return {path.name: path.read_text(encoding="utf-8").split("\n") for path in sorted(self.folder.glob("*.md"))}
 
 
-@dataclass(frozen=True)
-class ReportSection:
-    """A section of the report.
-
-    Attributes:
-        id: Its HTML id.
-        title: Its heading.
-        content: Its HTML.
-        subsections: Sections nested in it, which follow the content.
-        collapsed: Whether the reader has to open it.
-    """
-
-    id: str
-    title: str
-    content: Sequence[Markup] = ()
-    subsections: Sequence[ReportSection] = ()
-    collapsed: bool = False
-
-
 def render_html_report(chapters: Sequence[ReportChapter], *, full: bool = False) -> str:
     """Render a report as HTML. With `full`, no section is collapsed."""
     evidence_tables = _build_evidence_renderers(chapters)
     figures = HtmlFigureRenderer()
     titles = [chapter.title for chapter in chapters]
-    sections: list[ReportSection] = []
+    sections: list[Section] = []
     opening = Markup()
     brief = None
     if len(chapters) == 1:
@@ -147,7 +128,7 @@ def render_html_report(chapters: Sequence[ReportChapter], *, full: bool = False)
         for number, (chapter, title, evidence) in enumerate(zip(chapters, titles, evidence_tables, strict=True), 1):
             renderer = _ChapterRenderer(chapter, evidence, figures, id_prefix=f"s{number}-")
             subsections = list(renderer.iter_sections())
-            sections.append(ReportSection(f"study-{number}", title, [chapter.render_opening()], subsections))
+            sections.append(Section(title, [chapter.render_opening()], id=f"study-{number}", subsections=subsections))
 
     # The evidence is rendered after the chapters, because it lists only the sources that they cite.
     # A network study that reads only the user's own files has no evidence fingerprint.
@@ -158,10 +139,10 @@ def render_html_report(chapters: Sequence[ReportChapter], *, full: bool = False)
     )
     for evidence in used_evidence:
         section_id, title, content = evidence.render_section()
-        sections.append(ReportSection(section_id, title, [content], collapsed=True))
+        sections.append(Section(title, [content], id=section_id, collapsed=True))
 
     steps = [render_reproduction_steps(chapter.results) for chapter in chapters]
-    sections.append(ReportSection("again", "How to reproduce it", steps, collapsed=True))
+    sections.append(Section("How to reproduce it", steps, id="again", collapsed=True))
     provenance = dict.fromkeys(format_provenance_with_data_year(chapter.results.manifest) for chapter in chapters)
     return render_template(
         REPORT_PACKAGE,
@@ -215,7 +196,7 @@ class _ChapterRenderer:
         """The results of the chapter's study."""
         return self.chapter.results
 
-    def iter_sections(self) -> Iterator[ReportSection]:
+    def iter_sections(self) -> Iterator[Section]:
         """Yield all sections of the chapter."""
         if self.chapter.has_summary_sections:
             yield from self._iter_summary_sections()
@@ -227,17 +208,17 @@ class _ChapterRenderer:
             name for name in all_figure_names(self.results.manifest.kind, None) if get_figure_spec(name).supplementary
         ]
         if supplementary := self.figures.render(self.results, names):
-            yield ReportSection(f"{self.id_prefix}more", "More figures", [supplementary], collapsed=True)
+            yield Section("More figures", [supplementary], id=f"{self.id_prefix}more", collapsed=True)
 
-    def _iter_summary_sections(self) -> Iterator[ReportSection]:
+    def _iter_summary_sections(self) -> Iterator[Section]:
         """Yield the sections of `summary.md`, with their figures."""
         brief = self.chapter.brief
         for number, section in enumerate(iter_summary_sections(self.results)):
             if section.title == "In short":
                 # The answer is already in the opening, so show the rest of the brief instead.
                 for index, (heading, paragraphs) in enumerate(brief.parts.items() if brief else ()):
-                    yield ReportSection(
-                        f"{self.id_prefix}part-{index}", heading, [self._render_text(["\n".join(paragraphs)])]
+                    yield Section(
+                        heading, [self._render_text(["\n".join(paragraphs)])], id=f"{self.id_prefix}part-{index}"
                     )
                 continue
             text = self._render_text(section.blocks)
@@ -245,32 +226,32 @@ class _ChapterRenderer:
                 text = Markup('<div class="differences">{}</div>').format(text)
             content = [text, self.figures.render(self.results, section.figures)]
             collapsed = section.title not in _EXPANDED_SECTIONS and "levels" in self.results.tables
-            yield ReportSection(f"{self.id_prefix}section-{number}", section.title, content, collapsed=collapsed)
+            yield Section(section.title, content, id=f"{self.id_prefix}section-{number}", collapsed=collapsed)
 
-    def _iter_background_sections(self) -> Iterator[ReportSection]:
+    def _iter_background_sections(self) -> Iterator[Section]:
         """Yield the sections on each country, on the model's residuals and on the scenarios' settings."""
         results = self.results
         prefix = self.id_prefix
         if "levels" in results.tables:
             codes = sorted(results.countries, key=results.manifest.country)
             countries = [self._build_country_section(code) for code in codes]
-            yield ReportSection(f"{prefix}countries", "Country by country", subsections=countries, collapsed=True)
+            yield Section("Country by country", [], id=f"{prefix}countries", subsections=countries, collapsed=True)
         else:
             figures = self.figures.render(results, default_figure_names(results.manifest.kind, results.manifest.tables))
-            yield ReportSection(f"{prefix}figures", "Figures", [figures])
+            yield Section("Figures", [figures], id=f"{prefix}figures")
 
         explanation = self.chapter.explanation
         if explanation is not None and (residuals := render_html_table(_build_residuals_table(explanation))):
-            yield ReportSection(f"{prefix}unexplained", "Baseline residuals", [residuals], collapsed=True)
+            yield Section("Baseline residuals", [residuals], id=f"{prefix}unexplained", collapsed=True)
 
         blocks: list[Block] = []
         for scenario in results.scenarios:
             description = results.manifest.scenarios[scenario].get("description", "")
             blocks.append(f"**{results.scenario_title(scenario)}.** {description}")
         blocks += [build_scenario_settings_table(results, self.evidence), *describe_study_design(results)]
-        yield ReportSection(f"{prefix}question", "What was run", [self._render_text(blocks)], collapsed=True)
+        yield Section("What was run", [self._render_text(blocks)], id=f"{prefix}question", collapsed=True)
 
-    def _build_country_section(self, code: str) -> ReportSection:
+    def _build_country_section(self, code: str) -> Section:
         """Build the section on one country: its observed and simulated postures, its reasons and its parameters."""
         results = self.results
         section_id = f"{self.id_prefix}country-{code}"
@@ -298,9 +279,9 @@ class _ChapterRenderer:
             country_results = _filter_results_to_country(explanation, code)
             content += [self.figures.render(country_results, [name], f"{name}-{code}-") for name in ("choice", "drift")]
         content.append(self.evidence.render_country(code, section_id))
-        return ReportSection(section_id, results.manifest.country(code), content, collapsed=True)
+        return Section(results.manifest.country(code), content, id=section_id, collapsed=True)
 
-    def _iter_page_sections(self) -> Iterator[ReportSection]:
+    def _iter_page_sections(self) -> Iterator[Section]:
         """Yield one section for each Markdown page of the study, with the figures that belong to that page."""
         kind = self.results.manifest.kind
         pages = self.chapter.read_pages()
@@ -326,9 +307,7 @@ class _ChapterRenderer:
             ]
             text = self._render_text(["\n".join(strip_title_and_file_lists(pages[file_name]))])
             title = declared_titles.get(file_name, default_title)
-            yield ReportSection(
-                f"{self.id_prefix}page-{number}", title, [text, self.figures.render(self.results, names)]
-            )
+            yield Section(title, [text, self.figures.render(self.results, names)], id=f"{self.id_prefix}page-{number}")
 
     def _render_text(self, blocks: Iterable[Block]) -> Markup:
         """Render Markdown and tables, linking parameter names to the evidence."""

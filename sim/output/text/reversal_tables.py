@@ -65,13 +65,7 @@ def describe_main_conclusions(results: StudyResults, scenario: str) -> list[str]
     elif find_effect_rows(results, scenario, IF_IMPOSED):
         lead_in = "Over all runs, across the sampled assumptions:"
 
-    by_condition: dict[str, list[Conclusion]] = {}
-    for conclusion in conclusions:
-        if conclusion.verdict == "reverses":
-            by_condition.setdefault(conclusion.condition, []).append(conclusion)
-    sentences = []
-    for *others, last in by_condition.values():
-        sentences.append(f"{capitalize_first(join_words([*(other.direction for other in others), last.phrase]))}.")
+    sentences = _describe_reversals(conclusions)
     for verdict, label in (("holds", "Holds"), ("undecided", "Too few runs to tell")):
         if directions := [_name_with_doubt(found) for found in conclusions if found.verdict == verdict]:
             is_all = len(directions) == len(conclusions) > 1 and not any(
@@ -79,6 +73,26 @@ def describe_main_conclusions(results: StudyResults, scenario: str) -> list[str]
             )
             sentences.append(_describe_all(verdict) if is_all else f"{label}: {'; '.join(directions)}.")
     return [lead_in, *sentences]
+
+
+def condense_main_conclusions(results: StudyResults, scenario: str) -> list[str]:
+    """Return a paragraph on only the conclusions that reverse, for a brief that is short of room; nothing if none."""
+    sentences = _describe_reversals(list_main_conclusions(results, scenario))
+    if sentences and choose_main_basis(results, scenario) == IF_IMPOSED:
+        sentences.insert(0, "If the pact is imposed:")
+    return [" ".join(sentences)] if sentences else []
+
+
+def _describe_reversals(conclusions: Sequence[Conclusion]) -> list[str]:
+    """Return a sentence for each condition that reverses some of the conclusions."""
+    by_condition: dict[str, list[Conclusion]] = {}
+    for conclusion in conclusions:
+        if conclusion.verdict == "reverses":
+            by_condition.setdefault(conclusion.condition, []).append(conclusion)
+    return [
+        f"{capitalize_first(join_words([*(other.direction for other in others), last.phrase]))}."
+        for *others, last in by_condition.values()
+    ]
 
 
 def _name_with_doubt(conclusion: Conclusion) -> str:

@@ -9,8 +9,12 @@ import pytest
 from sampling import slow_except_every
 
 import sim
+from sim.extras.reports.alignment_chart import render_alignment_chart
 from sim.extras.reports.brief import MAX_WORDS, ComparisonBrief, build_brief
 from sim.extras.reports.proposal import describe_proposal
+from sim.output.plotting.figures.alignment import read_yearly_paths
+from sim.output.plotting.quantities import ALIGNMENT
+from sim.output.text.overview_chart import build_overview_chart
 from sim.output.text.scorecard import describe_model_limitations, load_validation_scores
 from sim.studies.analysis.results import StudyResults
 
@@ -36,7 +40,7 @@ def test_brief_opens_with_proposal_answer_and_chart(before_after: sim.Comparison
     brief = build_brief(before_after.material)
     assert brief.question == "Asian NATO: what is the effect of lowering Japan's trust in the US?"
     opening = ["From 2027 the United States offers", "Japan trust_in_us: 0.48 → 0.30", "The pact forms by 2035"]
-    for text, chart in ((brief.html(), '<figure class="alignment">'), (brief.markdown("a.png"), "(<a.png>)")):
+    for text, chart in ((brief.html(), '<figure class="overview">'), (brief.markdown("a.png"), "(<a.png>)")):
         positions = [text.index(part) for part in (*opening, chart, "On other terms")]
         assert positions == sorted(positions)
         assert "Assumed" not in text
@@ -53,7 +57,11 @@ def test_alignment_chart_matches_the_table(before_after: sim.Comparison) -> None
     results = before_after.material
     paths = [results.path_frame(scenario, "countries.alignment") for scenario in results.scenarios]
     before, after = (path.query("scope == 'JPN'").sort_values("year")["mean"].to_numpy() for path in paths)
-    panel = str(build_brief(results).chart()).partition('aria-label="Japan. ')[2].partition("</svg>")[0]
+    panel = (
+        str(render_alignment_chart(results, read_yearly_paths(results, ALIGNMENT)))
+        .partition('aria-label="Japan. ')[2]
+        .partition("</svg>")[0]
+    )
     assert f"{before[-1]:.2f} → {after[-1]:.2f}" in panel
 
     # Read the line back through the first two labelled grid lines.
@@ -65,6 +73,27 @@ def test_alignment_chart_matches_the_table(before_after: sim.Comparison) -> None
     tops = [float(point.partition(",")[2]) for point in points.split()]
     drawn = [value_a + (top - top_a) * (value_b - value_a) / (top_b - top_a) for top in tops]
     assert drawn == pytest.approx(after, abs=0.01)
+
+
+def test_overview_places_each_difference_on_its_scale(before_after: sim.Comparison) -> None:
+    brief = build_brief(before_after.material)
+    chart = build_overview_chart(before_after.material)
+    assert chart is not None
+    assert brief.shown == "overview"
+    marks = re.findall(r'<i style="left:([\d.]+)%.*?<b style="left:([\d.]+)%', str(brief.chart()))
+    offsets = [float(dot) - float(zero) for zero, dot in marks[: len(chart.countries.rows)]]
+    values = [row.value for row in chart.countries.rows]
+    scale = (max(offsets) - min(offsets)) / (max(values) - min(values))
+    assert offsets == pytest.approx([scale * value for value in values], abs=0.3)
+
+
+def test_brief_says_what_reverses_a_conclusion(before_after: sim.Comparison) -> None:
+    results = before_after.material
+    reversal = {"verdict": "reverses", "parameter": "parameters.provocation", "side": "below", "turning_point": 0.5}
+    reversal |= {"sign": 1, "difference": 1, "ci_low": 0.9, "reversed_share": 0.3, "reversed_difference": -0.2}
+    table = results.frame("reversals").query("outcome == 'crises.sum'").assign(**reversal)
+    brief = build_brief(StudyResults(results.manifest, {**results.tables, "reversals": table}))
+    assert "More crises, unless provocation is below 0.5." in brief.parts["What would change the answer"][0]
 
 
 def test_brief_of_several_scenarios_is_short_and_describes_each(brief: ComparisonBrief) -> None:
@@ -135,8 +164,8 @@ def test_study_that_is_not_a_comparison_is_rejected() -> None:
         sim.brief(sim.run("status_quo", replicates=3, until=2027))
 
 
-def test_study_without_alignment_shows_votes_or_postures(before_after: sim.Comparison) -> None:
-    results = before_after.material
+def test_study_without_alignment_shows_votes_or_postures(comparison: sim.Comparison) -> None:
+    results = comparison.material
     assert build_brief(results).shown == "alignment"
     tables = {**results.tables, "paths": results.frame("paths").query("quantity != 'countries.alignment'")}
     offered = build_brief(StudyResults(results.manifest, tables))
