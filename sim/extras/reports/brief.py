@@ -31,7 +31,7 @@ from sim.extras.reports.opening import (
 from sim.extras.reports.proposal import compose_comparison_question, describe_proposal
 from sim.extras.reports.templating import REPORT_PACKAGE, render_template
 from sim.output.plotting.figures.pact import group_pact_votes_by_scenario
-from sim.output.text.assumptions import condense_key_assumptions, describe_key_assumptions
+from sim.output.text.assumptions import condense_key_assumptions, describe_key_assumptions, name_key_assumption
 from sim.output.text.changes import is_before_after
 from sim.output.text.effects import PACT_FORMATION_OUTCOMES, ScenarioEffect, list_effects_except_imposed_events
 from sim.output.text.headlines import build_scenario_summary_sentences
@@ -224,7 +224,7 @@ def _iter_brief_section_sets(results: StudyResults, scenario: str) -> Iterator[B
         (reversals, condensed),
     )
     limitations = _list_model_limitations(results)
-    choices = [*product((len(interventions), 1, 0), wordings), *([(0, (reversals, []))] if reversals else [])]
+    choices = [*product((len(interventions), 1, 0), wordings), (0, (reversals, name_key_assumption(results, scenario)))]
     for n_interventions, (signs, assumptions) in choices:
         sections: BriefSections = {}
         if paragraphs := [*signs, *interventions[:n_interventions], *assumptions]:

@@ -264,6 +264,14 @@ def condense_key_assumptions(results: StudyResults, scenario: str) -> list[str]:
     return [text]
 
 
+def name_key_assumption(results: StudyResults, scenario: str) -> list[str]:
+    """Name a scenario's most important assumption in one short sentence, if any is significant."""
+    assumptions = find_key_assumptions(results, scenario)
+    if assumptions is None or not assumptions.significant:
+        return []
+    return [f"{capitalize_first(assumptions.subject)} depends most on {assumptions.significant[0]['parameter']}."]
+
+
 def tabulate_key_assumptions(results: StudyResults, scenario: str) -> list[Block]:
     """Return the finding on a scenario's key assumptions and their table, for the summary and the report."""
     assumptions = find_key_assumptions(results, scenario)

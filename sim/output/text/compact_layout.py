@@ -96,7 +96,7 @@ def lay_out_table(table: TextTable, width: int = SCREEN_WIDTH, *, wrap: bool = T
     if wrap:
         is_numeric = [_holds_only_numbers(column) for column in columns]
     else:
-        is_numeric = [all(map(_STARTS_LIKE_NUMBER.match, column)) for column in columns]
+        is_numeric = [all(map(_STARTS_LIKE_NUMBER.match, filter(None, column))) for column in columns]
     headers = table.headers
     if wrap:
         widths, gap = _fit_columns(table, width, _list_wrapping_steps(table, is_numeric))

@@ -101,7 +101,7 @@ def _name_with_doubt(conclusion: Conclusion) -> str:
     if not row["parameter"]:
         return conclusion.direction
     end = "low" if row["side"] == "below" else "high"
-    return f"{conclusion.direction} at {end} {format_assumption_name(row['parameter'])}"
+    return f"{conclusion.direction} (at {end} {format_assumption_name(row['parameter'])})"
 
 
 def _describe_all(verdict: str) -> str:

@@ -12,7 +12,7 @@ import sim
 from sim.extras.reports.alignment_chart import render_alignment_chart
 from sim.extras.reports.brief import MAX_WORDS, ComparisonBrief, build_brief
 from sim.extras.reports.proposal import describe_proposal
-from sim.output.plotting.figures.alignment import read_yearly_paths
+from sim.output.plotting.figures.yearly import read_yearly_paths
 from sim.output.plotting.quantities import ALIGNMENT
 from sim.output.text.overview_chart import build_overview_chart
 from sim.output.text.scorecard import describe_model_limitations, load_validation_scores
@@ -80,6 +80,8 @@ def test_overview_places_each_difference_on_its_scale(before_after: sim.Comparis
     chart = build_overview_chart(before_after.material)
     assert chart is not None
     assert brief.shown == "overview"
+    unclear = [row for row in (*chart.countries.rows, *chart.outcomes.rows) if not row.is_significant]
+    assert str(brief.chart()).count('<dd class="unclear">') == len(unclear)
     marks = re.findall(r'<i style="left:([\d.]+)%.*?<b style="left:([\d.]+)%', str(brief.chart()))
     offsets = [float(dot) - float(zero) for zero, dot in marks[: len(chart.countries.rows)]]
     values = [row.value for row in chart.countries.rows]
