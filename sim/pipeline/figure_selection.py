@@ -12,6 +12,7 @@ from sim.output.plotting.quantities import find_yearly_quantity
 
 if TYPE_CHECKING:
     from sim.common.schema.manifest import Manifest
+    from sim.common.schema.outcomes import Outcome
     from sim.common.storage.studies import StoredStudy
     from sim.studies.analysis.results import StudyResults
 
@@ -81,7 +82,7 @@ def load_selected_outcome(study: StoredStudy, results: StudyResults, outcome: st
     """
     import pandas as pd
 
-    from sim.studies.analysis.stored_worlds import StoredWorldTrajectories
+    from sim.studies.analysis.stored_worlds import StoredWorldTrajectories, find_measurable_outcomes
     from sim.studies.analysis.trajectories import build_time_series_table
 
     if "paths" not in results.tables:
@@ -91,8 +92,16 @@ def load_selected_outcome(study: StoredStudy, results: StudyResults, outcome: st
         return results, quantity.name
 
     worlds = StoredWorldTrajectories(study)
-    if not study.has_table(quantity.table) or not worlds.panel(quantity.table).has_values(quantity.column):
+    series: str | Outcome | None = None
+    if quantity.outcome:
+        series = find_measurable_outcomes(worlds, [quantity.outcome]).get(quantity.outcome)
+    elif study.has_table(quantity.table) and worlds.panel(quantity.table).has_values(quantity.column):
+        series = quantity.column
+    if series is None and any(stored["name"] == quantity.outcome for stored in study.manifest.facts.outcomes):
+        message = f"'{quantity.name}' is a custom outcome; load its file and use study.figure in Python to draw it"
+        raise InputError.at("outcome", message)
+    if series is None:
         raise InputError.at("outcome", f"this study did not record '{quantity.name}'; run it again to draw it")
-    added_paths = build_time_series_table(worlds, {quantity.table: (quantity.column,)})
+    added_paths = build_time_series_table(worlds, {quantity.table: (series,)})
     paths = pd.concat([results.frame("paths"), added_paths], ignore_index=True)
     return replace(results, tables={**results.tables, "paths": paths}), quantity.name

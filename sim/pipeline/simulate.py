@@ -281,7 +281,8 @@ def _run_scenarios(
         has_votes = bool(extra_tables["pact_votes"])
         deferred_tables = (
             DeferredTableStep(
-                ("pact_changes", "pact_effects", "pact_reversals") if has_votes else (), partial(next, pact_stages)
+                ("pact_changes", "pact_effects", "pact_paths", "pact_reversals") if has_votes else (),
+                partial(next, pact_stages),
             ),
             DeferredTableStep(("flips",) if has_votes else (), partial(next, refusal_stages)),
         )

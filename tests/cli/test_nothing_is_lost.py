@@ -23,7 +23,7 @@ Call = Callable[..., Any]
 RUN = ("run", "asian_nato", "--runs", "2", "--until", "2031", "--workers", "1")
 SWEEP = ("sweep", "status_quo", "--vary", "all.trust_in_us=0.1:0.9:0.02", "--runs", "1", "--until", "2027")
 SWEEP += ("--workers", "1", "--no-figures")
-SLOW_TABLES = "the tables flips, pact_changes, pact_effects and pact_reversals"
+SLOW_TABLES = "the tables flips, pact_changes, pact_effects, pact_paths and pact_reversals"
 
 needs_unix = pytest.mark.skipif(sys.platform == "win32", reason="needs process groups and resource limits")
 

@@ -18,7 +18,7 @@ from schema_cases import (
 )
 
 from sim.common.schema.parameter_names import to_display_path
-from sim.model.recorder import COUNTRY_COLUMNS
+from sim.model.recorder import COUNTRY_COLUMNS, THEATRE_COLUMNS
 from sim.scenario.ineffective import find_ineffective_settings
 from sim.scenario.input_warnings import describe_scenario_warnings
 
@@ -170,21 +170,22 @@ def test_setting_that_acts_is_not_reported(scenario, text):
 
 
 @pytest.mark.parametrize(
-    ("scenario", "path", "values", "column"),
+    ("scenario", "path", "values", "columns"),
     [
-        (PLAIN, "countries.PHL.median_age", (15, 25), "median_age"),
-        (PLAIN | {"parameters": {"demographic_paths": 0}}, "countries.PHL.median_age", (15, 29.9), "median_age"),
+        (PLAIN, "countries.PHL.median_age", (15, 25), ["median_age"]),
+        (PLAIN | {"parameters": {"demographic_paths": 0}}, "countries.PHL.median_age", (15, 29.9), ["median_age"]),
         (
             PLAIN | {"include": ["JPN", "PHL"], "parameters": {"reliability_sd": 0}},
             "parameters.reliability_gap",
             (-1, 1),
-            "reliability",
+            ["reliability", "hub_wars"],
         ),
-        (PLAIN, "parameters.dynamic_trade", (0.1, 0.9), None),
+        (PLAIN, "parameters.dynamic_trade", (0.1, 0.9), []),
     ],
 )
-def test_values_that_change_at_most_their_own_column_are_reported(scenario, path, values, column):
+def test_values_that_change_at_most_their_own_column_are_reported(scenario, path, values, columns):
     first, second = (try_load_scenario(scenario, f"{path}={value}") for value in values)
     assert [finding.path for finding in find_ineffective_settings(second)] == [path]
     differing = np.flatnonzero((simulate_recorded_values(first) != simulate_recorded_values(second)).any((0, 1)))
-    assert {COUNTRY_COLUMNS[index % len(COUNTRY_COLUMNS)] for index in differing} <= {column}
+    names = [*COUNTRY_COLUMNS * len(second.include), *THEATRE_COLUMNS]
+    assert {names[index] for index in differing} <= set(columns)

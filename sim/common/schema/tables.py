@@ -943,6 +943,17 @@ PACT_TABLES = _index_by_name(
         WORLDS,
     ),
     define_table(
+        "pact_paths",
+        "a quantity in one year with the pact put in force among all invited",
+        "scenario quantity scope year",
+        SCENARIO,
+        define_text_column("quantity", "table and column, as in paths; or table and outcome, for the total so far"),
+        SCOPE,
+        YEAR,
+        define_float_column("mean", "mean over runs"),
+        WORLDS,
+    ),
+    define_table(
         "pact_effects",
         "one outcome with the pact put in force among all invited, against the same scenario without a pact",
         "scenario outcome kind scope",

@@ -6,6 +6,7 @@ import re
 from collections.abc import Iterator
 from dataclasses import dataclass
 
+from sim.common.schema.measurement import counts_events, is_cumulative, name_outcome_path
 from sim.common.schema.tables import list_custom_country_columns
 from sim.errors import InputError, suggest_similar_name
 from sim.studies.analysis.results import StudyResults
@@ -13,7 +14,7 @@ from sim.studies.analysis.results import StudyResults
 
 @dataclass(frozen=True, slots=True)
 class YearlyQuantity:
-    """A column of a yearly table.
+    """A column of a yearly table, or an outcome year by year.
 
     Attributes:
         name: The name that users type, which is also the stem of the figure's file.
@@ -23,6 +24,8 @@ class YearlyQuantity:
         factor: Converts stored values to the displayed unit.
         decimals: Number of decimals to display.
         aliases: Other names that users can type, besides the column and the label.
+        outcome: Name of the outcome that is traced year by year, if the quantity is not simply a column.
+        is_count: Whether it counts events, so that its band is the confidence interval of the mean.
     """
 
     name: str
@@ -32,6 +35,8 @@ class YearlyQuantity:
     factor: float = 1.0
     decimals: int = 2
     aliases: tuple[str, ...] = ()
+    outcome: str = ""
+    is_count: bool = False
 
     @property
     def table(self) -> str:
@@ -71,7 +76,7 @@ _QUANTITIES = (
     YearlyQuantity("member", "countries.member", "Pact membership", _SHARE_OF_RUNS, 100, 0, ("members", "membership")),
     YearlyQuantity("signed", "countries.signed", "Pact signed", _SHARE_OF_RUNS, 100, 0),
     YearlyQuantity("deterrence", "countries.deterrence", "Chance to prevail against {challenger}", "%", 100, 0),
-    YearlyQuantity("attack_risk", "countries.attack_risk", "Risk of invasion", "% a year", 100, 2, ("wars", "war")),
+    YearlyQuantity("attack_risk", "countries.attack_risk", "Risk of invasion", "% a year", 100),
     YearlyQuantity("conquest_risk", "countries.conquest_risk", "Risk of conquest", "% a year", 100),
     YearlyQuantity("conquered", "countries.fallen", "Conquered", _SHARE_OF_RUNS, 100, 0),
     YearlyQuantity("nuclear", "countries.nuclear", "Nuclear deterrent", "0 = none, 1 = armed"),
@@ -97,14 +102,14 @@ _AGGREGATION_SUFFIX = re.compile(r"\.(mean|end|sum|ever|any|ten_years)$")
 
 def find_yearly_quantity(results: StudyResults, name: str) -> YearlyQuantity:
     """Return the quantity that a user named by its name, column or label. Raise `InputError` if there is none."""
-    quantities = [*_QUANTITIES, *_iter_custom_quantities(results)]
+    quantities = [*_QUANTITIES, *_iter_custom_quantities(results), *_iter_outcome_quantities(results)]
     wanted = _normalise_name(_AGGREGATION_SUFFIX.sub("", name))
     for quantity in quantities:
         label = results.insert_power_names(quantity.label)
         if wanted in map(_normalise_name, (quantity.name, quantity.path, quantity.column, label, *quantity.aliases)):
             return quantity
 
-    names = [quantity.name for quantity in quantities]
+    names = list(dict.fromkeys(quantity.name for quantity in quantities))
     message = f"'{name}' is not a yearly quantity"
     if suggestion := suggest_similar_name(name, names):
         raise InputError.at("outcome", message, suggestion)
@@ -114,8 +119,38 @@ def find_yearly_quantity(results: StudyResults, name: str) -> YearlyQuantity:
 def _iter_custom_quantities(results: StudyResults) -> Iterator[YearlyQuantity]:
     """Yield the variables that the study's custom `Country` class records."""
     for column in list_custom_country_columns(results.manifest.options):
-        label = column.name.replace("{", "{{").replace("}", "}}")
-        yield YearlyQuantity(column.name, f"countries.{column.name}", label, "")
+        yield YearlyQuantity(column.name, f"countries.{column.name}", _escape_braces(column.name), "")
+
+
+def _iter_outcome_quantities(results: StudyResults) -> Iterator[YearlyQuantity]:
+    """Yield a quantity for each outcome, starting with the user's own, so that every outcome's name can be drawn."""
+    custom = {outcome["name"] for outcome in results.manifest.facts.outcomes}
+    for outcome in sorted(results.outcomes.values(), key=lambda outcome: outcome.name not in custom):
+        is_indicator = (outcome.equals, outcome.sign) != (None, None) and outcome.when != "sum"
+        unit, factor, decimals = outcome.unit.removesuffix(" over the horizon"), 1, outcome.decimals
+        if is_indicator or outcome.unit == "share of runs":
+            unit, factor, decimals = _SHARE_OF_RUNS, 100, 0
+        elif outcome.display == "percent":
+            unit, factor = "%", 100
+        elif outcome.when == "sum" and unit != outcome.unit:
+            unit = "mean number"
+        name = _AGGREGATION_SUFFIX.sub("", outcome.name)
+        label = _escape_braces(outcome.base_label.removeprefix("Posture: ")) + (" so far" if is_cumulative(outcome) else "")
+        yield YearlyQuantity(
+            name,
+            name_outcome_path(outcome),
+            label,
+            _escape_braces(unit),
+            factor,
+            decimals,
+            outcome=outcome.name,
+            is_count=counts_events(outcome),
+        )
+
+
+def _escape_braces(text: str) -> str:
+    """Protect a user's text from being read as placeholders."""
+    return text.replace("{", "{{").replace("}", "}}")
 
 
 def _normalise_name(name: str) -> str:

@@ -98,11 +98,7 @@ class TrajectoryOutcomeSource:
             InputError: If a table is damaged or incomplete.
         """
         self._worlds = worlds
-        self.outcomes = {
-            name: outcome
-            for name, outcome in build_outcome_catalogue(worlds.postures).items()
-            if (names is None or name in names) and _can_measure_outcome(worlds, outcome)
-        }
+        self.outcomes = find_measurable_outcomes(worlds, names)
         tables = {outcome.table for outcome in self.outcomes.values()}
         self.replicates = _get_shared_replicate_ids(worlds, tables)
 
@@ -122,6 +118,15 @@ class TrajectoryOutcomeSource:
 
 
 StudyOutcomeSource: TypeAlias = "StoredOutcomeReader | TrajectoryOutcomeSource | InMemoryOutcomes"
+
+
+def find_measurable_outcomes(worlds: StoredWorldTrajectories, names: Collection[str] | None) -> dict[str, Outcome]:
+    """Return the outcomes that can be measured from a study's trajectories, among `names` if they are given."""
+    return {
+        name: outcome
+        for name, outcome in build_outcome_catalogue(worlds.postures).items()
+        if (names is None or name in names) and _can_measure_outcome(worlds, outcome)
+    }
 
 
 def _can_measure_outcome(worlds: StoredWorldTrajectories, outcome: Outcome) -> bool:

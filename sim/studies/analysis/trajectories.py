@@ -9,7 +9,8 @@ import numpy as np
 import pandas as pd
 from numpy.typing import NDArray
 
-from sim.common.schema.outcomes import Array
+from sim.common.schema.measurement import counts_events, name_outcome_path, trace_outcome
+from sim.common.schema.outcomes import Array, Outcome
 from sim.common.utils.statistics import mean_with_confidence_interval, percentiles_5_and_95
 from sim.studies.analysis.pact_runs import compare_runs_with_pact
 from sim.studies.analysis.results import StudyResults
@@ -61,9 +62,13 @@ def build_pact_posture_shares_table(worlds: StoredWorldTrajectories) -> pd.DataF
 
 
 def build_time_series_table(
-    worlds: StoredWorldTrajectories, columns_by_table: Mapping[str, Sequence[str]] = PATH_COLUMNS
+    worlds: StoredWorldTrajectories, columns_by_table: Mapping[str, Sequence[str | Outcome]] = PATH_COLUMNS
 ) -> pd.DataFrame:
-    """Return the mean, spread and paired difference of columns of the yearly tables, by scenario, year and scope."""
+    """Return the mean, spread and paired difference of columns of the yearly tables, by scenario, year and scope.
+
+    An outcome in place of a column is traced year by year. If it counts events, `low` and `high` are the confidence
+    interval of the mean, because the percentiles of a rare event say little.
+    """
     frames = []
     for table, columns in columns_by_table.items():
         if not worlds.study.has_table(table):
@@ -71,8 +76,15 @@ def build_time_series_table(
         panel = worlds.panel(table)
         row_count = len(panel.years) * len(panel.units)
         statistics = []
+        quantities = []
         for column in columns:
-            by_scenario = panel.to_array(column)
+            if isinstance(column, str):
+                by_scenario = panel.to_array(column)
+                quantities.append(f"{table}.{column}")
+            else:
+                by_scenario = trace_outcome(column, panel.arrays).transpose(2, 3, 0, 1)
+                quantities.append(name_outcome_path(column))
+            is_count = not isinstance(column, str) and counts_events(column)
             for index, (all_values, present) in enumerate(zip(by_scenario, panel.present, strict=True)):
                 # One row for each year and unit, and one column for each finished world.
                 values = _select_worlds(all_values, present, row_count)
@@ -81,7 +93,8 @@ def build_time_series_table(
                 paired = present & panel.present[0] & (index > 0)
                 differences = _select_worlds(all_values - by_scenario[0], paired, row_count)
                 estimate = mean_with_confidence_interval(np.ascontiguousarray(differences))
-                statistics.append((mean, *percentiles_5_and_95(values), *estimate))
+                spread = mean_with_confidence_interval(values)[1:] if is_count else percentiles_5_and_95(values)
+                statistics.append((mean, *spread, *estimate))
 
         mean, low, high, difference, ci_low, ci_high = np.concatenate(statistics, axis=1)
         shape = (len(columns), len(panel.scenarios), len(panel.years), len(panel.units))
@@ -93,7 +106,7 @@ def build_time_series_table(
             "low": low,
             "high": high,
             "scenario": np.array(panel.scenarios)[scenario],
-            "quantity": np.array([f"{table}.{column}" for column in columns])[quantity],
+            "quantity": np.array(quantities)[quantity],
             "worlds": panel.present.sum(axis=1)[scenario],
             "difference": difference,
             "ci_low": ci_low,

@@ -29,6 +29,7 @@ from sim.policy.base import Policy
 from sim.policy.builtin import FormalPact
 from sim.scenario.loader import override_resolved_scenario
 from sim.scenario.models import Scenario
+from sim.studies.explanation.pact_paths import YearlyMeans
 from sim.studies.explanation.reruns import RERUN_BATCH_SIZE, RecordedWorlds, make_factory_for_same_worlds
 from sim.studies.simulation.batches import simulate_world_batch, split_into_batches
 from sim.studies.simulation.factory import ModelFactory, WorldIds
@@ -149,7 +150,7 @@ def scenario_offers_pact(scenario: Scenario) -> bool:
 def iter_pact_tables(
     factory: ModelFactory, ids: WorldIds, recorded: RecordedWorlds | None = None
 ) -> Iterator[dict[str, list[dict[str, Any]]]]:
-    """Yield the rows of `pact_votes`, and then those of `pact_changes`, `pact_effects` and `pact_reversals`.
+    """Yield the rows of `pact_votes`, and then those of the slower tables on the pact's terms and effects.
 
     Args:
         factory: the factory of the study's scenarios.
@@ -170,17 +171,20 @@ def iter_pact_tables(
     changes: list[dict[str, Any]] = []
     effects = []
     reversals = []
+    paths = []
     for index, response in responses.items():
         scenario = factory.scenarios[index]
         least_willing = response.invited[int(response.signs.mean(1).argmin())]
         alternatives = make_alternative_pact_scenarios(scenario, least_willing, factory.evidence)
         rerun_factory = make_factory_for_same_worlds(factory, alternatives.values())
         alternative_responses = simulate_pact_responses(rerun_factory, ids, range(len(alternatives)), recorded)
+        imposed = YearlyMeans()
         finished, (outcomes, *alternative_outcomes) = simulate_with_and_without_pact(
-            factory, [scenario, *alternatives.values()], ids, recorded
+            factory, [scenario, *alternatives.values()], ids, recorded, imposed
         )
 
         effects += [{"scenario": scenario.name, **row} for row in iter_pact_effect_rows(outcomes)]
+        paths += [{"scenario": scenario.name, **row} for row in imposed.iter_rows()]
         reversals += _assess_pact_effects(factory, scenario.name, finished, outcomes)
         changes += _iter_alternative_pact_rows(scenario.name, AS_OFFERED, response, outcomes)
         descriptions = list(alternatives)
@@ -189,7 +193,7 @@ def iter_pact_tables(
             changes += _iter_alternative_pact_rows(
                 scenario.name, descriptions[position], other_response, other_outcomes
             )
-    yield {"pact_changes": changes, "pact_effects": effects, "pact_reversals": reversals}
+    yield {"pact_changes": changes, "pact_effects": effects, "pact_reversals": reversals, "pact_paths": paths}
 
 
 def _assess_pact_effects(
@@ -433,12 +437,17 @@ def find_would_be_signers(model: BatchModel, signing_terms: Floats, step: int) -
 
 # --- Effects of a pact in force -----------------------------------------------------------------------------------
 def simulate_with_and_without_pact(
-    factory: ModelFactory, scenarios: Sequence[Scenario], ids: WorldIds, recorded: RecordedWorlds | None = None
+    factory: ModelFactory,
+    scenarios: Sequence[Scenario],
+    ids: WorldIds,
+    recorded: RecordedWorlds | None = None,
+    imposed: YearlyMeans | None = None,
 ) -> tuple[WorldIds, list[OutcomePairs]]:
     """Compare the outcomes with and without the pact, for scenarios that differ only in the pact's terms.
 
     The first scenario gets all `PACT_EFFECT_OUTCOMES`, and the others at least the `PACT_CHANGE_OUTCOMES`. A world
-    that fails under any of the terms is left out everywhere; the ids of the others are returned too.
+    that fails under any of the terms is left out everywhere; the ids of the others are returned too. `imposed` receives
+    the yearly values of the first scenario with its pact in force.
     """
     without_pact = tuple(policy for policy in scenarios[0].policies if not isinstance(policy, FormalPact))
     with_pact = [tuple(map(_put_pact_in_force, scenario.policies)) for scenario in scenarios]
@@ -452,7 +461,8 @@ def simulate_with_and_without_pact(
     for policies in (without_pact, *distinct):
         names = PACT_EFFECT_OUTCOMES if policies in (without_pact, with_pact[0]) else PACT_CHANGE_OUTCOMES
         variant = scenarios[0].model_copy(update={"policies": policies})
-        measured.append(_measure_variant(factory, variant, names, ids, recorded))
+        yearly = imposed if policies == with_pact[0] else None
+        measured.append(_measure_variant(factory, variant, names, ids, recorded, yearly))
 
     finished = reduce(np.intersect1d, [variant_outcomes.replicates for variant_outcomes in measured])
     if not len(finished):
@@ -482,7 +492,12 @@ class _MeasuredOutcomes(NamedTuple):
 
 
 def _measure_variant(
-    factory: ModelFactory, scenario: Scenario, names: Sequence[str], ids: WorldIds, recorded: RecordedWorlds | None
+    factory: ModelFactory,
+    scenario: Scenario,
+    names: Sequence[str],
+    ids: WorldIds,
+    recorded: RecordedWorlds | None,
+    yearly: YearlyMeans | None,
 ) -> _MeasuredOutcomes:
     """Measure some outcomes under a scenario. Worlds are simulated unless the study has recorded them."""
     catalogue = build_outcome_catalogue(factory.evidence.postures)
@@ -499,6 +514,8 @@ def _measure_variant(
             finished += batch.replicates.tolist()
         else:
             finished += batch_ids.tolist()
+        if yearly is not None:
+            yearly.add(outcomes, tables)
         for key, values in _iter_outcome_values(outcomes, tables):
             by_batch.setdefault(key, []).append(values)
     merged = {key: np.concatenate(batches) for key, batches in by_batch.items()}

@@ -12,21 +12,20 @@ from matplotlib.figure import Figure
 from matplotlib.lines import Line2D
 from matplotlib.patches import Patch
 
-from sim.common.schema.outcomes import ALL
+from sim.common.schema.replaceable import find_columns_replaced_by_rule
 from sim.common.utils.formatting import format_count, format_fixed_decimals, format_year, join_words
 from sim.common.utils.statistics import wilson_interval
 from sim.errors import InputError
 from sim.output.plotting.charts import (
-    add_text_annotation,
     make_scenario_legend_line,
 )
 from sim.output.plotting.figures.comparison import describe_compared_scenarios
 from sim.output.plotting.panel_grid import MAX_PANELS, YearlyPanelGrid, count_grid_columns
 from sim.output.plotting.quantities import YearlyQuantity
-from sim.output.plotting.style import MUTED_COLOUR, SCENARIO_COLOURS, scenario_colour, scenario_style
+from sim.output.plotting.style import SCENARIO_COLOURS, scenario_colour, scenario_style
 from sim.output.plotting.tooltips import add_point_tooltips
 from sim.output.text.phrases import format_country_name, is_significant_row
-from sim.studies.analysis.results import Row, StudyResults
+from sim.studies.analysis.results import StudyResults
 
 if TYPE_CHECKING:
     import pandas as pd
@@ -59,13 +58,11 @@ def plot_yearly_levels(results: StudyResults, quantity: YearlyQuantity, countrie
         return {}
     paths = {scope: all_paths[scope] for scope in countries or choose_most_changed_scopes(all_paths)}
     scopes = list(paths)
-    imposed = _read_effects_of_imposed_pact(results, quantity)
+    imposed = _read_paths_of_imposed_pact(results, quantity)
 
     n_columns = count_grid_columns(len(paths))
     sentences = [f"Labels: means in {results.last_year}." if _has_end_labels(results) else ""]
     sentences.append("Scales differ by row." if n_columns < len(paths) else "")
-    if imposed:
-        sentences.append("Imposed: the mean over all years without a pact, and with it imposed on all invited.")
     if not countries and len(paths) < len(all_paths):
         sentences.append(f"The {len(paths)} of {len(all_paths)} that change most are shown.")
     grid = YearlyPanelGrid(
@@ -74,7 +71,6 @@ def plot_yearly_levels(results: StudyResults, quantity: YearlyQuantity, countrie
         " ".join(filter(None, sentences)),
         len(paths),
         _build_legend(results, quantity, has_imposed_pact=bool(imposed)),
-        has_captions=bool(imposed),
         has_end_labels=True,
     )
     for start in range(0, len(scopes), n_columns):
@@ -82,16 +78,17 @@ def plot_yearly_levels(results: StudyResults, quantity: YearlyQuantity, countrie
         drawn = [path for scope in row_scopes for path in paths[scope].values()]
         if not _has_bands(results):
             drawn = [path.assign(low=path["mean"], high=path["mean"]) for path in drawn]
-        low, high = find_value_limits(quantity, drawn)
-        levels = [quantity.factor * imposed[scope]["in_force"] for scope in row_scopes if scope in imposed]
+        drawn += [imposed[scope] for scope in row_scopes if scope in imposed]
+        limits = find_value_limits(quantity, drawn)
         for index, scope in enumerate(row_scopes, start):
             name = _name_scope(results, quantity, scope)
-            axes = grid.add_panel(index, name, (min([low, *levels]), max([high, *levels])))
+            axes = grid.add_panel(index, name, limits)
             _draw_scenario_paths(axes, results, quantity, paths[scope], name)
+            labels = _list_final_values(quantity, paths[scope])
             if scope in imposed:
-                _draw_imposed_pact(axes, quantity, imposed[scope])
+                labels.append(_draw_imposed_pact(axes, quantity, imposed[scope], name))
             if _has_end_labels(results):
-                grid.label_line_ends(axes, _list_final_values(quantity, paths[scope]))
+                grid.label_line_ends(axes, labels)
     grid.label_y_axis(results.insert_power_names(quantity.label), results.insert_power_names(quantity.unit))
     return {quantity.name: grid.figure}
 
@@ -123,13 +120,15 @@ def read_yearly_paths(results: StudyResults, quantity: YearlyQuantity) -> Paths:
     return paths
 
 
-def _read_effects_of_imposed_pact(results: StudyResults, quantity: YearlyQuantity) -> dict[str, Row]:
-    """Return the quantity's mean over all years with the last scenario's pact imposed, by scope, if it is known."""
-    return {
-        row["scope"]: row
-        for row in results.scenario_rows("pact_effects", results.scenarios[-1])
-        if len(results.scenarios) <= 2 and row["outcome"] == f"{quantity.name}.mean" and row["kind"] != ALL
-    }
+def _read_paths_of_imposed_pact(results: StudyResults, quantity: YearlyQuantity) -> dict[str, pd.DataFrame]:
+    """Return the quantity's yearly means with the last scenario's pact imposed, by scope, if they are known."""
+    is_replaced = quantity.column in find_columns_replaced_by_rule(results.manifest.options)
+    if "pact_paths" not in results.tables or len(results.scenarios) > 2 or is_replaced:
+        return {}
+    table = results.frame("pact_paths")
+    frame = table[(table["scenario"] == results.scenarios[-1]) & (table["quantity"] == quantity.path)]
+    frame = frame.assign(**dict.fromkeys(("mean", "low", "high"), quantity.factor * frame["mean"]))
+    return {str(scope): rows for scope, rows in frame.sort_values("year").groupby("scope", observed=True)}
 
 
 def choose_most_changed_scopes(paths: Paths, limit: int = MAX_PANELS) -> list[str]:
@@ -206,10 +205,10 @@ def _build_legend(results: StudyResults, quantity: YearlyQuantity, *, has_impose
         label = f"{results.scenario_title(scenario, _MAX_LEGEND_LABEL_LENGTH)}, mean"
         handles.append(make_scenario_legend_line(label, scenario_style(index), **_get_line_style(results, index)))
     if has_imposed_pact:
-        handles.append(Line2D([], [], label="If the pact is imposed, mean of all years", **_IMPOSED_STYLE))
+        handles.append(Line2D([], [], label="If the pact is imposed, mean", **_IMPOSED_STYLE))
     if not _has_bands(results):
         return handles
-    band = "90% CI" if quantity.is_share_of_runs else "Middle 90% of runs"
+    band = "90% CI" if quantity.is_share_of_runs or quantity.is_count else "Middle 90% of runs"
     if len(results.scenarios) == 2:
         band += " (grey: baseline)"
     colour = scenario_colour(1 if len(results.scenarios) <= 2 else 0)
@@ -266,10 +265,13 @@ def _list_final_values(quantity: YearlyQuantity, paths: Mapping[str, pd.DataFram
     ]
 
 
-def _draw_imposed_pact(axes: Axes, quantity: YearlyQuantity, effect: Row) -> None:
-    """Draw the mean with the pact imposed as a level line, and caption the panel with the means without and with it."""
-    without, in_force = (quantity.factor * effect[column] for column in ("without", "in_force"))
-    axes.axhline(in_force, clip_on=False, **_IMPOSED_STYLE)
-    before, after = (format_fixed_decimals(value, quantity.decimals) for value in (without, in_force))
-    caption = f"Imposed: {before} \N{RIGHTWARDS ARROW} {after}"
-    add_text_annotation(axes, caption, (0, 1), (0, 8), xycoords="axes fraction", size=8.5, color=MUTED_COLOUR)
+def _draw_imposed_pact(axes: Axes, quantity: YearlyQuantity, path: pd.DataFrame, name: str) -> tuple[str, float, str]:
+    """Draw the mean with the pact imposed, and return the text, the value and the colour of its final label."""
+    years, means = (path[column].to_numpy() for column in ("year", "mean"))
+    axes.plot(years, means, **_IMPOSED_STYLE)
+    texts = [format_fixed_decimals(mean, quantity.decimals) for mean in means.tolist()]
+    tooltips = [
+        f"{name}, pact imposed, {format_year(year)}: {text}" for year, text in zip(years.tolist(), texts, strict=True)
+    ]
+    add_point_tooltips(axes, years, means, tooltips)
+    return texts[-1], float(means[-1]), _IMPOSED_STYLE["color"]

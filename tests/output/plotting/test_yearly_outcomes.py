@@ -1,0 +1,45 @@
+"""Outcomes drawn year by year, and the path of an imposed pact."""
+
+from __future__ import annotations
+
+import pytest
+
+import sim
+from sim.output.plotting.quantities import find_yearly_quantity
+from sim.pipeline.figure_selection import load_selected_outcome
+
+
+@pytest.fixture(scope="module")
+def study():
+    sets = {"flashpoints.taiwan_strait.hazard": 1.0, "flashpoints.taiwan_strait.war_share": 0.1}
+    return sim.compare("status_quo", "asian_nato", replicates=20, until=2031, sets=sets, workers=1)
+
+
+def test_every_outcome_has_a_yearly_quantity(study) -> None:
+    for name in study.material.outcomes:
+        assert find_yearly_quantity(study.material, name).table in ("countries", "flashpoints", "theatre")
+
+
+@pytest.mark.parametrize("name", ["wars.sum", "hub_wars.sum", "attacked.any", "mean_tie.end", "posture.ally.end"])
+def test_path_ends_at_the_outcome(study, name: str) -> None:
+    results, standard_name = load_selected_outcome(study.store, study.material, name)
+    path = results.path_frame("asian_nato", find_yearly_quantity(results, standard_name).path)
+    final = path[path["year"] == 2031].set_index("scope")["mean"]
+    levels = study.table("levels").query("scenario == 'asian_nato' and outcome == @name").set_index("scope")["mean"]
+    assert final.any()
+    assert final.to_dict() == pytest.approx(levels[final.index].to_dict(), abs=1e-8)
+
+
+def test_wars_are_drawn_for_every_flashpoint_with_the_imposed_pact(study) -> None:
+    figure = study.figure("alignment", outcome="wars")
+    assert figure.texts[0].get_text().startswith("Wars so far by flashpoint")
+    imposed = study.table("pact_effects").query("outcome == 'wars.sum' and scope == 'all'")["in_force"].item()
+    assert sum(axes.lines[-1].get_ydata()[-1] for axes in figure.axes) == pytest.approx(imposed)
+
+
+def test_risk_has_a_line_for_the_imposed_pact(study) -> None:
+    (axes,) = study.figure("alignment", outcome="attack_risk", countries="Taiwan").axes
+    imposed = study.table("pact_effects").query("outcome == 'attack_risk.mean' and scope == 'TWN'")["in_force"].item()
+    risks = axes.lines[-1].get_ydata()
+    assert risks.mean() == pytest.approx(100 * imposed)
+    assert risks[0] == pytest.approx(axes.lines[0].get_ydata()[0])
