@@ -29,6 +29,7 @@ _JSON_TABLES = (
     "assumptions",
     "reversals",
     "pact_reversals",
+    "gains",
     "baselines",
     "choice_postures",
     "choice_gaps",

@@ -52,7 +52,8 @@ def plot_yearly_levels(results: StudyResults, quantity: YearlyQuantity, countrie
         countries: Codes of the countries to draw, in order. By default, all from the highest initial value down.
     """
     if countries and quantity.table != "countries":
-        raise InputError.at("country", f"'{quantity.name}' is not measured by country; omit the countries")
+        alternative = ", or draw 'attack_risk'" if quantity.name == "wars" else ""
+        raise InputError.at("country", f"'{quantity.name}' is not measured by country; omit the countries{alternative}")
     all_paths = read_yearly_paths(results, quantity)
     if not all_paths:
         return {}
