@@ -129,7 +129,7 @@ WITHOUT_MECHANISM = {
     "other_challenger": (OTHER_CHALLENGER, (*SANCTIONS, "demographic_paths", "spending_plans")),
     "no_sanctions": (PLAIN | {"parameters": {"sanction_rate": 0}}, (*SANCTIONS[1:], "lost_exports")),
     "harmless_sanctions": (PLAIN | {"parameters": {"sanction_size": 0}}, ("sanction_duration", "lost_exports")),
-    "no_drift": (PLAIN | {"parameters": {"cooperation_response": 0}}, ("presence_floor",)),
+    "no_drift": (PLAIN | {"parameters": {"cooperation_response": 0, "shared_bases": 0}}, ("presence_floor",)),
     "no_compliance": (PLAIN | {"parameters": {"compliance": 0}}, ("spending_plans",)),
     "no_plans": (PLAIN | {"include": ["IND", "PHL"]}, ("spending_plans",)),
     "no_claimants": (

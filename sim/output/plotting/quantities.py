@@ -135,7 +135,9 @@ def _iter_outcome_quantities(results: StudyResults) -> Iterator[YearlyQuantity]:
         elif outcome.when == "sum" and unit != outcome.unit:
             unit = "mean number"
         name = _AGGREGATION_SUFFIX.sub("", outcome.name)
-        label = _escape_braces(outcome.base_label.removeprefix("Posture: ")) + (" so far" if is_cumulative(outcome) else "")
+        label = _escape_braces(outcome.base_label.removeprefix("Posture: ")) + (
+            " so far" if is_cumulative(outcome) else ""
+        )
         yield YearlyQuantity(
             name,
             name_outcome_path(outcome),

@@ -29,7 +29,7 @@ def build_tie_tables(worlds: StoredWorldTrajectories) -> dict[str, pd.DataFrame]
     if network.edges.empty:
         return {}
     panel = worlds.panel("countries")
-    paired = panel.present.all(axis=0)
+    paired = np.asarray(panel.present.all(axis=0))
     ends_with_pact = (worlds.panel("theatre").to_array("pact_in_force")[:, :, -1, 0] == 1) & paired
     frames = []
     pact_frames = []
@@ -65,7 +65,7 @@ class _RecordedNetwork:
         first, second = np.nonzero(schedule.any(axis=(0, 1, 2)))
         self._pairs = (first, second)
         self._schedule = schedule[..., first, second]
-        edges = [("tie", countries[one], countries[other]) for one, other in zip(first, second, strict=True)]
+        edges = [("tie", *pair) for pair in zip(countries[first], countries[second], strict=True)]
 
         # Shape (years, units, scenarios, worlds).
         self._strength = worlds.panel("theatre").arrays.get_column("tie_strength")
