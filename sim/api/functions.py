@@ -21,6 +21,7 @@ from sim.common.schema.manifest import EngineName
 from sim.common.storage import studies
 from sim.errors import InputError
 from sim.pipeline.options import DEFAULT_RESULTS_DIR
+from sim.scenario.collection import is_collection
 from sim.scenario.loader import ScenarioSource
 from sim.scenario.models import Scenario
 
@@ -66,18 +67,26 @@ def run(
 def compare(
     *scenarios: ScenarioSource | Sequence[ScenarioSource],
     replicates: int | None = None,
+    all: bool = False,  # noqa: A002 - matches the command-line option
+    rank: str | None = None,
+    baseline: ScenarioSource | None = None,
     country: type[Country] | None = None,
     engine: EngineName | None = None,
     **shared: Unpack[RunKeywordArguments],
 ) -> Comparison:
     """Compare scenarios with the first one, or one scenario before and after the changes in `sets`, using paired runs.
 
-    Outcomes are based on all runs. The yearly tables contain the first `keep` runs.
+    Outcomes are based on all runs. The yearly tables contain the first `keep` runs. A folder or `all` gives no yearly
+    tables unless you pass `keep`. `Comparison.ranking` has a row for each scenario.
 
     Args:
-        scenarios: Scenarios in any form that `run` accepts, or one list of them. The first sets the seed and the
-            number of runs for all.
-        replicates: Number of runs. By default, the number in the first scenario.
+        scenarios: Scenarios in any form that `run` accepts, folders, patterns such as `"pact_*"`, or one list of them.
+            Files in a folder or pattern that do not fit the baseline are skipped with a warning.
+        replicates: Number of runs. By default, the number in the baseline.
+        all: Whether to add every scenario that `sim.scenarios` lists.
+        rank: The outcome to rank by, such as `"crises"`. By default, how often the defenders prevail.
+        baseline: The scenario that the others are compared with, which sets the seed and the number of runs. By
+            default the first of `scenarios`, or `status_quo` if that is a folder or pattern or if `all` is set.
         country: A subclass of `sim.Country` with custom decision rules.
         engine: Deprecated; has no effect.
         **shared: The options that all questions share.
@@ -112,10 +121,12 @@ def compare(
     """
     if len(scenarios) == 1 and isinstance(scenarios[0], list | tuple):
         scenarios = tuple(scenarios[0])
-    if not scenarios or (len(scenarios) == 1 and not shared.get("sets") and shared.get("countries") is None):
+    has_second = baseline is not None or shared.get("sets") or shared.get("countries") is not None
+    has_several = all or len(scenarios) > 1 or any(is_collection(cast(ScenarioSource, item)) for item in scenarios)
+    if not (has_several or (scenarios and has_second)):
         message = "needs at least two scenarios, or one with changes in sets=; to simulate one, use sim.run"
         raise InputError.at("compare", message)
-    options = {"replicates": replicates}
+    options = {"replicates": replicates, "all_scenarios": all, "rank": rank, "baseline": baseline}
     study = run_question_from_python("compare", (scenarios,), options, country=country, engine=engine, **shared)
     return cast(Comparison, study)
 

@@ -2,12 +2,15 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
+from dataclasses import replace
 from typing import TYPE_CHECKING, Annotated, Any
 
 import typer
 
 from sim.errors import InputError
 from sim.pipeline import completion, options
+from sim.pipeline.cluster import ExecutorOption, SchedulerOption, SweepExecutorChoice, connect_dask_cluster
 from sim.pipeline.question import Answer, QuestionSession, question
 from sim.studies.simulation.run_options import RunOptions
 
@@ -22,21 +25,35 @@ if TYPE_CHECKING:
     "pactsim compare asian_nato --set Japan.trust_in_us=0.3",
     'pactsim compare asian_nato --set "KOR.trade_dependence*=0.5"',
     "pactsim compare status_quo asian_nato --set B:tariff=25 --replicates 100",
+    "pactsim compare --all",
+    "pactsim compare my_scenarios/ --rank crises --baseline asian_nato",
+    'pactsim compare status_quo "pact_*"',
     has_details=True,
 )
 @options.add_run_options
 def run_scenario_comparison(
     session: QuestionSession,
     scenarios: Annotated[
-        list[str],
+        list[str] | None,
         typer.Argument(
             metavar="A [B]...",
-            help="Scenario names or files. With only one, it is compared before and after the changes.",
+            help="Scenario names, files, folders or patterns. A single scenario is compared before and after changes.",
             show_default=False,
             autocompletion=completion.complete_scenario_names,
         ),
-    ],
+    ] = None,
     replicates: options.ReplicatesOption = None,
+    all_scenarios: Annotated[bool, typer.Option("--all", help="Rank all that `pactsim scenarios` lists.")] = False,
+    rank: Annotated[
+        str | None,
+        options.make_cli_value_option("--rank", "OUTCOME", "Rank by this outcome. [default: defenders_prevail]"),
+    ] = None,
+    baseline: Annotated[
+        str | None,
+        options.make_cli_value_option("--baseline", "SCENARIO", "Compare with this. [default: A, or status_quo]"),
+    ] = None,
+    executor: ExecutorOption = SweepExecutorChoice.local,
+    scheduler: SchedulerOption = None,
     **run_options: Any,
 ) -> Answer:
     """Compare scenarios, or one scenario before and after a change.
@@ -50,17 +67,45 @@ def run_scenario_comparison(
     The study folder contains tables, figures and a summary. If you press Ctrl-C,
     the finished runs are saved. Outcomes are based on all runs; the yearly tables
     contain the first 1,000, or the number given by --keep.
+
+    A folder, a pattern, --all or more than six scenarios are ranked. Files that do
+    not fit the baseline are skipped. Folders, --all and --executor dask save no
+    yearly tables, unless you give --keep; after Ctrl-C, repeat the command to
+    continue.
     """
+    from sim.pipeline.selection import select_scenarios
     from sim.pipeline.simulate import simulate_and_build_answer
+    from sim.scenario.collection import is_collection, is_folder
+    from sim.studies.analysis.ranking import DEFAULT_RANKING_OUTCOME
     from sim.studies.simulation.request import RunRequest
 
-    if len(scenarios) == 1:
-        loaded = _load_before_and_after(session, scenarios[0], replicates)
-    elif scenarios:
-        loaded = session.load_scenarios(*scenarios, replicates=replicates)
+    sources = list(scenarios or ())
+    is_ranking = all_scenarios or any(map(is_collection, sources))
+    if not (sources or all_scenarios):
+        raise InputError.at("compare", "needs at least two scenarios, one with --set, a folder, or --all")
+    needs_yearly_tables = "keep" in run_options or session.agent is not None
+    if executor == SweepExecutorChoice.dask and needs_yearly_tables:
+        raise InputError.at("--executor dask", "saves no yearly tables, so it cannot be used with --keep or a rule")
+
+    skipped: Mapping[str, str] = {}
+    if len(sources) == 1 and baseline is None and not is_ranking:
+        loaded = _load_before_and_after(session, sources[0], replicates)
     else:
-        raise InputError.at("compare", "needs at least two scenarios, or one with --set")
-    return simulate_and_build_answer(session, RunRequest("compare", loaded, options=RunOptions(**run_options)))
+        loaded, skipped = select_scenarios(
+            session, sources, baseline=baseline, include_all=all_scenarios, replicates=replicates
+        )
+    request = RunRequest("compare", loaded, options=RunOptions(**run_options), skipped=skipped)
+    if rank is not None:
+        from sim.pipeline.ranking import resolve_ranked_outcome
+
+        request = replace(request, rank=resolve_ranked_outcome(rank, loaded[0]))
+    elif is_ranking:
+        request = replace(request, rank=DEFAULT_RANKING_OUTCOME)
+    runs_as_job = all_scenarios or any(map(is_folder, sources)) or executor == SweepExecutorChoice.dask
+    if runs_as_job and not needs_yearly_tables:
+        request = replace(request, kind="ranking")
+    with connect_dask_cluster(session, executor, scheduler) as cluster:
+        return simulate_and_build_answer(session, request, cluster=cluster)
 
 
 def _load_before_and_after(

@@ -26,6 +26,9 @@ if TYPE_CHECKING:
 EARLY_RENDERER_MAX_WORLDS = 100_000
 """Largest study for which drawing processes start during the simulation. In larger ones they would waste memory."""
 
+MAX_SCENARIOS_IN_FIGURES = 8
+"""A longer comparison gets only its ranking drawn. `pactsim plot` draws the other figures, which repeat colours."""
+
 
 @dataclass(frozen=True)
 class SavedQuestionRun:
@@ -143,6 +146,8 @@ def _list_figures_to_draw(question: QuestionCommand, answer: Answer) -> tuple[st
         return ()
     if answer.add_to is not None:
         return tuple(answer.add_to.figures)
+    if answer.kind == "compare" and answer.manifest and len(answer.manifest.names) > MAX_SCENARIOS_IN_FIGURES:
+        return ("ranking",)
     return default_figure_names(answer.kind or question.name)
 
 

@@ -20,12 +20,13 @@ from sim.scenario.models import DESCRIPTIVE_KEYS, Scenario
 from sim.scenario.override_records import restore_override_records
 from sim.scenario.study import restrict_overrides_to_second_scenario
 from sim.scenario.variants import sync_variant_names_with_overrides
+from sim.studies.analysis.ranking import DEFAULT_RANKING_OUTCOME
 from sim.studies.simulation.provenance import list_changed_plugin_warnings
 from sim.studies.simulation.request import RunKind, RunRequest
 from sim.studies.simulation.run_options import RunOptions
 from sim.version import program_version
 
-REPEATABLE_KINDS: tuple[RunKind, ...] = ("run", "compare", "explain")
+REPEATABLE_KINDS: tuple[RunKind, ...] = ("run", "compare", "ranking", "explain")
 """Kinds of study that `pactsim run --from` can repeat."""
 
 ChangesByScenario = dict[str, tuple[ManifestOverrideEntry, ...]]
@@ -55,6 +56,8 @@ def build_rerun_request(folder: Path, evidence: Evidence) -> tuple[RunRequest, l
         year=manifest.options.get("year"),
         worlds=manifest.replicates,
         options=RunOptions.from_manifest(manifest.options),
+        rank=manifest.options.get("rank"),
+        skipped=manifest.options.get("skipped", {}),
     )
     if manifest.version != program_version():
         warnings.append(f"the study was made by version {manifest.version}; this is version {program_version()}")
@@ -93,6 +96,8 @@ def apply_cli_overrides_to_request(
         year = scenarios[0].end  # the explained year is past the new horizon
     options = replace(request.options, **run_options)
     new_request = replace(request, scenarios=scenarios, worlds=replicates or request.worlds, options=options, year=year)
+    if request.kind == "ranking" and "keep" in run_options:
+        new_request = replace(new_request, kind="compare", rank=request.rank or DEFAULT_RANKING_OUTCOME)
     if _request_equality_key(new_request) == _request_equality_key(request):
         return request, {}
 
@@ -137,4 +142,4 @@ def _request_equality_key(request: RunRequest) -> tuple[object, ...]:
     """Return a value that is equal for two requests if they produce the same tables from the same evidence."""
     n_worlds = count_requested_worlds(request)
     scenarios = [scenario.model_copy(update={"replicates": n_worlds}) for scenario in request.scenarios]
-    return n_worlds, select_options_for_manifest(request, n_worlds), scenarios
+    return request.kind, n_worlds, select_options_for_manifest(request, n_worlds), scenarios

@@ -62,6 +62,7 @@ def run_or_repeat_scenario(
     scenarios; B:path=value changes only one.
     """
     from sim.pipeline.simulate import simulate_and_build_answer
+    from sim.scenario.collection import is_collection, point_to_compare
     from sim.studies.simulation.request import RunRequest
 
     if source is not None:
@@ -70,6 +71,8 @@ def run_or_repeat_scenario(
         return _repeat_study_from_manifest(session, Path(source), replicates, run_options)  # `sim.ask` may pass a str
     if scenario is None:
         raise InputError.at("run", "needs a scenario, or --from and a manifest")
+    if is_collection(scenario):
+        raise point_to_compare(scenario, "run takes one scenario")
     scenarios = session.load_scenarios(scenario, replicates=replicates)
     return simulate_and_build_answer(session, RunRequest("run", scenarios, options=RunOptions(**run_options)))
 

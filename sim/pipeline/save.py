@@ -30,6 +30,7 @@ if TYPE_CHECKING:
     from sim.pipeline.reporter import ProgressReporter
     from sim.studies.analysis.in_memory import InMemoryOutcomes
     from sim.studies.analysis.results import StudyResults
+    from sim.studies.analysis.stored_worlds import StoredWorldTrajectories
 
 StageCallback = Callable[[str, int, int], None]
 """Receives a description of the current stage, the number of steps done and the total number of steps."""
@@ -37,7 +38,7 @@ StageCallback = Callable[[str, int, int], None]
 SUMMARY_FILE = "summary.md"
 FIGURE_FOLDER = "figures"
 
-_KINDS_WITH_GENERATED_SUMMARY = ("run", "compare", "explain", "sweep")
+_KINDS_WITH_GENERATED_SUMMARY = ("run", "compare", "ranking", "explain", "sweep")
 """Kinds of study whose summary is generated from their tables. Other questions write their own."""
 
 
@@ -169,15 +170,32 @@ def analyse_and_report_simulation(
 
 
 def _analyse_new_study(study_dir: Path, kept_worlds: InMemoryOutcomes | None) -> StudyResults:
-    """Compute the analysis tables of a study that has just been simulated, and the assumptions behind its headlines."""
-    from sim.output.text.assumptions import choose_headline_results, choose_main_differences
-    from sim.studies.analysis.assumptions import build_influential_parameters_table
-    from sim.studies.analysis.reversals import build_reversals_table
+    """Compute the analysis tables that a study lacks just after it has been simulated."""
+    from sim.studies.analysis.ranking import has_ranking
     from sim.studies.analysis.stored_worlds import StoredWorldTrajectories
 
     study = open_study(study_dir)
     worlds = StoredWorldTrajectories(study, kept_worlds)
-    results = analyse_stored_worlds(study, worlds)
+    # Rankings and long lists are analysed while they are simulated.
+    results = load_stored_study_results(study) if study.has_table("levels") else analyse_new_worlds(worlds)
+    if "ranking" in results.tables or not has_ranking(study.manifest):
+        return results
+
+    import pandas as pd
+
+    from sim.pipeline.ranking import read_ranked_values, tabulate_ranking
+
+    ranking = pd.DataFrame(tabulate_ranking(results, read_ranked_values(worlds)))
+    return replace(results, tables={**results.tables, "ranking": ranking})
+
+
+def analyse_new_worlds(worlds: StoredWorldTrajectories) -> StudyResults:
+    """Compute the analysis tables of worlds that have just been simulated, and the assumptions behind the headlines."""
+    from sim.output.text.assumptions import choose_headline_results, choose_main_differences
+    from sim.studies.analysis.assumptions import build_influential_parameters_table
+    from sim.studies.analysis.reversals import build_reversals_table
+
+    results = analyse_stored_worlds(worlds.study, worlds)
     if "levels" not in results.tables:
         return results
     tables = {
@@ -293,7 +311,7 @@ def _save_analysis_tables(study_dir: Path, results: StudyResults) -> None:
     tables = {
         name: pa.Table.from_pandas(frame, preserve_index=False)
         for name, frame in results.tables.items()
-        if name in ANALYSIS_TABLES
+        if name in ANALYSIS_TABLES and name not in results.manifest.tables
     }
     add_tables_to_study(study_dir, tables)
 

@@ -3,8 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from contextlib import AbstractContextManager, nullcontext
-from enum import StrEnum
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated, Any
 
@@ -14,21 +12,14 @@ from sim.common.schema.figures import figure_caption
 from sim.common.storage.studies import find_study_folder
 from sim.common.utils.formatting import format_count
 from sim.common.utils.quoting import format_shell_command
-from sim.errors import InputError, InputProblem, SourceLocation, require_optional_package
+from sim.errors import InputError, InputProblem, SourceLocation
+from sim.pipeline.cluster import ExecutorOption, SchedulerOption, SweepExecutorChoice, connect_dask_cluster
 from sim.pipeline.completion import complete_scenario_names, complete_sweep_names
 from sim.pipeline.options import DEFAULT_RESULTS_DIR, make_cli_value_option
 from sim.pipeline.question import Answer, AnswerBasis, QuestionSession, question
 
 if TYPE_CHECKING:
-    from sim.studies.sweeps.dask_runner import DaskSweepExecutor
     from sim.studies.sweeps.plan import SweepCommandLineOverrides
-
-
-class SweepExecutorChoice(StrEnum):
-    """Values of `--executor`."""
-
-    local = "local"
-    dask = "dask"
 
 
 def _complete_scenario_and_sweep_names(incomplete: str) -> list[str]:
@@ -75,12 +66,8 @@ def run_parameter_sweep(
     replicates: Annotated[
         int | None, make_cli_value_option("--replicates", "N", "Number of runs per point (see above).", 1, 100_000)
     ] = None,
-    executor: Annotated[
-        SweepExecutorChoice, make_cli_value_option("--executor", "NAME", "Where to run: local or dask.")
-    ] = SweepExecutorChoice.local,
-    scheduler: Annotated[
-        str | None, make_cli_value_option("--scheduler", "ADDRESS", "Dask scheduler. [default: start a local cluster]")
-    ] = None,
+    executor: ExecutorOption = SweepExecutorChoice.local,
+    scheduler: SchedulerOption = None,
     vary: Annotated[
         list[str] | None,
         make_cli_value_option("--vary", "PATH[=VALUES]", "Parameter to vary, named as in --set (repeatable)."),
@@ -132,7 +119,7 @@ def run_parameter_sweep(
     from sim.studies.sweeps.loader import load_scenario_sweep, load_sweep_file
     from sim.studies.sweeps.saved_file import render_sweep_files
 
-    sources = _to_list(file)
+    sources = _expand_collections(session, _to_list(file), has_vary=bool(vary))
     if resume is not None:
         _reject_overrides_on_resume(
             session, {"--vary": vary, "--outcome": outcome, "--points": points, "--replicates": replicates}
@@ -140,14 +127,18 @@ def run_parameter_sweep(
     elif not sources:
         raise InputError.at("sweep", f"needs a scenario, a sweep or --resume; for example: {_format_example()}")
     path = _locate_sweep_file(sources, has_vary=bool(vary))
-    cluster_context = _connect_dask_cluster(session, executor, scheduler)
+    cluster_context = connect_dask_cluster(session, executor, scheduler)
     evidence = session.evidence
 
     # Connect first, so that nothing is written if the scheduler is unreachable.
     with cluster_context as cluster:
         command: tuple[str, ...] = ()
         if resume is not None:
-            job = resume_sweep(find_study_folder(resume, session.lookup_dir, "sweep"), evidence, path)
+            job = resume_sweep(find_study_folder(resume, session.lookup_dir, "sweep", "ranking"), evidence, path)
+            if job.sweep.plan.ranking is not None:
+                from sim.pipeline.ranking import run_ranking_job
+
+                return run_ranking_job(session, job, cluster)
             # Record the command that started the sweep, because the one that resumes it cannot repeat it.
             command = tuple(job.sweep.plan.command)
             if job.store.folder.parent != DEFAULT_RESULTS_DIR:
@@ -195,6 +186,28 @@ def run_parameter_sweep(
 def _to_list(values: str | Sequence[Any] | None) -> list[Any]:
     """Return the values of a repeatable argument as a list. `sim.ask` may pass a single string."""
     return [values] if isinstance(values, str) else list(values or ())
+
+
+def _expand_collections(session: QuestionSession, sources: Sequence[Any], *, has_vary: bool) -> list[Any]:
+    """Replace each folder or pattern with the scenarios in it."""
+    from sim.scenario.collection import expand_collection, is_collection, point_to_compare
+    from sim.scenario.file_kinds import infer_file_kind
+
+    expanded = []
+    for source in sources:
+        if not is_collection(source):
+            expanded.append(source)
+            continue
+        if not has_vary:
+            raise point_to_compare(source, "sweep needs one sweep file, or --vary")
+        for found in expand_collection(source):
+            if isinstance(found, Path) and infer_file_kind(found) != "scenario":
+                session.warn([f"skipped {found} (not a scenario)"])
+            elif str(found) not in expanded:
+                expanded.append(str(found))
+    if sources and not expanded:
+        raise InputError.at(str(sources[0]), "has no scenarios; to run a sweep file, give it alone")
+    return expanded
 
 
 def _format_example(scenarios: Sequence[str] = ("asian_nato",)) -> str:
@@ -252,24 +265,3 @@ def _collect_sweep_overrides(
         replicates=replicates,
         seed=session.seed,
     )
-
-
-def _connect_dask_cluster(
-    session: QuestionSession, executor: SweepExecutorChoice, scheduler: str | None
-) -> AbstractContextManager[DaskSweepExecutor | None]:
-    """Return a context manager that connects to the Dask cluster, or that yields None for the local executor."""
-    problems = []
-    if scheduler is not None and executor == SweepExecutorChoice.local:
-        problems.append(InputProblem(SourceLocation("--scheduler"), "", "requires --executor dask"))
-    if scheduler is not None and session.workers is not None:
-        message = "cannot be used with --scheduler; the cluster has its own workers"
-        problems.append(InputProblem(SourceLocation("--workers"), "", message))
-    if problems:
-        raise InputError(problems)
-    if executor == SweepExecutorChoice.local:
-        return nullcontext()
-
-    require_optional_package("--executor dask", "distributed", "distributed")
-    from sim.studies.sweeps.dask_runner import DaskSweepExecutor
-
-    return DaskSweepExecutor(scheduler, session.workers, lambda line: session.warn([line]))

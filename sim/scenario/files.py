@@ -44,13 +44,18 @@ def _iter_yaml_files(kind: str, name: str | None = None) -> Iterator[Path]:
         except OSError:  # there is no such subfolder, or it is not readable
             continue
         for path in sorted(paths):
-            if path.suffix in YAML_SUFFIXES and path.is_file():
+            if is_scenario_file_name(path.name) and path.is_file():
                 yield path
+
+
+def is_scenario_file_name(name: str) -> bool:
+    """Return whether a name is that of a YAML file, and not of a hidden file or of an editor's temporary copy."""
+    return name.lower().endswith(YAML_SUFFIXES) and not name.startswith((".", "~", "#"))
 
 
 def looks_like_file_path(name: str) -> bool:
     """Return whether a string is a file path rather than the name of a scenario."""
-    return name.endswith(YAML_SUFFIXES) or "/" in name or "\\" in name
+    return name.lower().endswith(YAML_SUFFIXES) or "/" in name or "\\" in name
 
 
 def locate_scenario_file(

@@ -95,12 +95,12 @@ def load_and_harmonise_scenarios(
 
 def restrict_overrides_to_second_scenario(sets: Sequence[str]) -> list[str]:
     """Prefix overrides with `B:`, except those that name a scenario and those that compared scenarios must share."""
-    restricted = []
-    for override in sets:
-        path = override.partition("=")[0]
-        is_common = re.split(r"\W", path.strip())[0] in _COMMON_KEYS
-        restricted.append(override if is_common or ":" in path else f"B:{override}")
-    return restricted
+    return [text if is_common_override(text) or ":" in text.partition("=")[0] else f"B:{text}" for text in sets]
+
+
+def is_common_override(override: str) -> bool:
+    """Return whether an override sets something that compared scenarios must share, such as their last year."""
+    return re.split(r"\W", override.strip())[0] in _COMMON_KEYS
 
 
 def _build_scenarios(

@@ -97,6 +97,7 @@ def validate_input_file(
 def _identify_file_kind_and_path(file: str) -> tuple[str, Path]:
     """Return the kind and the path of a file, given its name or path. The kind defaults to "scenario"."""
     from sim.common.utils.quoting import format_shell_command
+    from sim.scenario.file_kinds import infer_file_kind
     from sim.scenario.files import find_scenario_files, looks_like_file_path
 
     path = Path(file)
@@ -106,7 +107,7 @@ def _identify_file_kind_and_path(file: str) -> tuple[str, Path]:
     if path.suffix.lower() in _TABLE_SUFFIXES:
         return "countries", path
     if looks_like_file_path(file):
-        return _infer_file_kind_from_keys(path), path
+        return infer_file_kind(path), path
 
     for kind, subfolder in _iter_file_kinds():
         known_files = find_scenario_files(subfolder)
@@ -117,37 +118,10 @@ def _identify_file_kind_and_path(file: str) -> tuple[str, Path]:
 
 def _iter_file_kinds() -> Iterator[tuple[str, str]]:
     """Yield each kind of named file with its subfolder. The optional analyses are imported only if they are reached."""
+    from sim.scenario.file_kinds import get_file_readers
+
     yield from (("scenario", ""), ("sweep", "sweeps"))
-    yield from ((kind, kind) for kind in _get_file_readers())
-
-
-def _infer_file_kind_from_keys(path: Path) -> str:
-    """Infer the kind of a YAML file from its top-level keys."""
-    from sim.common.parsing.yaml_reader import read_yaml
-    from sim.scenario.models import OVERRIDE_SECTIONS, ScenarioFileSchema
-
-    try:
-        data = read_yaml(path, []).data
-    except InputError:  # reported when the file is loaded as a scenario
-        return "scenario"
-    keys = set(data) if isinstance(data, dict) else set()
-    if keys & {"design", "base"} and "policies" not in keys:
-        return "sweep"
-    if keys & {"cards", "rounds"} and "policies" not in keys:
-        return "cards"
-    if keys <= {*ScenarioFileSchema.model_fields, *OVERRIDE_SECTIONS}:
-        return "scenario"
-    return next((kind for kind in _get_file_readers() if kind in keys), "scenario")
-
-
-def _get_file_readers() -> dict[str, str]:
-    """Return the `module:function` reader for each kind of file that a question package defines."""
-    from sim.common.schema.registry import discover_question_specs
-
-    readers: dict[str, str] = {}
-    for spec in discover_question_specs().values():
-        readers.update(spec.file_readers)
-    return readers
+    yield from ((kind, kind) for kind in get_file_readers())
 
 
 def _validate_and_summarise_scenario(name: str, sets: Sequence[str], evidence: Evidence) -> ValidatedFileSummary:
@@ -293,7 +267,9 @@ def _check_question_file(kind: str, path: Path, sets: Sequence[str]) -> Validate
 
     if sets:
         raise InputError.at("--set", f"applies to scenarios, not to a {kind} file")
-    read_file = resolve_name(_get_file_readers()[kind])
+    from sim.scenario.file_kinds import get_file_readers
+
+    read_file = resolve_name(get_file_readers()[kind])
     title, ranges = read_file(path)
     heading = format_count(len(ranges), kind.removesuffix("s"))
     lines = [f"{path.stem} is valid: {title}", _format_list_with_heading(heading, ranges)]

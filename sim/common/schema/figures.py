@@ -64,6 +64,11 @@ CORE_FIGURES = (
         "whether a country that the scenario has attacked holds out, and who helps it",
     ),
     FigureSpec(
+        "ranking",
+        "sim.output.plotting.figures.ranking:plot_scenario_ranking",
+        "every scenario's difference from the baseline in the main outcomes",
+    ),
+    FigureSpec(
         "alignment",
         "sim.output.plotting.figures.alignment:plot_alignment_over_time",
         "how each country's alignment differs from the baseline over time or, in a single scenario, its postures",

@@ -17,7 +17,7 @@ from sim.common.schema.commands import QUESTION_COMMANDS
 from sim.common.schema.figures import CORE_FIGURES, FigureSpec
 from sim.common.schema.tables import CORE_TABLES
 
-CORE_KINDS = ("run", "compare", "explain", "sweep")
+CORE_KINDS = ("run", "compare", "ranking", "explain", "sweep")
 """The kinds of study that the main commands create."""
 
 
@@ -123,6 +123,8 @@ def all_figure_names(kind: str, tables: Iterable[str] | None = ()) -> tuple[str,
     if kind not in CORE_KINDS or (kind == "sweep" and (tables is None or select_question_tables(tables))):
         figures += _get_question_figures().values()
     specific_names = tuple(figure.name for figure in figures if kind in figure.kinds)
+    if kind == "ranking":
+        return ("ranking",)  # it has no yearly tables
     return specific_names or tuple(figure.name for figure in figures if not figure.kinds)
 
 

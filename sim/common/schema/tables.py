@@ -504,6 +504,23 @@ ANALYSIS_TABLES = _index_by_name(
         define_text_column("drivers", "largest parts of the difference, by country or flashpoint"),
     ),
     define_table(
+        "ranking",
+        "one scenario's paired differences from the baseline in the main outcomes",
+        "row",
+        define_integer_column("row", "position by the estimated difference, from 1; the rank allows for noise", 1),
+        SCENARIO,
+        define_text_column("title", "title of the scenario"),
+        define_text_column("baseline", "scenario compared with"),
+        define_text_column("ranked_by", "outcome by which the scenarios are ranked"),
+        define_integer_column("rank", "first possible rank: 1 plus the scenarios that are significantly ahead", 1),
+        define_integer_column("rank_last", "last possible rank: all scenarios less those significantly behind", 1),
+        define_boolean_column("significant", "the 90% interval of the difference in that outcome excludes zero"),
+        WORLDS,
+        extra_columns=define_float_column(
+            "", "paired difference in the outcome of that name; .ci_low and .ci_high are its 90% interval", "outcome"
+        ),
+    ),
+    define_table(
         "contributions",
         "what one country or flashpoint contributes to a difference, where the outcome is a sum or mean over them",
         "a b outcome kind scope",

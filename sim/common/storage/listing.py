@@ -150,7 +150,7 @@ def _summarise_unfinished_sweep(folder: Path) -> StudyFolderSummary:
         about += ", started with an earlier version of the model"
     return StudyFolderSummary(
         study=folder.name,
-        kind="sweep",
+        kind="ranking" if plan.get("ranking") else "sweep",
         scenarios=scenarios,
         worlds=world_count,
         state="unfinished",

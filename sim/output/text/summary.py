@@ -29,6 +29,7 @@ from sim.output.text.gains import GAINS_TITLE, build_gains_blocks
 from sim.output.text.headlines import build_scenario_summary_sentences
 from sim.output.text.overview.caveats import MIN_RELIABLE_RUNS
 from sim.output.text.reversal_tables import tabulate_conclusions
+from sim.output.text.ranking import build_ranking_sections, shows_ranking
 from sim.output.text.summary_tables import (
     HAZARD_NOTE,
     build_flashpoint_table,
@@ -78,7 +79,9 @@ def format_study_summary_markdown(results: StudyResults, figures: Sequence[Path]
 
 def iter_summary_sections(results: StudyResults) -> Iterator[Section]:
     """Yield the sections for a run, comparison or explanation, most important first."""
-    has_outcomes = "levels" in results.tables
+    if "ranking" in results.tables:
+        yield from build_ranking_sections(results)
+    has_outcomes = "levels" in results.tables and results.manifest.kind != "ranking"
     if has_outcomes:
         yield from _iter_outcome_sections(results)
     for choice in list_explained_choices(results):
@@ -163,6 +166,8 @@ def format_study_heading(results: StudyResults) -> str:
             return f"Why {n_countries} countries choose as they do in {format_year(year)}"
         return f"Why {results.manifest.country(first_code)} chooses as it does in {format_year(year)}"
     baseline, *others = (results.scenario_title(scenario) for scenario in results.scenarios)
+    if shows_ranking(results):
+        return f"{format_count(len(others), 'scenario')} against {baseline}"
     return f"{join_words(others)} against {baseline}" if others else baseline
 
 
@@ -170,6 +175,8 @@ def describe_study_design(results: StudyResults) -> list[str]:
     """Describe which scenarios were simulated, how they are compared and which settings were changed."""
     manifest = results.manifest
     scenarios = join_words([f"{results.scenario_title(name)} (`{name}`)" for name in results.scenarios])
+    if shows_ranking(results):
+        scenarios = "each scenario"
     period = f" over {format_year(results.years[0])} to {results.last_year}" if results.years else ""
     sentences = [f"{format_count(results.world_count, 'run')} of {scenarios}{period}, seed {manifest.seed}."]
     if len(results.scenarios) > 1:

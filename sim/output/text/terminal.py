@@ -9,6 +9,8 @@ from rich.console import Group, RenderableType
 from rich.text import Text
 
 from sim.output.text import choices
+from sim.common.utils.page import Section, drop_empty_sections
+from sim.output.text import choices, ranking
 from sim.output.text.details import build_details_page, build_explanation_details_page
 from sim.output.text.overview.explanation import format_explanation_overview
 from sim.output.text.overview.page import has_overview, render_overview_answer, render_overview_outcomes
@@ -21,6 +23,7 @@ PartRenderer = Callable[[StudyResults], RenderableType]
 """A function that renders one part of a study's terminal output."""
 
 _JSON_TABLES = (
+    "ranking",
     "comparison",
     "differences",
     "contributions",
@@ -53,6 +56,11 @@ def list_terminal_parts(results: StudyResults, *, details: bool = False) -> list
         return [lambda results: TerminalText(build_sweep_page(results, details=details))]
     if not has_overview(results):
         return []
+    if ranking.shows_ranking(results):
+        parts: list[PartRenderer] = [lambda results: TerminalText(ranking.build_ranking_page(results))]
+        if details:
+            parts.append(lambda results: Group(Text(), TerminalText(ranking.build_ranking_details(results))))
+        return [*parts, _render_details] if details and "postures" in results.tables else parts
     overview: list[PartRenderer] = [render_overview_answer, render_overview_outcomes]
     return [*overview, _render_details] if details else overview
 
@@ -88,6 +96,8 @@ def study_to_dict(results: StudyResults) -> dict[str, Any]:
             name: {"label": outcome.label, "unit": outcome.unit, "better": outcome.better}
             for name, outcome in results.outcomes.items()
         }
+    if "skipped" in manifest.options:
+        data["skipped"] = manifest.options["skipped"]
     if manifest.kind == "sweep":
         data["effects"] = sweep_effects_to_json(results)
 

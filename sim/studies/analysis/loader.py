@@ -80,6 +80,8 @@ def _raw_table_names(manifest: Manifest) -> tuple[str, ...]:
         "choice_shifts",
         "assumptions",
         "reversals",
+        "ranking",
+        *(("levels", "comparison", "contributions") if manifest.kind == "ranking" else ()),
         *select_question_tables(manifest.tables),
         *PACT_TABLES,
         *list_tables_for_sweep_figures(manifest),

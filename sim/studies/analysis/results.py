@@ -154,6 +154,8 @@ class StudyResults:
         """Country codes in alphabetical order."""
         if self.source is not None:
             return self.source.units("countries")
+        if self.manifest.kind == "ranking":
+            return tuple(sorted(self.manifest.facts.countries))
         return tuple(sorted({str(row["country"]) for row in self.rows("postures")}))
 
     @cached_property
@@ -161,6 +163,8 @@ class StudyResults:
         """Simulated years in ascending order."""
         if self.source is not None:
             return self.source_years
+        if self.manifest.kind == "ranking" and (span := find_common_year_range(self.manifest)):
+            return tuple(range(span[0], span[1] + 1))
         return tuple(sorted({row["year"] for row in self.rows("postures")}))
 
     @property
@@ -174,8 +178,9 @@ class StudyResults:
         if self.world_mask is not None:
             return int(self.world_mask.sum())
         for table in ("comparison", "levels"):
-            if rows := self.rows(table):
-                return min(int(row["worlds"]) for row in rows)
+            data = self.tables.get(table, ())
+            if len(data):  # the table of a large ranking would take long to convert to rows
+                return int(min([row["worlds"] for row in data] if isinstance(data, Sequence) else data["worlds"]))
         # Take the maximum, because a posture may be unavailable in some worlds.
         return max((int(row["worlds"]) for row in self.rows("choice_gaps")), default=self.manifest.replicates)
 
@@ -184,6 +189,8 @@ class StudyResults:
         """Whether the study comes from a model version that did not record how firmly postures are held."""
         if "choice_postures" in self.tables:
             return bool(self.frame("choice_postures")["margin"].isna().all())
+        if self.manifest.kind == "ranking":
+            return False
         return "levels" in self.tables and not self.level_rows(self.scenarios[0], "margin.end")
 
     # --- Outcomes ---

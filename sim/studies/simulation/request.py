@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Literal
 
@@ -12,7 +13,7 @@ from sim.studies.simulation.run_options import RunOptions
 if TYPE_CHECKING:
     from sim.agents.country import Country
 
-RunKind = Literal["run", "compare", "explain"]
+RunKind = Literal["run", "compare", "ranking", "explain"]
 
 
 @dataclass(frozen=True)
@@ -20,7 +21,7 @@ class RunRequest:
     """The scenarios and options of a `run`, `compare` or `explain` study.
 
     Attributes:
-        kind: The kind of study.
+        kind: The kind of study. A `ranking` is a comparison without yearly tables, which runs like a sweep.
         scenarios: The scenarios to simulate. The first is the baseline, and its `seed`, `replicates` and `draws` apply
             to all of them.
         workers: Number of processes, or None for one per core.
@@ -30,6 +31,8 @@ class RunRequest:
         options: The options that `run` and `compare` share.
         agent: The user's `Country` subclass, if any.
         require_all: A partial result is of no use, so Ctrl-C stops the run immediately.
+        rank: The outcome by which the user asked to rank the scenarios, such as `crises.sum` or `alignment.end.JPN`.
+        skipped: Why scenarios of a folder or pattern were left out, by name or file.
     """
 
     kind: RunKind
@@ -41,6 +44,8 @@ class RunRequest:
     options: RunOptions = field(default_factory=RunOptions)
     agent: type[Country] | None = None
     require_all: bool = False
+    rank: str | None = None
+    skipped: Mapping[str, str] = field(default_factory=dict)
 
 
 def check_scenarios_comparable(scenarios: tuple[Scenario, ...]) -> None:

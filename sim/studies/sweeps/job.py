@@ -32,6 +32,7 @@ from sim.studies.simulation.provenance import extract_evidence_for_analysis
 from sim.studies.sweeps.checkpoint import SweepCheckpoint, find_unfinished_sweeps
 from sim.studies.sweeps.loader import load_scenario_sweep, load_sweep_file
 from sim.studies.sweeps.plan import PRESENTATION_FIELDS, PreparedSweep, SweepPlan
+from sim.studies.sweeps.ranking import build_tables_of_ranking
 from sim.studies.sweeps.runner import run_pending_sweep_units
 from sim.studies.sweeps.tables import build_sweep_dimensions_table, build_sweep_tables
 from sim.studies.sweeps.unswept import BASE_TARIFFS_OPTION, find_base_year_tariffs
@@ -65,7 +66,8 @@ def create_or_reuse_sweep_job(root: Path, sweep: PreparedSweep) -> SweepJob:
         if checkpoint.plan.name != sweep.plan.name:
             continue
         if not checkpoint.plan.list_differences(sweep.plan):
-            note = f"resuming the unfinished sweep {display_path(checkpoint.folder)}"
+            kind = "sweep" if sweep.plan.ranking is None else "ranking"
+            note = f"resuming the unfinished {kind} {display_path(checkpoint.folder)}"
             presentation = {field: getattr(sweep.plan, field) for field in PRESENTATION_FIELDS}
             plan = checkpoint.plan.model_copy(update=presentation)
             return SweepJob(replace(sweep, plan=plan), checkpoint, (*sweep.notes, note))
@@ -109,6 +111,10 @@ def resume_sweep(folder: Path, evidence: Evidence, file: Path | None = None) -> 
 
     current_model = {"law": MODEL_VERSION, "version": program_version(), "seeds": evidence.fingerprint}
     if model_differences := plan.list_model_differences(plan.model_copy(update=current_model)):
+        if plan.ranking is not None:
+            changes = join_words(model_differences)
+            message = f"was started with a different model (changed since: {changes}); repeat its `pactsim compare`"
+            raise InputError.at(display_path(folder), message)
         if file is None and not plan.file:
             return create_or_reuse_sweep_job(folder.parent, load_scenario_sweep(evidence, plan.changes))
         if not path.is_file():
@@ -212,14 +218,15 @@ def execute_sweep(
 
             with temporary_folder(root, "tables") as folder:
                 catalogue = build_outcome_catalogue(evidence.for_scenarios(*plan.bases.values()).postures)
-                tables, failures = build_sweep_tables(checkpoint, job.sweep.points, table_format, folder, catalogue)
+                build_tables = build_sweep_tables if plan.ranking is None else build_tables_of_ranking
+                tables, failures = build_tables(checkpoint, job.sweep.points, table_format, folder, catalogue)
                 if len(failures) == plan.worlds:
                     raise RunFailed(
                         f"all {format_count(plan.worlds, 'run')} failed; first error: {failures[0]['error']}"
                     )
 
                 n_workers = cluster.threads if cluster else (workers or count_usable_cores())
-                manifest = _build_sweep_manifest(plan, evidence).model_copy(
+                manifest = (plan.ranking or _build_sweep_manifest(plan, evidence)).model_copy(
                     update={
                         "wall_seconds": round(time.perf_counter() - start_time, 3),
                         "workers": n_workers,

@@ -13,7 +13,7 @@ from pydantic import AfterValidator, BaseModel, ConfigDict
 from pydantic_core import to_jsonable_python
 
 from sim.common.parsing.files import display_path
-from sim.common.schema.manifest import ChangeMode, ManifestOverrideEntry, ManifestPluginEntry, hash_json
+from sim.common.schema.manifest import ChangeMode, Manifest, ManifestOverrideEntry, ManifestPluginEntry, hash_json
 from sim.common.storage.layout import make_study_name
 from sim.evidence.loader import Evidence
 from sim.scenario.calibration_mode import classify_what_if_or_recalibrated, group_changes_by_calibration_mode
@@ -31,6 +31,7 @@ PRESENTATION_FIELDS = (
     "overrides",
     "replaced_ranges",
     "definition",
+    "ranking",
 )
 """Fields of a plan that affect neither its result tables nor its checkpoint."""
 
@@ -88,6 +89,8 @@ class SweepPlan(BaseModel):
         overrides: What the command line changed in each base scenario.
         replaced_ranges: The parameters that a lever or a base scenario fixes, instead of drawing them from a range.
         definition: The content of an equivalent sweep file, without its scenarios, design, replicates and seed.
+        ranking: If the plan is that of a ranking of scenarios, the manifest of its study. Every outcome is then
+            measured for each country or flashpoint too.
     """
 
     model_config = ConfigDict(frozen=True, extra="forbid")
@@ -118,6 +121,7 @@ class SweepPlan(BaseModel):
     overrides: dict[str, tuple[ManifestOverrideEntry, ...]] = {}
     replaced_ranges: tuple[str, ...] = ()
     definition: dict[str, Any] = {}
+    ranking: Manifest | None = None
 
     @property
     def scenario_order(self) -> tuple[str, ...]:
@@ -154,6 +158,8 @@ class SweepPlan(BaseModel):
     @property
     def study(self) -> str:
         """Name of the study folder."""
+        if self.ranking is not None:
+            return self.ranking.study
         return make_study_name("sweep", [self.name], self.fingerprint)
 
     @property

@@ -19,6 +19,8 @@ from numpy.typing import NDArray
 from sim.common.parsing.files import display_path
 from sim.common.schema.measurement import YearlyTableArrays, measure_outcome
 from sim.common.schema.outcome_catalogue import build_outcome_catalogue
+from sim.common.schema.outcome_columns import needs_contribution_column, outcome_contribution_column_name
+from sim.common.schema.outcomes import Outcome
 from sim.common.utils.parallel import can_start_processes, count_usable_cores, process_pool
 from sim.errors import InputError, RunFailed
 from sim.evidence.loader import Evidence, load_evidence
@@ -27,9 +29,10 @@ from sim.model.inputs import ScenarioArrays
 from sim.policy.base import path_to_parameter_name
 from sim.policy.plugins import get_loaded_plugins, load_plugins
 from sim.scenario.models import Scenario
-from sim.studies.simulation.batches import BATCH_SIZE, simulate_world_batch
+from sim.studies.simulation.batches import BATCH_SIZE, choose_columns_to_record, simulate_world_batch
 from sim.studies.simulation.factory import ModelFactory, PerWorldOverrides
 from sim.studies.simulation.interrupts import DeferredInterrupt
+from sim.studies.simulation.model_cache import ModelCache
 from sim.studies.simulation.output import get_result_tables_of_scenario
 from sim.studies.simulation.workers import MIN_PARALLEL_WORLDS
 from sim.studies.sweeps.checkpoint import ERROR_COLUMN, ErrorMessages, SweepCheckpoint
@@ -70,13 +73,23 @@ class SweepUnitRunner:
 
     @cached_property
     def columns(self) -> tuple[str, ...]:
-        """Names of the result columns: the regional outcomes, then the outcomes of individual countries."""
-        catalogue = build_outcome_catalogue(self.evidence.postures)
+        """Names of the result columns: the regional outcomes, then those of individual countries or flashpoints."""
         columns = list(self.plan.outcomes)
-        for name in self.plan.outcomes:
-            if catalogue[name].table == "countries":
-                columns += [f"{name}.{code}" for code in self.plan.countries]
+        for outcome in self._outcomes:
+            units, parts = list_measured_units(self.plan, outcome)
+            columns += [f"{outcome.name}.{unit}" for unit in units]
+            columns += [f"{outcome_contribution_column_name(outcome.name)}.{unit}" for unit in parts]
         return tuple(columns)
+
+    @cached_property
+    def _outcomes(self) -> tuple[Outcome, ...]:
+        catalogue = build_outcome_catalogue(self.evidence.postures)
+        return tuple(catalogue[name] for name in self.plan.outcomes)
+
+    @cached_property
+    def _cache(self) -> ModelCache | None:
+        """The scenarios of a ranking follow each other with the same worlds, so they can share their draws."""
+        return None if self.plan.ranking is None else ModelCache()
 
     def run_unit(self, unit: int) -> bytes:
         """Simulate a unit and return a Parquet file with one row for each world."""
@@ -119,7 +132,9 @@ class SweepUnitRunner:
             else:
                 scenario_indices[variant] = len(scenarios)
                 scenarios.append(scenario)
-        factory = ModelFactory(self.evidence, tuple(scenarios))
+        factory = ModelFactory(self.evidence, tuple(scenarios), cache=self._cache)
+        if self.plan.ranking is not None:
+            factory = replace(factory, columns=choose_columns_to_record(factory, self._outcomes))
         recalibrated = {path_to_parameter_name(path) for path in self._collect_recalibrated_paths(base_name)}
         arrays = tuple(_unset_parameters(arrays, recalibrated) for arrays in factory.scenario_arrays)
         factory = replace(factory, prebuilt_arrays=arrays)
@@ -166,17 +181,16 @@ class SweepUnitRunner:
 
     def _measure_outcomes(self, tables: Mapping[str, YearlyTableArrays]) -> Floats:
         """Measure the outcomes of a batch in the order of `columns`, shape (worlds, columns)."""
-        catalogue = build_outcome_catalogue(self.evidence.postures)
         regional: list[Floats] = []
-        by_country: list[Floats] = []
-        for name in self.plan.outcomes:
-            outcome = catalogue[name]
+        by_unit: list[Floats] = []
+        for outcome in self._outcomes:
             table = tables[outcome.table]
             measured = measure_outcome(outcome, table)
             regional.append(measured.total)
-            if outcome.table == "countries":
-                by_country += [measured.by_unit[table.units.index(code)] for code in self.plan.countries]
-        return np.stack([*regional, *by_country], axis=1)
+            units, parts = list_measured_units(self.plan, outcome)
+            by_unit += [measured.by_unit[table.units.index(unit)] for unit in units]
+            by_unit += [measured.contributions[table.units.index(unit)] for unit in parts]
+        return np.stack([*regional, *by_unit], axis=1)
 
     def _write_parquet(self, unit: int, values: Floats, errors: ErrorMessages) -> bytes:
         """Serialise a unit's results, with metadata that ties them to the unit and the plan."""
@@ -190,11 +204,24 @@ class SweepUnitRunner:
             compression="zstd",
             compression_level=1,
             use_dictionary=[ERROR_COLUMN],
+            use_byte_stream_split=list(self.columns) if self.plan.ranking else False,
             write_statistics=False,
             write_page_checksum=True,
             data_page_version="1.0",
         )
         return buffer.getvalue()
+
+
+def list_measured_units(plan: SweepPlan, outcome: Outcome) -> tuple[Sequence[str], Sequence[str]]:
+    """Return the countries or flashpoints whose own value of an outcome is stored, and those whose part of it is."""
+    units: Sequence[str] = plan.countries if outcome.table == "countries" else ()
+    if plan.ranking is None:
+        return units, ()
+    if outcome.table == "flashpoints":
+        units = sorted(plan.ranking.facts.flashpoints)
+    if outcome.across == "only":
+        return (), ()
+    return units, units if needs_contribution_column(outcome) else ()
 
 
 def _unset_parameters(arrays: ScenarioArrays, names: Collection[str]) -> ScenarioArrays:

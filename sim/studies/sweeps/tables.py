@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
+from functools import lru_cache
 from pathlib import Path
 from typing import NamedTuple
 
@@ -93,12 +94,12 @@ def build_sweep_tables(
         IncrementalTableWriter(folder / f"worlds.{table_format}") as worlds,
         IncrementalTableWriter(folder / f"summary.{table_format}") as summary,
     ):
-        for chunk in _iter_checkpoint_chunks(checkpoint, columns):
+        for chunk in iter_checkpoint_chunks(checkpoint, columns):
             sorted_chunk = chunk._replace(values=chunk.values[:, :, order])
-            worlds.write(_build_worlds_table(columns, chunk))
+            worlds.write(build_worlds_table(columns, chunk))
             summary.write(_build_point_summary_table(sorted_keys, catalogue, sorted_chunk))
             accumulators[chunk.scenario].add(chunk.first_point, sorted_chunk.values)
-            failures += _iter_failure_rows(chunk)
+            failures += iter_failure_rows(chunk)
 
     rows: dict[str, list[Row]] = {"responses": [], "effects": [], "failed": failures}
     if plan.design.type == "grid" and plan.points <= MAX_COMPARED_POINTS:
@@ -125,30 +126,32 @@ def _split_outcome_and_scope(name: str, plan: SweepPlan) -> tuple[str, str]:
     return outcome, country
 
 
-def _iter_checkpoint_chunks(checkpoint: SweepCheckpoint, columns: Sequence[str]) -> Iterator[SweepResultChunk]:
-    """Read a checkpoint's units in order and regroup their worlds into chunks of whole points."""
+def iter_checkpoint_chunks(
+    checkpoint: SweepCheckpoint, columns: Sequence[str], scenarios: Sequence[str] | None = None
+) -> Iterator[SweepResultChunk]:
+    """Read the worlds of some scenarios, by default all, from a checkpoint, in chunks of whole points."""
     plan = checkpoint.plan
     points_per_chunk = max(1, WORLDS_PER_CHUNK // plan.replicates)
-    buffered_values = np.empty((0, len(columns)))
-    buffered_errors = np.empty(0, dtype=object)
-    next_unit = 0
-    for scenario in plan.scenario_order:
+
+    @lru_cache(maxsize=1)  # a unit may reach into the next chunk
+    def read_unit(unit: int) -> tuple[Floats, ErrorMessages]:
+        table = checkpoint.read_unit(unit)
+        values = np.stack([table[name].to_numpy() for name in columns], axis=1)
+        return values, table[ERROR_COLUMN].to_numpy(zero_copy_only=False)
+
+    for position, scenario in enumerate(plan.scenario_order):
+        if scenarios is not None and scenario not in scenarios:
+            continue
         for first_point in range(0, plan.points, points_per_chunk):
             n_points = min(points_per_chunk, plan.points - first_point)
-            n_worlds = n_points * plan.replicates
-            while len(buffered_values) < n_worlds:
-                table = checkpoint.read_unit(next_unit)
-                next_unit += 1
-                unit_values = np.stack([table[name].to_numpy() for name in columns], axis=1)
-                unit_errors = table[ERROR_COLUMN].to_numpy(zero_copy_only=False)
-                buffered_values = np.concatenate([buffered_values, unit_values])
-                buffered_errors = np.concatenate([buffered_errors, unit_errors])
-
-            values = buffered_values[:n_worlds].reshape(n_points, plan.replicates, -1)
-            errors = buffered_errors[:n_worlds].reshape(n_points, plan.replicates)
-            yield SweepResultChunk(scenario, first_point, values, errors)
-            buffered_values = buffered_values[n_worlds:]
-            buffered_errors = buffered_errors[n_worlds:]
+            start = (position * plan.points + first_point) * plan.replicates
+            stop = start + n_points * plan.replicates
+            first_unit, offset = divmod(start, plan.unit)
+            units = [read_unit(unit) for unit in range(first_unit, (stop - 1) // plan.unit + 1)]
+            worlds = slice(offset, offset + stop - start)
+            values, errors = (np.concatenate(arrays)[worlds] for arrays in zip(*units, strict=True))
+            shape = (n_points, plan.replicates)
+            yield SweepResultChunk(scenario, first_point, values.reshape(*shape, -1), errors.reshape(shape))
 
 
 def _list_difference_rows(
@@ -157,9 +160,8 @@ def _list_difference_rows(
     """Return the rows of the `differences` table, which compares each later scenario with the first."""
 
     def iter_points(scenario: str) -> Iterator[Floats]:
-        for chunk in _iter_checkpoint_chunks(checkpoint, columns):
-            if chunk.scenario == scenario:
-                yield from chunk.values
+        for chunk in iter_checkpoint_chunks(checkpoint, columns, [scenario]):
+            yield from chunk.values
 
     baseline, *others = checkpoint.plan.bases
     rows: list[Row] = []
@@ -177,7 +179,7 @@ def _list_difference_rows(
     return rows
 
 
-def _iter_failure_rows(chunk: SweepResultChunk) -> Iterator[Row]:
+def iter_failure_rows(chunk: SweepResultChunk) -> Iterator[Row]:
     """Yield the rows of the `failed` table for a chunk."""
     for point, replicate in np.argwhere(np.isnan(chunk.values[:, :, 0])):
         yield {
@@ -197,7 +199,7 @@ def _build_scenario_point_columns(chunk: SweepResultChunk, rows_per_point: int) 
     return {"scenario": scenario, "point": pa.array(points)}
 
 
-def _build_worlds_table(names: Sequence[str], chunk: SweepResultChunk) -> pa.Table:
+def build_worlds_table(names: Sequence[str], chunk: SweepResultChunk) -> pa.Table:
     """Build a chunk's part of the `worlds` table, with one row for each world."""
     n_points, n_replicates, n_columns = chunk.values.shape
     columns = _build_scenario_point_columns(chunk, n_replicates)

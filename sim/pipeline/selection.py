@@ -1,0 +1,242 @@
+"""Choose the baseline and the scenarios of a comparison from its arguments, leaving out those that do not fit."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from contextlib import suppress
+from dataclasses import dataclass
+from pathlib import Path
+from typing import NamedTuple
+
+from sim.common.parsing.files import display_path
+from sim.errors import InputError, InputProblem, collect_input_errors
+from sim.pipeline.question import QuestionSession
+from sim.scenario import collection
+from sim.scenario.file_kinds import infer_file_kind
+from sim.scenario.files import find_scenario_files, is_scenario_file_name, locate_scenario_file
+from sim.scenario.input_warnings import describe_scenario_warnings
+from sim.scenario.loader import ScenarioSource, load_scenario
+from sim.scenario.models import Scenario
+from sim.scenario.study import is_common_override, load_and_harmonise_scenarios
+
+DEFAULT_BASELINE = "status_quo"
+
+_OTHER_FILE_KINDS = {"sweep": "a sweep", "cards": "a deck of cards", "levers": "a file of levers"}
+
+
+class ScenarioSelection(NamedTuple):
+    """The scenarios that a comparison simulates.
+
+    Attributes:
+        scenarios: The scenarios, starting with the baseline.
+        skipped: Why each of the others was left out, by its name or file.
+    """
+
+    scenarios: tuple[Scenario, ...]
+    skipped: Mapping[str, str]
+
+
+@dataclass(frozen=True)
+class _Candidate:
+    """A scenario to compare. Only one that the user did not name individually may be skipped."""
+
+    source: ScenarioSource
+    is_named: bool
+
+    @property
+    def label(self) -> str:
+        return display_path(self.source) if isinstance(self.source, Path) else str(self.source)
+
+    @property
+    def file(self) -> Path | None:
+        """The scenario's file, if it has one."""
+        if isinstance(self.source, str):
+            with suppress(InputError):
+                return locate_scenario_file(self.source)
+        return self.source if isinstance(self.source, Path) else None
+
+
+def select_scenarios(
+    session: QuestionSession,
+    sources: Sequence[ScenarioSource],
+    *,
+    baseline: ScenarioSource | None = None,
+    include_all: bool = False,
+    replicates: int | None = None,
+) -> ScenarioSelection:
+    """Expand folders and patterns, skip the scenarios in them that do not fit the baseline, and load the rest.
+
+    Args:
+        session: The shared options.
+        sources: Scenarios, folders and patterns.
+        baseline: The scenario to compare with. By default the first of `sources`, if that is a single scenario.
+        include_all: Whether to add every scenario that has a name.
+        replicates: Overrides the number of runs.
+
+    Raises:
+        InputError: With the errors of all invalid scenarios, or if no scenario fits.
+    """
+    candidates = _list_candidates(session, sources, include_all=include_all)
+    if baseline is None and not include_all and not collection.is_collection(sources[0]):
+        first = _choose_baseline_of_list(session, candidates)
+    else:
+        first = _find_baseline(DEFAULT_BASELINE if baseline is None else baseline, candidates)
+    others = _drop_repeated_files(first, [item for item in candidates if item is not first], baseline is not None)
+
+    skipped = _find_misfits(session, first, others)
+    kept = [first, *(item for item in others if item.is_named or item.label not in skipped)]
+    loaded = load_and_harmonise_scenarios(
+        [item.source for item in kept], session.sets, session.evidence, replicates, session.seed, session.until
+    )
+    scenarios: list[Scenario] = []
+    labels: dict[str, str] = {}
+    for item, scenario in zip(kept, loaded, strict=True):
+        if scenario.name in labels and not item.is_named:
+            skipped[item.label] = f"the same as {labels[scenario.name]}"
+            continue
+        stem, _, number = scenario.name.rpartition("_")
+        if not item.is_named and number.isdigit() and stem in labels and item.file and item.file.stem != scenario.name:
+            session.warn([f"{item.label} is called {scenario.name}, because {labels[stem]} is called {stem}"])
+        labels.setdefault(scenario.name, item.label)
+        scenarios.append(scenario)
+
+    reasons = collection.describe_skipped_scenarios(skipped)
+    if len(scenarios) < 2:
+        raise InputError.at("compare", "; ".join([f"found no scenario to compare with {scenarios[0].name}", *reasons]))
+    session.warn(reasons)
+    warnings = describe_scenario_warnings(scenarios, session.evidence)
+    session.warn(line for line in warnings if line not in session.evidence.notes)  # those were shown on loading
+    return ScenarioSelection(tuple(scenarios), skipped)
+
+
+def _list_candidates(
+    session: QuestionSession, sources: Sequence[ScenarioSource], *, include_all: bool
+) -> list[_Candidate]:
+    """Replace each folder and pattern with its scenarios."""
+    from_shell = {index for positions in collection.find_shell_expansions(sources) for index in positions}
+    candidates = []
+    problems: list[InputProblem] = []
+    for index, source in enumerate(sources):
+        if isinstance(source, str | Path) and collection.is_collection(source):
+            with collect_input_errors(problems):
+                candidates += [_Candidate(found, is_named=False) for found in collection.expand_collection(source)]
+                if collection.is_folder(source):
+                    session.warn(collection.describe_unread_subfolders(Path(source).expanduser()))
+        elif index in from_shell:
+            candidates.append(_Candidate(Path(str(source)), is_named=False))
+        else:
+            candidates.append(_Candidate(source, is_named=True))
+    if problems:
+        raise InputError(problems)
+    if include_all:
+        candidates += [_Candidate(name, is_named=False) for name in find_scenario_files()]
+    return candidates
+
+
+def _choose_baseline_of_list(session: QuestionSession, candidates: Sequence[_Candidate]) -> _Candidate:
+    """Return the first scenario, unless the shell has put it first and the status quo comes later."""
+    first = candidates[0]
+    if first.is_named:
+        return first
+    status_quo = _find_file_by_stem(DEFAULT_BASELINE, candidates)
+    if status_quo is None:
+        session.warn([f"the baseline is the first file, {first.label}; for another, add --baseline {DEFAULT_BASELINE}"])
+    elif status_quo is not first:
+        session.warn([f"the baseline is {status_quo.label}; for another, add --baseline"])
+    return status_quo or first
+
+
+def _find_baseline(source: ScenarioSource, candidates: Sequence[_Candidate]) -> _Candidate:
+    """Return the baseline. As with `extends`, a file beside the scenarios precedes a built-in one of its name."""
+    if collection.is_collection(source):
+        raise InputError.at("--baseline", f"must be one scenario, but '{source}' stands for several")
+    given = next((item for item in candidates if item.source == source), None)
+    return _find_file_by_stem(source, candidates) or given or _Candidate(source, is_named=True)
+
+
+def _find_file_by_stem(stem: ScenarioSource, candidates: Sequence[_Candidate]) -> _Candidate | None:
+    files = (item for item in candidates if isinstance(item.source, Path) and is_scenario_file_name(item.source.name))
+    return next((item for item in files if item.file and item.file.stem == stem), None)
+
+
+def _drop_repeated_files(baseline: _Candidate, others: Sequence[_Candidate], is_option: bool) -> list[_Candidate]:
+    """Keep each file once. One that is named twice stays, because `--set B:...` may change it."""
+
+    def identify(item: _Candidate) -> Path | None:
+        with suppress(OSError, ValueError):
+            return item.file.resolve() if item.file else None
+        return None
+
+    seen = {identify(item) for item in (baseline, *others) if item.is_named or item is baseline}
+    kept = []
+    for item in others:
+        file = identify(item)
+        is_repeat = file == identify(baseline) and is_option if item.is_named else file in seen
+        if file is None or not is_repeat:
+            kept.append(item)
+        seen.add(file)
+    return kept
+
+
+def _find_misfits(session: QuestionSession, first: _Candidate, others: Sequence[_Candidate]) -> dict[str, str]:
+    """Return why each scenario that was not named cannot be compared with the baseline. Raise for invalid ones."""
+    optional = [item for item in others if not item.is_named]
+    if not optional:
+        return {}
+    common_sets = list(filter(is_common_override, session.sets))
+
+    def load(*sources: ScenarioSource) -> tuple[Scenario, ...]:
+        return load_and_harmonise_scenarios(sources, common_sets, session.evidence, until=session.until)
+
+    as_written = load_scenario(first.source, (), session.evidence)
+    (baseline,) = load(first.source)
+    reasons = {}
+    problems: list[InputProblem] = []
+    for item in optional:
+        with collect_input_errors(problems):
+            reason = _describe_other_file(item.file)
+            if not reason:
+                scenario = load_scenario(item.source, (), session.evidence)
+                reason = _describe_other_setting(scenario, as_written)
+                # Loading a pair settles some differences, as when a file lists no countries or --until is given.
+                if not reason and _describe_other_scope(scenario, as_written):
+                    changed_baseline, scenario = load(first.source, item.source)
+                    reason = _describe_other_scope(scenario, baseline)
+                    reason = reason or _describe_other_scope(changed_baseline, baseline)
+            if reason:
+                reasons[item.label] = reason
+    if problems:
+        raise InputError(list(dict.fromkeys(problems)))  # files that extend an invalid one repeat its errors
+    return reasons
+
+
+def _describe_other_file(file: Path | None) -> str:
+    """Say what a file is if it is not a scenario."""
+    if file is None or file.suffix == ".json":
+        return ""
+    if not is_scenario_file_name(file.name):
+        return "not a scenario file"
+    kind = infer_file_kind(file)
+    return "" if kind == "scenario" else _OTHER_FILE_KINDS.get(kind, f"a file of {kind}")
+
+
+def _describe_other_setting(scenario: Scenario, baseline: Scenario) -> str:
+    """Say whether a scenario is set in another era or region than the baseline."""
+    if (scenario.start, scenario.edition) != (baseline.start, baseline.edition):
+        return "another era"
+    return "other great powers" if scenario.roles != baseline.roles else ""
+
+
+def _describe_other_scope(scenario: Scenario, baseline: Scenario) -> str:
+    """Say whether a scenario simulates other years or actors. Sharing those would change every other row."""
+    differences = {
+        "countries": set(scenario.include) ^ set(baseline.include),
+        "flashpoints": set(scenario.evidence.flashpoints) ^ set(baseline.evidence.flashpoints),
+        "postures": set(scenario.evidence.postures) ^ set(baseline.evidence.postures),
+    }
+    for kind, names in differences.items():
+        if names:
+            return f"other {kind}: {', '.join(sorted(names))}"
+    if scenario.end != baseline.end:
+        return f"last year {scenario.end}, not {baseline.end}: add --until {min(scenario.end, baseline.end)}"
+    return f"another time step: add --set step={baseline.step:g}" if scenario.step != baseline.step else ""
