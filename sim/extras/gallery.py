@@ -28,6 +28,7 @@ GALLERY_PARTS: Mapping[str, tuple[str, Mapping[str, str]]] = {
         "compare status_quo asian_nato",
         {"summary.md": "example/summary.md", "figures/*.png": "example/"},
     ),
+    "ranking": ("compare --all", {"summary.md": "ranking/summary.md", "figures/ranking.png": "ranking/"}),
     "explorer": (
         "compare status_quo asian_nato us_retreat dialogue_first hub_exit --no-figures",
         {"explorer.html": ""},
@@ -57,11 +58,11 @@ def regenerate_example_gallery(
 ) -> int:
     """Regenerate the project's example results.
 
-    The gallery contains the comparison of the status quo with an Asian NATO, an
-    interactive page with five scenarios, the scoreboard of the essays' claims, the
-    map of a debate, the validation scorecard and the calibration. Each part is
-    made with an ordinary pactsim command. Existing files that differ from the new
-    ones are kept under other names.
+    The gallery contains the comparison of the status quo with an Asian NATO, the
+    ranking of all scenarios, an interactive page with five of them, the scoreboard
+    of the essays' claims, the map of a debate, the validation scorecard and the
+    calibration. Each part is made with an ordinary pactsim command. Existing files
+    that differ from the new ones are kept under other names.
 
     --check compares the text files with those in the folder instead. The exit code
     is 1 if a file differs and 2 if one is missing. Figures are not compared,

@@ -24,6 +24,7 @@ from sim.output.text.effects import get_scenario_policies_from_manifest
 from sim.output.text.overview import heading
 from sim.output.text.overview.caveats import list_caveat_lines
 from sim.output.text.overview.outcomes import list_main_outcomes
+from sim.output.text.summary_tables import is_formatted_number_zero
 from sim.scenario.collection import describe_skipped_scenarios
 from sim.studies.analysis.ranking import RankingColumn, get_ranked_column, leads_with_ranking
 from sim.studies.analysis.results import Row, StudyResults
@@ -201,7 +202,7 @@ class Ranking:
         last = [row for row in clear[::-1] if row["rank_last"] == len(self.rows) and sign * ranked.read(row)[0] < 0]
         clauses = []
         for rows, direction in zip((first, last), ("up", "down")[::sign], strict=True):
-            titles = [self.titles[row["scenario"]] for row in rows]
+            titles = [f"“{self.titles[row['scenario']]}”" for row in rows]
             if len(titles) > _MAX_NAMED_LEADERS:
                 titles[1:] = [f"one of {len(titles) - 1} others"]
             if titles:
@@ -290,7 +291,10 @@ def _tabulate_differences(ranking: Ranking, outcomes: Sequence[RankingOutcome]) 
     def format_cell(item: RankingOutcome, row: Row) -> str:
         if not ranking.applies(item, row):
             return MISSING_VALUE
-        return item.format_difference(row) if item.is_significant(row) else ""
+        if not item.is_significant(row):
+            return ""
+        text = item.format_difference(row)
+        return f"<{text[:-1]}1" if is_formatted_number_zero(text) else text
 
     rows = [[f"{ranking.results.scenarios[0]} (level)", "", *(item.level for item in outcomes)]]
     styles: list[RowStyle] = ["strong"]

@@ -7,7 +7,7 @@ from typing import Any
 
 from matplotlib.axes import Axes
 
-from sim.common.utils.formatting import format_count
+from sim.common.utils.formatting import format_count, truncate_text
 from sim.output.plotting.captioned_figure import CaptionedFigure
 from sim.output.plotting.charts import FigureLayout, add_text_annotation, draw_horizontal_bar
 from sim.output.plotting.differences import find_limits_around_zero
@@ -29,14 +29,13 @@ MAX_ROWS = 80
 
 _BAR_COLOUR = "#5f6b76"
 _ROW_HEIGHT = 0.19
-_HEADER_HEIGHT = 0.85
+_HEADER_HEIGHT = 0.9
 _CHAR_WIDTH = 0.068
 _RANK_WIDTH = 0.62
 _PACT_WIDTH = 0.85
-_PANEL_WIDTH = 1.3
+_PANEL_WIDTH = 1.42
 _PANEL_GAP = 0.08
-_VALUE_PADDING = 0.75
-"""Room for the numbers at both ends of a panel, as a share of the range of its bars."""
+_DIGIT_WIDTH = 0.066
 
 Line = Row | str
 """A scenario's row, or the heading of a block."""
@@ -127,10 +126,15 @@ def _draw_panel(axes: Axes, ranking: Ranking, item: RankingOutcome, lines: Seque
     # A difference that rounds to zero must not fill the panel.
     resolution = 10.0**-item.outcome.decimals / (100 if item.outcome.display == "percent" else 1)
     values = [value for row in rows.values() for value in item.read(row)]
-    axes.set_xlim(find_limits_around_zero(values, 20 * resolution, _VALUE_PADDING))
+    left, right = find_limits_around_zero(values, 10 * resolution, padding=0)
+    # Leave room for the longest number on each side.
+    numbers = [(item.read(row)[0] > 0, len(item.format_difference(row))) for row in rows.values()]
+    room = [0.04 + _DIGIT_WIDTH * max((n for up, n in numbers if up == side), default=0) for side in (False, True)]
+    scale = (right - left) / max(_PANEL_WIDTH - sum(room), 0.2)
+    axes.set_xlim(left - scale * room[0], right + scale * room[1])
 
     header: Any = {"xycoords": "axes fraction", "ha": "center", "va": "bottom"}
-    name = wrap_label(item.name, 16 if has_bars else 9)
+    name = wrap_label(truncate_text(item.name, 36), 13 if has_bars else 9)
     add_text_annotation(axes, name, (0.5, 1), (0, 30), size=9.5, weight="bold", **header)
     caption = f"{item.unit}\nbaseline: {item.level}"
     add_text_annotation(axes, caption, (0.5, 1), (0, 4), size=8, color=MUTED_COLOUR, **header)
