@@ -190,20 +190,25 @@ def _find_misfits(session: QuestionSession, first: _Candidate, others: Sequence[
 
     as_written = load_scenario(first.source, (), session.evidence)
     (baseline,) = load(first.source)
+
+    def describe_misfit(source: ScenarioSource) -> str:
+        scenario = load_scenario(source, (), session.evidence)
+        if reason := _describe_other_setting(scenario, as_written):
+            return reason
+        if not (common_sets or session.until or _describe_other_scope(scenario, as_written)):
+            return ""
+        # Loading a pair settles some differences, as when a file lists no countries or --until is given.
+        try:
+            changed_baseline, scenario = load(first.source, source)
+        except InputError as error:  # the file itself is valid
+            return error.problems[0].sentence
+        return _describe_other_scope(scenario, baseline) or _describe_other_scope(changed_baseline, baseline)
+
     reasons = {}
     problems: list[InputProblem] = []
     for item in optional:
         with collect_input_errors(problems):
-            reason = _describe_other_file(item.file)
-            if not reason:
-                scenario = load_scenario(item.source, (), session.evidence)
-                reason = _describe_other_setting(scenario, as_written)
-                # Loading a pair settles some differences, as when a file lists no countries or --until is given.
-                if not reason and _describe_other_scope(scenario, as_written):
-                    changed_baseline, scenario = load(first.source, item.source)
-                    reason = _describe_other_scope(scenario, baseline)
-                    reason = reason or _describe_other_scope(changed_baseline, baseline)
-            if reason:
+            if reason := _describe_other_file(item.file) or describe_misfit(item.source):
                 reasons[item.label] = reason
     if problems:
         raise InputError(list(dict.fromkeys(problems)))  # files that extend an invalid one repeat its errors

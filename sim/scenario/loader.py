@@ -12,6 +12,7 @@ A scenario is loaded in three stages:
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
@@ -26,7 +27,7 @@ from sim.evidence.loader import Evidence, load_evidence
 from sim.scenario.defaults import expand_allies_entry
 from sim.scenario.files import locate_scenario_file, looks_like_file_path
 from sim.scenario.inheritance import merge_scenario_with_ancestors
-from sim.scenario.models import Scenario
+from sim.scenario.models import MAX_NAME_LENGTH, NAME_PATTERN, Scenario
 from sim.scenario.override_records import attach_override_records, changes_effective_values, list_override_records
 from sim.scenario.overrides import apply_overrides
 from sim.scenario.short_paths import sort_general_tariff_first
@@ -150,7 +151,8 @@ def scenario_from_resolved_dict(
     problems += [InputProblem(location, "", f"'{key}' is missing") for key in ("name", "horizon") if key not in mapping]
     if problems:
         raise InputError(problems)
-    return validate_scenario(_resolved_scenario_to_yaml_tree(mapping, file), "", evidence or load_evidence(), [])
+    tree = _resolved_scenario_to_yaml_tree(mapping, file)
+    return validate_scenario(tree, str(mapping["name"]), evidence or load_evidence(), [])
 
 
 def override_resolved_scenario(resolved: Mapping[str, Any], sets: Sequence[str], evidence: Evidence) -> Scenario:
@@ -166,4 +168,10 @@ def override_resolved_scenario(resolved: Mapping[str, Any], sets: Sequence[str],
 
 def _resolved_scenario_to_yaml_tree(resolved: Mapping[str, Any], source: str) -> YamlNode:
     """Convert a resolved scenario to a tree, updating the parameter names of older releases."""
-    return canonicalize_names_within_scenario(yaml_node_from_data(dict(resolved), SourceLocation(source)))
+    content = dict(resolved)
+    name = str(content.get("name", ""))
+    is_valid_key = re.match(NAME_PATTERN, name) and len(name) <= MAX_NAME_LENGTH
+    # A name that came from a file's name, such as "my idea", is not valid under the key. Callers pass it instead.
+    if name and "/" not in name and not is_valid_key:
+        del content["name"]
+    return canonicalize_names_within_scenario(yaml_node_from_data(content, SourceLocation(source)))

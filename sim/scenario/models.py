@@ -43,6 +43,7 @@ _RECORD_FIELDS = ("overrides", "effects", "notes")
 
 MAX_LABEL_LENGTH = 24  # fits on a button
 MAX_NAME_LENGTH = 80
+NAME_PATTERN = r"^\w[\w.-]*$"
 MAX_STEPS = 2000  # a thousand worlds of this length take about 4 GB
 STEP_TOLERANCE = 1e-5  # accepts 0.333333 as a third of a year
 
@@ -293,7 +294,7 @@ class ScenarioFileSchema(ScenarioSectionSchema):
     """Schema of a scenario file. `build_scenario_pydantic_model` adds the override sections and policy types."""
 
     name: str | None = Field(
-        None, pattern=r"^\w[\w.-]*$", max_length=MAX_NAME_LENGTH, description="identifier; the file name by default"
+        None, pattern=NAME_PATTERN, max_length=MAX_NAME_LENGTH, description="identifier; the file name by default"
     )
     title: str | None = Field(None, description="one-line title")
     description: str = Field("", description="what the scenario tests, and the source of the idea")

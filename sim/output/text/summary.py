@@ -28,8 +28,8 @@ from sim.output.text.disputed_table import tabulate_disputed_parameter_effects
 from sim.output.text.gains import GAINS_TITLE, build_gains_blocks
 from sim.output.text.headlines import build_scenario_summary_sentences
 from sim.output.text.overview.caveats import MIN_RELIABLE_RUNS
-from sim.output.text.reversal_tables import tabulate_conclusions
 from sim.output.text.ranking import build_ranking_sections, shows_ranking
+from sim.output.text.reversal_tables import tabulate_conclusions
 from sim.output.text.summary_tables import (
     HAZARD_NOTE,
     build_flashpoint_table,

@@ -8,8 +8,6 @@ from typing import Any
 from rich.console import Group, RenderableType
 from rich.text import Text
 
-from sim.output.text import choices
-from sim.common.utils.page import Section, drop_empty_sections
 from sim.output.text import choices, ranking
 from sim.output.text.details import build_details_page, build_explanation_details_page
 from sim.output.text.overview.explanation import format_explanation_overview
