@@ -17,7 +17,7 @@ from sim.common.utils.formatting import (
     format_outcome_value,
     join_words,
 )
-from sim.common.utils.page import Section
+from sim.common.utils.page import Block, Section
 from sim.common.utils.text_table import RowStyle, TextTable
 from sim.output.text.compact_layout import SCREEN_WIDTH, shorten_to_width
 from sim.output.text.effects import get_scenario_policies_from_manifest
@@ -236,7 +236,7 @@ def build_ranking_page(results: StudyResults) -> list[Section]:
         notes.append(f"--details adds the intervals, and {join_words(omitted)}.")
     if skipped := results.manifest.options.get("skipped"):
         notes.append(f"Skipped: {', '.join(skipped)}.")
-    blocks = [
+    blocks: list[Block] = [
         "\n".join([*changes, f"{ranking.state_finding()}."]),
         _tabulate_differences(ranking, ranking.outcomes[:count]),
         "\n".join([*notes, *list_caveat_lines(ranking.results)]),
