@@ -27,7 +27,8 @@ from commands import ResourceUsage, install_checkout, install_commit, measure_co
 HERE = Path(__file__).parent.resolve()
 ROOT = HERE.parents[1]
 TABLE = ROOT / "results" / "benchmarks.md"
-PAGE_SECTION = "\n## The interactive page"
+RANKING_SECTION = "\n## Ranking scenarios"
+"""Written by `ranking.py`, before the section on the page."""
 
 Arguments = tuple[str, ...]
 Measurements = Mapping[Arguments, ResourceUsage]
@@ -176,7 +177,7 @@ def format_ratios(current: Measurements, earlier: Measurements, commit: str) -> 
     """Format each measurement as a multiple of the same one in an earlier commit."""
     rows = []
     for arguments, earlier_usage in earlier.items():
-        pairs = zip(current[arguments], earlier_usage, strict=True)
+        pairs = zip(current[arguments][:4], earlier_usage[:4], strict=True)
         rows.append((format_command(arguments), *(f"{now:.1f} / {then:.1f} = {now / then:.2f}" for now, then in pairs)))
     return format_table((f"Against {commit}", "CPU, s", "Wall clock, s", "Headline, s", "Memory, MB"), rows)
 
@@ -205,8 +206,8 @@ def main() -> None:
     if options.against:
         sys.stdout.write(f"\n{format_ratios(usage, earlier_usage, options.against)}\n")
     if options.write:
-        _, heading, page_section = TABLE.read_text(encoding="utf-8").partition(PAGE_SECTION)
-        TABLE.write_text(text + heading + page_section, encoding="utf-8")
+        _, heading, other_sections = TABLE.read_text(encoding="utf-8").partition(RANKING_SECTION)
+        TABLE.write_text(text + heading + other_sections, encoding="utf-8")
 
 
 if __name__ == "__main__":

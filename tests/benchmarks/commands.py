@@ -22,12 +22,14 @@ class ResourceUsage(NamedTuple):
         wall: seconds until it ended.
         headline: seconds until the first line of its standard output.
         memory: peak memory of its largest process, in MB.
+        disk: size of the files that it left, in MB.
     """
 
     cpu: float
     wall: float
     headline: float
     memory: float
+    disk: float
 
 
 def take_least(measurements: Sequence[ResourceUsage]) -> ResourceUsage:
@@ -47,11 +49,12 @@ def measure_command(environment: Path, arguments: Sequence[str]) -> ResourceUsag
             process.stdout.read()
             _, status, usage = os.wait4(process.pid, 0)
             wall = time.perf_counter() - start
+        disk = sum(path.stat().st_size for path in Path(folder).rglob("*") if path.is_file()) / 2**20
         if status:
             errors.seek(0)
             raise SystemExit(f"pactsim {' '.join(arguments)} failed:\n{errors.read()}")
     memory = usage.ru_maxrss * BYTES_PER_MAXRSS_UNIT / 2**20
-    return ResourceUsage(usage.ru_utime + usage.ru_stime, wall, headline, memory)
+    return ResourceUsage(usage.ru_utime + usage.ru_stime, wall, headline, memory, disk)
 
 
 def install_checkout(source: Path, environment: Path) -> Path:
