@@ -225,7 +225,7 @@ class _Trend(NamedTuple):
 
 def _iter_trends(correlations: Array, candidates: Sequence[Row], read_draws: DrawReader, runs: int) -> Iterator[_Trend]:
     """Yield the parameters with a significant trend in an effect."""
-    for index in np.flatnonzero(assess_trends(correlations, runs).significant):
+    for index in np.flatnonzero(assess_trends(correlations, runs).significant).tolist():
         (draws,) = read_draws([candidates[index]])
         yield _Trend(candidates[index], bool(correlations[index] > 0), draws)
 
