@@ -51,7 +51,7 @@ EDGE_COORDS: Any = ("axes fraction", "data")
 
 # Average width of one character.
 _TITLE_CHAR_WIDTH = 0.116
-_HEADING_CHAR_WIDTH = 0.091
+_HEADING_CHAR_WIDTH = 0.088
 _SOURCE_CHAR_WIDTH = 0.0605
 _LABEL_CHAR_WIDTH = 0.085
 _LEGEND_CHAR_WIDTH = 0.067

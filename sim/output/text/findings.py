@@ -23,7 +23,7 @@ _MIN_SHARE_OF_CONQUEST = 0.4
 """Ratio of the change in conquests to that in alignment from which conquest, a move of about 1.5, explains most."""
 
 _MAX_NAMED_COUNTRIES = 3
-_MAX_CHANGE_LENGTH = 48
+_MAX_CHANGE_LENGTH = 56
 
 
 def is_finding(row: Row, n_candidates: int) -> bool:

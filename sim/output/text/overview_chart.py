@@ -12,7 +12,7 @@ from dataclasses import dataclass, replace
 import numpy as np
 
 from sim.common.schema.outcomes import ALL, Outcome
-from sim.common.schema.tables import ALL_RUNS, WHERE_FORMED
+from sim.common.schema.tables import ALL_RUNS, REFUSAL_THRESHOLD, WHERE_FORMED
 from sim.common.utils.formatting import (
     format_count,
     format_fixed_decimals,
@@ -22,15 +22,17 @@ from sim.common.utils.formatting import (
     format_percent,
     format_signed,
     join_words,
+    truncate_text,
 )
-from sim.common.utils.messages import capitalize_first, split_sentence_at_semicolon
+from sim.common.utils.messages import capitalize_first
 from sim.common.utils.statistics import wilson_interval
 from sim.output.text.assumptions import ENDS, find_key_assumptions
-from sim.output.text.changes import is_before_after
+from sim.output.text.changes import describe_changes, is_before_after
 from sim.output.text.effects import ScenarioEffect, get_alignment_changes, get_scenario_policies_from_manifest
-from sim.output.text.findings import describe_alignment_changes, is_finding, name_cause
+from sim.output.text.findings import MIN_ALIGNMENT_SHIFT, describe_alignment_changes, is_finding, name_cause
 from sim.output.text.headlines import find_leading_effect
 from sim.output.text.overview.outcomes import select_overview_outcomes
+from sim.output.text.overview.pact import is_pact_the_only_change
 from sim.output.text.pacts import describe_hub_as_obstacle, get_pact_formation_outcome
 from sim.output.text.phrases import (
     MIN_HEADLINE_EFFECT,
@@ -62,6 +64,7 @@ _MIN_TRADE_LOSS_CHANGE = 0.01
 """In % of GDP a year. The baseline's loss is near zero, so a negligible change can be a large relative one."""
 
 _NEGLIGIBLE_CHANGE = 0.001
+_MAX_CHANGES_LENGTH = 120
 _MAX_CLAUSES = 2
 _ARROW = "\N{RIGHTWARDS ARROW}"
 _PACT_OUTCOME_PREFIX = "pact_in_force."
@@ -186,9 +189,9 @@ def build_overview_chart(results: StudyResults) -> OverviewChart | None:
     if war and war.is_news:
         finding = war.finding
     elif pact and (formation := _describe_formation(results, pact)):
-        finding = f"{formation}; where it does, {changes}" if pact_rows and changes else formation
+        finding = f"{formation.partition('; ')[0]}; where it does, {changes}" if pact_rows and changes else formation
     elif leading_effect:
-        finding = _drop_details(leading_effect.sentence)
+        finding = leading_effect.sentence.partition("; ")[0]  # the rest lists countries that have no row
         finding += REVERSAL_MARK * ((leading_effect.outcome, leading_effect.scope) in reversals)
     else:
         finding = "; ".join(filter(None, (moves.partition("; ")[0], changes))) or _describe_lack_of_findings(results)
@@ -210,33 +213,28 @@ def build_overview_chart(results: StudyResults) -> OverviewChart | None:
 
 
 def _find_leading_finding(results: StudyResults) -> ScenarioEffect | None:
-    """Return the effect that the terminal names first, if it is large and cannot be a chance result."""
+    """Return the effect that the terminal names first, if it is large, not due to chance and not about alignment."""
     scenario = results.scenarios[1]
     effect = find_leading_effect(results, scenario)
-    if effect is None or effect.size < MIN_HEADLINE_EFFECT:
+    if effect is None or effect.size < MIN_HEADLINE_EFFECT or effect.outcome == "alignment.end":
         return None
     row = results.comparison_rows(effect.outcome, scenario, ALL if effect.scope == ALL else "country")[effect.scope]
     n_candidates = len(results.countries) * len(results.postures) + len(_CLAUSES)
     return effect if is_finding(row, n_candidates) else None
 
 
-def _drop_details(clause: str) -> str:
-    """Return the first part of a clause that goes on to list countries."""
-    first = split_sentence_at_semicolon(clause)[0].removesuffix(".")
-    return clause[: len(first)]
-
-
 def _describe_lack_of_findings(results: StudyResults) -> str:
     if results.world_count == 1:
         return "one run cannot show an effect"
-    return f"no clear effect on alignment or the region in {format_count(results.world_count, 'run')}"
+    return f"no effect is both sizeable and clear in {format_count(results.world_count, 'run')}"
 
 
 def _describe_basis(results: StudyResults, pact_rows: Sequence[Row], *, has_pact: bool) -> str:
     """Say what is compared, and whether effects are over all runs, where a pact forms, or with a pact imposed."""
     baseline, scenario = results.scenarios
     if is_before_after(results):
-        compared = f"{results.scenario_title(baseline)}, after the change compared with before."
+        changes = truncate_text("; ".join(describe_changes(results, with_ranges=False)), _MAX_CHANGES_LENGTH)
+        compared = f"{results.scenario_title(baseline)}, before and after ({changes.replace('->', _ARROW)})."
     else:
         compared = f"{results.scenario_title(scenario)} compared with {results.scenario_title(baseline)}."
     runs = format_count(results.world_count, "run")
@@ -260,8 +258,8 @@ def _list_added_policies(results: StudyResults) -> list[Row]:
 
 
 def _find_effects_where_pact_forms(results: StudyResults) -> Sequence[Row]:
-    """Return the differences where the pact forms, if it is the only added policy and forms in enough runs."""
-    if any(policy["type"] != "formal_pact" for policy in _list_added_policies(results)):
+    """Return the differences where the pact forms, if it is the only change and forms in enough runs."""
+    if not is_pact_the_only_change(results, results.scenarios[1]):
         return ()
     rows = compare_runs_with_pact(results)
     return rows if rows and MIN_RUNS_WITH_PACT <= rows[0]["worlds"] < results.world_count else ()
@@ -320,6 +318,11 @@ def _describe_formation(results: StudyResults, pact: PactPanel) -> str:
         return ""
     clause = f"the pact forms by {pact.deadline} in {format_run_share(pact.shares[scenario])}"
     if baseline not in pact.shares:
+        votes = results.scenario_rows("pact_votes", scenario)
+        vote = min(votes, key=lambda vote: float(vote["signs"]), default=None)
+        if vote and pact.shares[scenario] < MIN_HEADLINE_EFFECT and vote["signs"] < REFUSAL_THRESHOLD:
+            country = format_country_name(results, vote["country"])
+            return f"{clause}; {country} refuses the first offer in {format_percent(1 - vote['signs'])}"
         return clause
     outcome, _ = get_pact_formation_outcome(results, scenario)
     before = format_percent(pact.shares[baseline])
@@ -350,7 +353,7 @@ def _build_country_panel(
     caption = f"Change in alignment by {results.last_year}"
     if len(codes) < len(alignments):
         caption += f", largest {len(codes)} of {len(alignments)}"
-    return DifferencePanel(capitalize_first(moves) or "No country clearly changes its alignment", caption, rows)
+    return DifferencePanel(capitalize_first(moves) or f"No clear move of {MIN_ALIGNMENT_SHIFT} or more", caption, rows)
 
 
 # --- Outcomes ---
@@ -362,7 +365,7 @@ def _select_outcomes(
     """Return the terminal's outcomes with their differences in `effects`, after the one that the title may state."""
     scenario = results.scenarios[1]
     candidates = [(entry.outcome, entry.scope) for entry in select_overview_outcomes(results)]
-    if leading_effect and leading_effect.scope != ALL and leading_effect.outcome != "alignment.end":
+    if leading_effect and leading_effect.scope != ALL:
         candidates.insert(0, (_define_country_event(results, leading_effect), leading_effect.scope))
     selected = []
     for outcome, scope in candidates:
@@ -428,7 +431,7 @@ def _describe_regional_changes(
         if name in regional and is_finding(regional[name], len(_CLAUSES))
         if not (has_war and name == "wars.sum")  # that war is the premise, not a finding
     }
-    largest = min(1.0, max(sizes.values(), default=0.0))
+    largest = min(0.5, max(sizes.values(), default=0.0))  # a change from almost nothing must not hide all others
     names = [name for name, size in sizes.items() if size >= max(MIN_STATED_CHANGE, largest / 5)][:_MAX_CLAUSES]
 
     clauses = []

@@ -35,11 +35,11 @@ from sim.studies.analysis.results import StudyResults
 
 # Lengths in inches.
 _EVENT_WIDTH = 2.6
-_COUNTRY_WIDTH = 3.4
+_COUNTRY_WIDTH = 3.6
 _OUTCOME_WIDTH = 4.5
 _GAP = 0.4
 _MARGINS = 0.6
-_COUNTRY_LABEL_WIDTH = 1.05
+_COUNTRY_LABEL_WIDTH = 1.2
 _OUTCOME_LABEL_WIDTH = 2.3
 _MIN_HEIGHT = 3.3
 _COUNTRY_ROW_HEIGHT = 0.25
@@ -53,7 +53,7 @@ _MIN_ALIGNMENT_SPAN = 0.1
 _MIN_PERCENT_SPAN = 10
 _MAX_PERCENT = 100
 """Larger relative changes are drawn as arrowheads, so that they do not flatten all others."""
-_MAX_COUNTRY_LENGTH = 14
+_MAX_COUNTRY_LENGTH = 17
 
 
 def plot_overview(results: StudyResults) -> dict[str, Figure]:
