@@ -288,7 +288,9 @@ def _build_pact_panel(results: StudyResults) -> PactPanel | None:
         heading = f"{subject} {_describe_frequency(share, results.world_count)}"
     elif is_finding(row, 1):
         points = format_signed(100 * row["difference"], 0)
-        heading = f"the pact forms {'more' if row['difference'] > 0 else 'less'} often ({points} points)"
+        heading = (
+            f"the pact forms {'more' if row['difference'] > 0 else 'less'} often ({points}\N{NO-BREAK SPACE}points)"
+        )
     else:
         heading = "no clear change in how often the pact forms"
     label = ""

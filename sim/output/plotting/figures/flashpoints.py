@@ -156,7 +156,10 @@ def _describe_largest_change(results: StudyResults) -> str:
         return f"{cause}: {describe_regional_outcome_change(results, row).sentence}"
     direction = "increase" if row["difference"] > 0 else "decrease"
     place = results.manifest.flashpoint(row["scope"])
-    return f"{cause}: crises {direction} at the {place} flashpoint, with no clear change in the region's total"
+    title = f"{cause}: crises {direction} at the {place} flashpoint"
+    if is_significant_row(by_scenario[scenario][ALL]):
+        return title
+    return f"{title}, with no clear change in the region's total"
 
 
 # --- A single scenario ---

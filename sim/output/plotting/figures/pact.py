@@ -170,11 +170,13 @@ def _describe_hub_consent(results: StudyResults, scenarios: Sequence[str]) -> li
     if not any(share > 0 for share in refusals.values()):
         return []
     hub = results.insert_power_names("{hub}")
-    notes = []
-    for name, share in refusals.items():
-        note = f"{hub} must consent too, and refuses in {format_run_share(share)}"
-        notes.append(f"{name_scenario(results, name)}: {note}" if len(scenarios) > 1 else capitalize_first(note))
-    return notes
+    notes = {
+        name: f"{hub} must consent too, and refuses the first offer in {format_run_share(share)}"
+        for name, share in refusals.items()
+    }
+    if len(set(notes.values())) == 1:
+        return [capitalize_first(notes[scenarios[0]])]
+    return [f"{name_scenario(results, name)}: {note}" for name, note in notes.items()]
 
 
 def _describe_vote_after_change(results: StudyResults, before: Row, after: Row) -> str:
