@@ -26,7 +26,6 @@ from sim.common.utils.formatting import (
 )
 from sim.common.utils.messages import capitalize_first
 from sim.common.utils.statistics import wilson_interval
-from sim.output.text.assumptions import ENDS, find_key_assumptions
 from sim.output.text.changes import describe_changes, is_before_after
 from sim.output.text.effects import ScenarioEffect, get_alignment_changes, get_scenario_policies_from_manifest
 from sim.output.text.findings import MIN_ALIGNMENT_SHIFT, describe_alignment_changes, is_finding, name_cause
@@ -293,15 +292,22 @@ def _build_pact_panel(results: StudyResults) -> PactPanel | None:
         )
     else:
         heading = "no clear change in how often the pact forms"
-    label = ""
-    ends = {}
-    assumptions = find_key_assumptions(results, scenario)
-    if len(shares) == 1 and assumptions and assumptions.is_level and assumptions.significant:
-        strongest = assumptions.significant[0]
-        label = assumptions.label(strongest)
-        ends = {end: float(strongest[f"{end}_result"]) for end in ENDS}
+    label, ends = _read_key_assumption(results, scenario) if len(shares) == 1 else ("", {})
     obstacle = " ".join(describe_hub_as_obstacle(results, scenario))
     return PactPanel(capitalize_first(heading), int(deadline), shares, label, ends, obstacle)
+
+
+def _read_key_assumption(results: StudyResults, scenario: str) -> tuple[str, dict[str, float]]:
+    """Return the assumption on which the chance of a pact depends most, and that chance at each of its ends."""
+    if not results.scenario_rows("assumptions", scenario):
+        return "", {}
+    from sim.output.text.assumptions import ENDS, find_key_assumptions  # imports pandas, as that table does
+
+    assumptions = find_key_assumptions(results, scenario)
+    if assumptions is None or not assumptions.is_level or not assumptions.significant:
+        return "", {}
+    strongest = assumptions.significant[0]
+    return assumptions.label(strongest), {end: float(strongest[f"{end}_result"]) for end in ENDS}
 
 
 def _describe_frequency(share: float, n_worlds: int) -> str:

@@ -116,7 +116,7 @@ def test_flashpoints_are_drawn_at_their_differences(war) -> None:
 
 
 def test_pact_before_and_after_shares_its_figures() -> None:
-    study = sim.compare(EASY_PACT, set=["Japan.trust_in_us=0.05"], replicates=30, until=2030, workers=1)
+    study = sim.compare(EASY_PACT, sets=["Japan.trust_in_us=0.05"], replicates=30, until=2030, workers=1)
     with use_figure_style():
         (votes,) = draw_figure_by_name("votes", study.material).values()
     assert sorted(line.get_xdata()[0] for line in votes.axes[0].lines) == sorted(study.table("pact_votes")["worth"])

@@ -20,7 +20,7 @@ def small_studies_qualify(monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 def compare_pacts(workers: int | None) -> dict[str, bytes]:
-    study = sim.compare("asian_nato", set=["Japan.trust_in_us=0.3"], replicates=12, until=2029, workers=workers)
+    study = sim.compare("asian_nato", sets=["Japan.trust_in_us=0.3"], replicates=12, until=2029, workers=workers)
     return {file.name: file.read_bytes() for file in Path(study.store.path, "tables").iterdir()}
 
 
