@@ -155,8 +155,10 @@ def _draw_countries(axes: Axes, results: StudyResults, rows: Sequence[Difference
     """Draw each change of alignment, with its value on the empty side of zero."""
     values = [value for row in rows for value in (row.value, row.low, row.high)]
     low, high = find_limits_around_zero(values, _MIN_ALIGNMENT_SPAN)
-    label_room = 0.3 * (high - low)
-    limits = (min(low, -label_room), max(high, label_room))
+    label_room = 0.36 * (high - low)
+    label_starts = [min(0.0, row.low) for row in rows if row.value > 0]
+    label_starts += [max(0.0, row.high) for row in rows if row.value < 0]
+    limits = (min(low, min([0.0, *label_starts]) - label_room), max(high, max([0.0, *label_starts]) + label_room))
     directions = results.insert_power_names("\N{LEFTWARDS ARROW} {challenger}      {hub} \N{RIGHTWARDS ARROW}")
     format_difference_axis(axes, limits, f"{directions}\n(the full scale is \N{MINUS SIGN}1 to +1)")
     for y, row in enumerate(rows):
