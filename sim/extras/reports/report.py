@@ -198,22 +198,27 @@ class _ChapterRenderer:
 
     def iter_sections(self) -> Iterator[Section]:
         """Yield all sections of the chapter."""
+        shown: set[str] = set()
         if self.chapter.has_summary_sections:
-            yield from self._iter_summary_sections()
+            sections = list(iter_summary_sections(self.results))
+            shown = {name for section in sections for name in section.figures}
+            yield from self._iter_summary_sections(sections)
             yield from self._iter_background_sections()
         else:
             yield from self._iter_page_sections()
 
         names = [
-            name for name in all_figure_names(self.results.manifest.kind, None) if get_figure_spec(name).supplementary
+            name
+            for name in all_figure_names(self.results.manifest.kind, None)
+            if get_figure_spec(name).supplementary and name not in shown
         ]
         if supplementary := self.figures.render(self.results, names):
             yield Section("More figures", [supplementary], id=f"{self.id_prefix}more", collapsed=True)
 
-    def _iter_summary_sections(self) -> Iterator[Section]:
+    def _iter_summary_sections(self, sections: Iterable[Section]) -> Iterator[Section]:
         """Yield the sections of `summary.md`, with their figures."""
         brief = self.chapter.brief
-        for number, section in enumerate(iter_summary_sections(self.results)):
+        for number, section in enumerate(sections):
             if section.title == "In short":
                 # The answer is already in the opening, so show the rest of the brief instead.
                 for index, (heading, paragraphs) in enumerate(brief.parts.items() if brief else ()):

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 
 from sim.common.utils.formatting import join_words
 from sim.common.utils.statistics import CONFIDENCE_LEVEL, student_t_quantile
@@ -67,6 +67,11 @@ def list_alignment_findings(rows: Mapping[str, Row], n_candidates: int) -> list[
         if abs(row["difference"]) >= MIN_ALIGNMENT_SHIFT and is_finding(row, n_candidates)
     ]
     return sorted(codes, key=lambda code: -abs(rows[code]["difference"]))
+
+
+def needs_more_runs(rows: Iterable[Row]) -> bool:
+    """Return whether a change of alignment is sizeable and significant on its own, though it may be no finding."""
+    return any(abs(row["difference"]) >= MIN_ALIGNMENT_SHIFT and is_significant_row(row) for row in rows)
 
 
 def describe_alignment_changes(

@@ -28,7 +28,13 @@ from sim.common.utils.messages import capitalize_first
 from sim.common.utils.statistics import wilson_interval
 from sim.output.text.changes import describe_changes, is_before_after
 from sim.output.text.effects import ScenarioEffect, get_alignment_changes, get_scenario_policies_from_manifest
-from sim.output.text.findings import MIN_ALIGNMENT_SHIFT, describe_alignment_changes, is_finding, name_cause
+from sim.output.text.findings import (
+    MIN_ALIGNMENT_SHIFT,
+    describe_alignment_changes,
+    is_finding,
+    name_cause,
+    needs_more_runs,
+)
 from sim.output.text.headlines import find_leading_effect
 from sim.output.text.overview.outcomes import select_overview_outcomes
 from sim.output.text.overview.pact import is_pact_the_only_change
@@ -284,7 +290,7 @@ def _build_pact_panel(results: StudyResults) -> PactPanel | None:
     if len(shares) == 1:
         ((name, share),) = shares.items()
         subject = "the pact" if name == scenario else "the baseline's pact"
-        heading = f"{subject} {_describe_frequency(share, results.world_count)}"
+        heading = f"by {deadline}, {subject} {_describe_frequency(share, results.world_count)}"
     elif is_finding(row, 1):
         points = format_signed(100 * row["difference"], 0)
         heading = (
@@ -361,7 +367,10 @@ def _build_country_panel(
     caption = f"Change in alignment by {results.last_year}"
     if len(codes) < len(alignments):
         caption += f", largest {len(codes)} of {len(alignments)}"
-    return DifferencePanel(capitalize_first(moves) or f"No clear move of {MIN_ALIGNMENT_SHIFT} or more", caption, rows)
+    if not moves:
+        is_open = needs_more_runs(alignments.values())
+        moves = "too few runs to tell who moves" if is_open else f"no clear move of {MIN_ALIGNMENT_SHIFT} or more"
+    return DifferencePanel(capitalize_first(moves), caption, rows)
 
 
 # --- Outcomes ---

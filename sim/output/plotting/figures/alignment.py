@@ -24,7 +24,13 @@ from sim.output.plotting.panel_grid import MAX_PANELS, YearlyPanelGrid
 from sim.output.plotting.quantities import ALIGNMENT, SIDE, YearlyQuantity, find_yearly_quantity
 from sim.output.plotting.style import MUTED_COLOUR, SCENARIO_COLOURS, TEXT_COLOUR, ScenarioStyle, scenario_style
 from sim.output.plotting.tooltips import add_point_tooltips
-from sim.output.text.findings import describe_alignment_changes, list_alignment_findings, name_baseline, name_cause
+from sim.output.text.findings import (
+    describe_alignment_changes,
+    list_alignment_findings,
+    name_baseline,
+    name_cause,
+    needs_more_runs,
+)
 from sim.output.text.phrases import format_country_name, is_significant_row
 from sim.studies.analysis.results import Row, StudyResults
 
@@ -190,6 +196,8 @@ def _format_differences_title(
         cause = name_cause(results, scenario)
         return f"{cause}: {moves}" if len(final) == 1 else f"{cause} has the largest effect: {moves}"
     cause = name_cause(results, results.scenarios[1]) if len(final) == 1 else describe_compared_scenarios(results)
+    if any(needs_more_runs(rows.values()) for rows in final.values()):
+        return f"{cause}: too few runs to tell who moves"
     subject = format_country_name(results, selected[0]) if len(selected) == 1 else "any country shown"
     return f"{cause}: no clear change in the alignment of {subject} by {results.last_year}"
 
