@@ -37,6 +37,7 @@ from sim.model.batch_model import BatchModel
 from sim.model.choice import available_or_offered_postures, mask_postures_open_without_offer
 from sim.model.draws import RandomDraws, StreamKeys
 from sim.model.equations import Conditions
+from sim.model.events import log_assignments
 from sim.model.inputs import ScenarioArrays, ValuesByName
 from sim.model.numerics import Flags, Floats, Ints, select_by_posture
 from sim.model.parameters import ParameterValues
@@ -120,7 +121,8 @@ class MesaBatchModel(BatchModel, Model):  # type: ignore[misc]
         if self.t > 0:
             if overrides_method(self.rule, "step"):
                 self._step_agents()
-            self._apply_assignments()
+            with log_assignments(self, "rule"):
+                self._apply_assignments()
         if self.is_single_world:
             self.clear_support_weights()  # users can reach this model's evidence and modify it in place
 

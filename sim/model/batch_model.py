@@ -7,6 +7,7 @@ from copy import copy
 
 from sim.model.base_year import initialise_state
 from sim.model.batch import WorldBatch
+from sim.model.events import EventLog
 from sim.model.inputs import ScenarioArrays, ValuesByName
 from sim.model.mechanisms.parameter_changes import apply_parameter_changes
 from sim.model.parameters import ParameterValues, sample_scenario_overrides
@@ -53,6 +54,10 @@ class BatchModel(WorldBatch):
         initialise_state(self)
         self.extend_residual()
         self.record = BatchResultRecorder(self, rule_columns, columns)
+
+    def record_events(self) -> None:
+        """Keep a log of the events from now on, in `record.events`."""
+        self.events = self.record.events = EventLog()
 
     # --- Running --------------------------------------------------------------------------------------------------
     def step(self) -> None:

@@ -154,7 +154,7 @@ class _JoinedTables(ExitStack):
         self._unwritten: dict[str, dict[str, pa.Table]] = {}
         self._writers = {
             name: self.enter_context(IncrementalTableWriter(folder / f"{name}.{table_format}"))
-            for name in YEARLY_TABLES
+            for name in (*YEARLY_TABLES, "events")
         }
 
     def add(self, study: UnsavedStudy, folder: Path) -> None:
@@ -197,7 +197,9 @@ class _JoinedTables(ExitStack):
     def finish(self) -> dict[str, TableData]:
         """Return the joined tables. The files are complete once the context has been left."""
         self._write_waiting_scenarios(until=None)
-        tables: dict[str, TableData] = {name: writer.path for name, writer in self._writers.items()}
+        tables: dict[str, TableData] = {
+            name: writer.path for name, writer in self._writers.items() if writer.path.exists()
+        }
         tables |= {name: pa.concat_tables(parts, promote_options="permissive") for name, parts in self._parts.items()}
         if sum(len(names) for _, names in self._outcome_files) == len(self.run_values):
             tables[OUTCOME_TABLE] = join_outcome_tables(self._outcome_files, self._folder / f"{OUTCOME_TABLE}.parquet")
@@ -212,7 +214,9 @@ class _JoinedTables(ExitStack):
             own = slice(index, index + 1)
             arrays = study.factory.scenario_arrays[own]
             factory = replace(study.factory, scenarios=(scenario,), prebuilt_arrays=arrays)
-            own_batch = BatchResult(batch.replicates, batch.countries[own], batch.theatre[own], batch.flashpoints[own])
+            own_batch = BatchResult(
+                batch.replicates, batch.countries[own], batch.theatre[own], batch.flashpoints[own], batch.events[own]
+            )
             self._unwritten[scenario.name] = build_yearly_tables(factory, own_batch)
             if index > 0:
                 self._write_waiting_scenarios(until=scenario.name)

@@ -320,6 +320,7 @@ def _run_scenarios(
             keep=request.options.keep,
             outcome_writer=writer,
             on_all_kept=on_all_kept,
+            events=True,
         )
 
         world_ids = np.concatenate([np.empty(0, np.int64), *output.replicates])

@@ -107,6 +107,14 @@ def get_or_generate_scenario_texts(resolved: Mapping[str, Any]) -> ScenarioDescr
     )
 
 
+def list_policy_changes(resolved: Mapping[str, Any]) -> list[Event]:
+    """List the years in which a scenario's policies end or start, with a clause for each."""
+    if not resolved.get("policies"):
+        return []
+    starts, ends = _list_policy_events(resolved, _get_display_names(resolved))
+    return sorted([*ends, *starts], key=lambda event: event[0])
+
+
 def describe_policy_start(resolved: Mapping[str, Any], policy_id: str) -> str:
     """Describe the start of the policy with the given id. Return an empty string if the scenario has none."""
     for policy in _iter_policies(resolved):

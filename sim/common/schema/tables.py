@@ -24,6 +24,7 @@ from sim.common.schema.columns import (
     define_text_column,
 )
 from sim.common.schema.drift import DRIFT_CAUSES, DRIFT_INDICATORS
+from sim.common.schema.events import EVENT_CAUSES, EVENT_KINDS, GAIN_COLUMNS, GAIN_TERMS
 
 
 def _index_by_name(*tables: TableSpec) -> Mapping[str, TableSpec]:
@@ -64,6 +65,11 @@ _UTILITY_TERM_MEANINGS = {
 
 UTILITY_COLUMNS: Mapping[str, str] = MappingProxyType({term: f"utility_{term}" for term in _UTILITY_TERM_MEANINGS})
 """The columns of `countries` that add up to `utility`, by term."""
+
+
+def _list_meanings(meanings: Mapping[str, str]) -> str:
+    return "; ".join(f"{name}: {meaning}" for name, meaning in meanings.items())
+
 
 RUN_TABLES = _index_by_name(
     define_table(
@@ -253,6 +259,36 @@ RUN_TABLES = _index_by_name(
         define_required_float_column("hazard", "crisis hazard", "per_year", 0),
         define_integer_column("severity", "worst crisis of the step: 0 none, 1 minor, 2 serious, 3 war", 0, 3),
         define_boolean_column("helped", "the hub helped in that crisis", legacy=True),
+    ),
+    define_table(
+        "events",
+        "one event of one run that is kept year by year",
+        "scenario replicate sequence",
+        SCENARIO,
+        REPLICATE,
+        define_integer_column("sequence", "place of the event in its run, from 0"),
+        YEAR,
+        define_text_column("event", f"kind of event ({_list_meanings(EVENT_KINDS)})"),
+        define_text_column("country", "ISO code of the country concerned, if any"),
+        define_text_column("flashpoint", "flashpoint of a crisis or war"),
+        define_text_column("before", "previous posture or administration"),
+        define_text_column("after", "new posture or administration, size of a crisis, or response"),
+        define_text_column("cause", f"what decided it, if there is a single cause ({_list_meanings(EVENT_CAUSES)})"),
+        define_float_column(
+            "value",
+            "probability of a drawn posture in that step, leaning of a new government, share of exports under a "
+            "sanction, or nuclear status",
+        ),
+        define_float_column("change", "change in the government's leaning or in nuclear status"),
+        *(
+            define_float_column(
+                column,
+                "gain from the new posture, treaty or pact, where it mattered: "
+                + _UTILITY_TERM_MEANINGS.get(term, "what a custom rule adds to the utility"),
+                "percent_of_gdp_signed",
+            )
+            for column, term in zip(GAIN_COLUMNS, GAIN_TERMS, strict=True)
+        ),
     ),
     define_table(
         "draws",

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 import numpy as np
 
 from sim.model.equations import extra_effort
+from sim.model.events import log_events
 from sim.model.numerics import Floats, is_zero, rate_to_probability, relax_towards, replace_where, select_by_posture
 
 if TYPE_CHECKING:
@@ -105,4 +106,6 @@ def update_nuclear_status(batch: WorldBatch) -> None:
     lost_cover = compute_uncovered_threat_share(batch) - batch.base_uncovered_share
     rate = coef.bomb * params["nuclear_latency"] * params["nuclear_support"] * np.exp(coef.umbrella * lost_cover)
     builds = batch.draws.yearly["bomb"][batch.t] < rate_to_probability(rate, batch.dt)
-    state.armed = replace_where(builds & ~state.fallen, 1.0, state.armed)
+    builds = builds & ~state.fallen & (state.armed != 1)
+    log_events(batch, "nuclear", builds, "chance", value=1.0, change=1 - state.armed)
+    state.armed = replace_where(builds, 1.0, state.armed)

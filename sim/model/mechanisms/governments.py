@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 
 import numpy as np
 
+from sim.model.events import cause_where, log_events, state_where
 from sim.model.numerics import (
     Flags,
     approx_normal_ppf,
@@ -24,13 +25,20 @@ def update_governments(batch: WorldBatch) -> None:
     turnover = rate_to_probability(batch.parameters.countries["government_turnover"], batch.dt)
     draws = batch.draws.yearly
 
-    replaced = np.flatnonzero(draws["turnover"][t] < turnover)
+    is_replaced = draws["turnover"][t] < turnover
+    replaced = np.flatnonzero(is_replaced)
     new_leaning = spread.take(replaced) * approx_normal_ppf(draws["leaning"][t].take(replaced))
     leaning = batch.state.government.copy()
     leaning.put(replaced, new_leaning.clip(-1, 1))
 
     # A government set by policy overrides the random draw.
-    batch.state.government = replace_where(batch.levers.government_fixed[t], batch.levers.government[t], leaning)
+    is_fixed = batch.levers.government_fixed[t]
+    leaning = replace_where(is_fixed, batch.levers.government[t], leaning)
+    if batch.events is not None:
+        swing = leaning - batch.state.government
+        is_new = (is_replaced & ~is_fixed) | (swing != 0)
+        log_events(batch, "government", is_new, cause_where(is_fixed, "script", "chance"), value=leaning, change=swing)
+    batch.state.government = leaning
 
 
 def update_hub_administration(batch: WorldBatch) -> None:
@@ -42,12 +50,21 @@ def update_hub_administration(batch: WorldBatch) -> None:
     first_inauguration = coef.inauguration_year[0]
     cycle = coef.inauguration_cycle[0]
     next_inauguration = first_inauguration + np.ceil((batch.year - first_inauguration) / cycle - 1e-9) * cycle
-    if next_inauguration >= first_inauguration and batch.year <= next_inauguration < batch.year + batch.dt:
+    is_election = next_inauguration >= first_inauguration and batch.year <= next_inauguration < batch.year + batch.dt
+    previous = state.internationalist
+    if is_election:
         state.internationalist = (batch.draws.yearly["election"][batch.t] >= coef.america_first_wins).astype(float)
         state.consent_draw = batch.draws.yearly["consent"][batch.t]
 
     fixed = batch.levers.administration[batch.t]
     state.internationalist = np.where(fixed >= 0, fixed, state.internationalist)
+
+    if batch.events is not None:
+        before = state_where(previous >= 0.5, "internationalist", "america_first")
+        after = state_where(state.internationalist >= 0.5, "internationalist", "america_first")
+        kind = "election" if is_election else "administration"
+        cause = cause_where(fixed >= 0, "script", "chance")
+        log_events(batch, kind, (after != before) | is_election, cause, before=before, after=after)
 
 
 def find_hub_consent(batch: WorldBatch) -> Flags:

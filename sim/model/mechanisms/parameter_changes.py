@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 
 import numpy as np
 
+from sim.model.events import log_assignments
 from sim.model.state import INITIAL_VALUES
 
 if TYPE_CHECKING:
@@ -19,7 +20,8 @@ def apply_parameter_changes(batch: WorldBatch) -> None:
     if changed := batch.inputs.changed_settings[batch.t]:
         batch.parameters = batch.scenario_parameters.replace(batch.inputs.evidence, batch.policy_settings[batch.t])
         if batch.t > 0:
-            _reset_state_variables(batch, changed)
+            with log_assignments(batch, "script"):
+                _reset_state_variables(batch, changed)
     batch.apply_assigned_parameters()
     batch.update_proximity()
     batch.update_posture_table()

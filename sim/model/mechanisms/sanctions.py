@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 import numpy as np
 
 from sim.model.equations import Coefficients
+from sim.model.events import Cells, log_events
 from sim.model.mechanisms.cooperation import compute_cooperation
 from sim.model.numerics import Flags, Floats, Ints, is_zero, positive_part, rate_to_probability
 from sim.model.subset import Subset
@@ -53,6 +54,7 @@ def impose_sanctions(batch: WorldBatch) -> None:
         hit = _choose_sanction_target(batch, Subset(worlds=worlds), targets), worlds
         sanction[hit] += size[worlds]
         backlash[hit] += (1 - backlash[hit]) * coef.sanction_backlash[worlds]
+        log_events(batch, "sanction", Cells(*hit), value=np.minimum(sanction, 1))
     state.sanction = sanction
     state.backlash = backlash
 

@@ -10,18 +10,23 @@ from typing import TYPE_CHECKING
 
 import numpy as np
 
+from sim.model.events import Explanation, log_posture_changes
 from sim.model.numerics import Floats, Ints, is_zero, replace_where
 
 if TYPE_CHECKING:
     from sim.model.batch import WorldBatch
 
 
-def change_postures(batch: WorldBatch, posture: Ints, *, keeps_stance: bool) -> None:
-    """Give the countries new postures. Those that move take the stance of their new posture, unless `keeps_stance`."""
+def change_postures(batch: WorldBatch, posture: Ints, cause: str | Explanation, *, keeps_stance: bool) -> None:
+    """Give the countries new postures. Those that move take the stance of their new posture, unless `keeps_stance`.
+
+    The log of events gets the `cause`; see `log_events`.
+    """
     state = batch.state
     moves = posture != state.posture
     if is_zero(moves):
         return
+    log_posture_changes(batch, state.posture, posture, cause)
     gap = state.stance_gap + batch.side_of(state.posture) - batch.side_of(posture) if keeps_stance else 0.0
     state.stance_gap = replace_where(moves, gap, state.stance_gap)
     state.posture = posture

@@ -77,6 +77,8 @@ def simulate_world_batch(
     parameters: ValuesByName | None = None,
     scenario_indices: Sequence[int] | None = None,
     variation: PerWorldOverrides | None = None,
+    *,
+    events: bool = False,
 ) -> BatchAndFailures:
     """Run a batch of worlds from the first year to the last.
 
@@ -87,6 +89,7 @@ def simulate_world_batch(
         scenario_indices: Scenarios to run. By default, all of them.
         variation: Gives each world its own scenario and parameter changes. It replaces `scenario_indices`, and the
             result then has one array per table.
+        events: Whether to record the events.
 
     Returns:
         The worlds that finished in every scenario, and the failures.
@@ -98,7 +101,7 @@ def simulate_world_batch(
         scenario_indices = variation.scenario_indices[:1].tolist()
     elif scenario_indices is None:
         scenario_indices = range(len(factory.scenarios))
-    task = _SimulationBatchTask(factory, ids, parameters, scenario_indices, variation)
+    task = _SimulationBatchTask(factory, ids, parameters, scenario_indices, variation, events)
 
     rule = factory.agent
     if rule is None:
@@ -119,6 +122,7 @@ class _SimulationBatchTask:
     parameters: ValuesByName | None
     scenario_indices: Sequence[int]
     variation: PerWorldOverrides | None
+    events: bool
 
     @property
     def scenario_names(self) -> list[str]:
@@ -182,6 +186,8 @@ def _simulate_each_scenario(
             if shared_state is not None and factory.model_per_world:
                 stack.enter_context(shared_state.isolate(factory.scenarios[0].seed, int(world_ids[0])))
             model = next(models)
+            if task.events:
+                model.record_events()
             with np.errstate(all="ignore"):  # non-finite values are reported per world afterwards
                 record = model.run()
         model.release()

@@ -15,6 +15,7 @@ from numpy.typing import NDArray
 from sim.common.schema.measurement import BatchTableArrays, YearlyTableArrays
 from sim.common.schema.outcome_columns import OutcomeColumns
 from sim.common.schema.outcomes import ALL
+from sim.model.events import EVENT_DTYPE, EventArray
 from sim.model.inputs import get_category_labels
 from sim.model.recorder import BatchResultRecorder
 from sim.studies.simulation.factory import ModelFactory, WorldIds
@@ -50,12 +51,14 @@ class BatchResult:
         countries: Arrays of shape (R, T, N, columns).
         theatre: Arrays of shape (R, T, columns).
         flashpoints: Arrays of shape (R, T, F, columns).
+        events: The events, whose field `world` is a position in `replicates`. Empty unless they were recorded.
     """
 
     replicates: WorldIds
     countries: tuple[Floats, ...]
     theatre: tuple[Floats, ...]
     flashpoints: tuple[Floats, ...]
+    events: tuple[EventArray, ...]
 
     def __len__(self) -> int:
         return len(self.replicates)
@@ -67,12 +70,14 @@ class BatchResult:
             countries=tuple(values[worlds] for values in self.countries),
             theatre=tuple(values[worlds] for values in self.theatre),
             flashpoints=tuple(values[worlds] for values in self.flashpoints),
+            events=tuple(_select_events(events, *worlds.indices(len(self))[:2]) for events in self.events),
         )
 
     def __reduce__(self) -> tuple[Any, ...]:
         """Pickle the arrays in the order in which they lie in memory. NumPy would rearrange them, which is slow."""
         tables = (self.countries, self.theatre, self.flashpoints)
-        return _unpickle_batch, (self.replicates, [[values.swapaxes(0, -1) for values in table] for table in tables])
+        swapped = [[values.swapaxes(0, -1) for values in table] for table in tables]
+        return _unpickle_batch, (self.replicates, swapped, self.events)
 
     def head(self, count: int) -> BatchResult:
         """Return the first `count` worlds. They are copied if there are others, so that those can be freed."""
@@ -83,11 +88,30 @@ class BatchResult:
             countries=tuple(values[:count].copy("K") for values in self.countries),
             theatre=tuple(values[:count].copy("K") for values in self.theatre),
             flashpoints=tuple(values[:count].copy("K") for values in self.flashpoints),
+            events=tuple(_select_events(events, 0, count) for events in self.events),
         )
 
 
-def _unpickle_batch(replicates: WorldIds, tables: Sequence[Sequence[Floats]]) -> BatchResult:
-    return BatchResult(replicates, *(tuple(values.swapaxes(0, -1) for values in table) for table in tables))
+def _unpickle_batch(
+    replicates: WorldIds, tables: Sequence[Sequence[Floats]], events: tuple[EventArray, ...]
+) -> BatchResult:
+    countries, theatre, flashpoints = (tuple(values.swapaxes(0, -1) for values in table) for table in tables)
+    return BatchResult(replicates, countries, theatre, flashpoints, events)
+
+
+def _select_events(events: EventArray, start: int, stop: int) -> EventArray:
+    """Return a copy of the events of some consecutive worlds, which are then numbered from 0."""
+    selected = events[slice(*np.searchsorted(events["world"], (start, stop)))].copy()
+    selected["world"] -= start
+    return selected
+
+
+def _concat_events(batches: Sequence[BatchResult], scenario: int) -> EventArray:
+    # NumPy copies plain bytes much faster than records.
+    events = np.concatenate([batch.events[scenario].view(np.uint8) for batch in batches]).view(EVENT_DTYPE)
+    first_worlds = np.cumsum([0, *map(len, batches[:-1])], dtype=np.int32)
+    events["world"] += np.repeat(first_worlds, [len(batch.events[scenario]) for batch in batches])
+    return events
 
 
 @dataclass(frozen=True)
@@ -128,6 +152,7 @@ def records_to_batch_result(
         countries=tuple(reorder_axes(record.countries) for record in records),
         theatre=tuple(reorder_axes(record.theatre) for record in records),
         flashpoints=tuple(reorder_axes(record.flashpoints) for record in records),
+        events=tuple(record.events.to_array(mask) if record.events else np.empty(0, EVENT_DTYPE) for record in records),
     )
 
 
@@ -144,6 +169,7 @@ def concat_batches(batches: Sequence[BatchResult]) -> BatchResult:
         countries=concat_by_scenario(batch.countries for batch in batches),
         theatre=concat_by_scenario(batch.theatre for batch in batches),
         flashpoints=concat_by_scenario(batch.flashpoints for batch in batches),
+        events=tuple(_concat_events(batches, scenario) for scenario in range(len(batches[0].events))),
     )
 
 
@@ -160,7 +186,8 @@ def make_empty_batch_result(factory: ModelFactory, scenario_indices: Iterable[in
         countries.append(np.empty((0, n_steps, len(grid.countries), len(factory.country_columns))))
         theatre.append(np.empty((0, n_steps, len(factory.columns.theatre))))
         flashpoints.append(np.empty((0, n_steps, len(grid.flashpoints), len(factory.columns.flashpoints))))
-    return BatchResult(np.empty(0, dtype=np.int64), tuple(countries), tuple(theatre), tuple(flashpoints))
+    events = tuple(np.empty(0, EVENT_DTYPE) for _ in countries)
+    return BatchResult(np.empty(0, dtype=np.int64), tuple(countries), tuple(theatre), tuple(flashpoints), events)
 
 
 def get_result_tables_of_scenario(

@@ -47,6 +47,7 @@ def run_worlds(
     outcome_writer: OutcomeWriter | None = None,
     on_all_kept: Callable[[BatchResult], None] | None = None,
     require_all: bool = False,
+    events: bool = False,
 ) -> AccumulatedRunResults:
     """Run the given worlds in every scenario of a study.
 
@@ -62,9 +63,10 @@ def run_worlds(
         outcome_writer: Receives the outcomes of every world, including those that are not kept.
         on_all_kept: Called with the yearly values as soon as `keep` worlds have finished. Workers go on meanwhile.
         require_all: Raise KeyboardInterrupt on Ctrl-C instead of returning a partial result.
+        events: Whether to record the events of the worlds that are kept.
     """
     output = AccumulatedRunResults(factory)
-    batches = iter_simulated_batches(factory, sorted(replicates), workers, keep, outcome_writer is not None)
+    batches = iter_simulated_batches(factory, sorted(replicates), workers, keep, outcome_writer is not None, events)
     with DeferredInterrupt() as interrupt, closing(batches):
         for batch in batches:
             n_before = output.n_attempted
@@ -90,11 +92,13 @@ class _BatchJob(NamedTuple):
         ids: World ids.
         keep: Number of worlds whose yearly values are returned.
         measure: Whether to return the outcomes of all worlds.
+        events: Whether to return the events of the worlds that are kept.
     """
 
     ids: WorldIds
     keep: int
     measure: bool
+    events: bool
 
 
 def iter_simulated_batches(
@@ -103,17 +107,19 @@ def iter_simulated_batches(
     workers: int | None = None,
     keep: int | None = None,
     measure: bool = False,
+    events: bool = False,
 ) -> Generator[FinishedBatch, None, None]:
     """Run worlds in every scenario and yield the result of each batch, in the order of `replicates`.
 
-    Only the first `keep` worlds that finish have yearly values. If `measure` is true, all worlds have outcomes.
+    Only the first `keep` worlds that finish have yearly values and, if asked for, `events`. If `measure` is true, all
+    worlds have outcomes.
     """
     n_missing = len(replicates) if keep is None else keep
     batch_size = choose_batch_size(factory)
     if workers is not None:  # give every requested worker a batch
         batch_size = min(batch_size, max(math.ceil(len(replicates) / workers), MIN_BATCH_SIZE))
     jobs = [
-        _BatchJob(ids, max(n_missing - index * batch_size, 0), measure)
+        _BatchJob(ids, max(n_missing - index * batch_size, 0), measure, events)
         for index, ids in enumerate(split_into_batches(replicates, batch_size))
     ]
     n_worlds = len(replicates) * len(factory.scenarios)
@@ -142,7 +148,7 @@ def _run_batch_job(factory: ModelFactory, job: _BatchJob) -> FinishedBatch:
     if job.keep == 0:
         columns = choose_columns_to_record(factory, catalogue.values())
         factory = replace(factory, columns=columns, prebuilt_arrays=factory.scenario_arrays)
-    batch, failures = simulate_world_batch(factory, job.ids)
+    batch, failures = simulate_world_batch(factory, job.ids, events=job.events and job.keep > 0)
     outcomes = []
     if job.measure and len(batch) > 0:
         for scenario in range(len(factory.scenarios)):

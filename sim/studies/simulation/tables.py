@@ -14,8 +14,10 @@ from numpy.typing import NDArray
 
 from sim.agents.custom_rules import get_custom_rule_columns
 from sim.common.schema.columns import ColumnSpec
+from sim.common.schema.events import GAIN_COLUMNS
 from sim.common.schema.outcomes import ALL, DISPUTED_PARAMETERS, UNIT_COLUMNS
 from sim.common.schema.tables import RUN_TABLES, list_custom_country_columns
+from sim.model.events import TEXT_FIELDS, get_event_labels
 from sim.model.inputs import get_category_labels
 from sim.model.recorder import recorded_columns
 from sim.policy.levers import TimeGrid
@@ -27,13 +29,50 @@ if TYPE_CHECKING:
 
 
 def build_yearly_tables(factory: ModelFactory, batch: BatchResult) -> dict[str, pa.Table]:
-    """Build the tables `countries`, `theatre` and `flashpoints`."""
+    """Build the tables `countries`, `theatre` and `flashpoints`, and `events` if any were recorded."""
     theatre = [values[:, :, None] for values in batch.theatre]  # the region is the table's only unit
-    return {
+    tables = {
         "countries": _build_yearly_table(factory, batch.replicates, "countries", batch.countries),
         "theatre": _build_yearly_table(factory, batch.replicates, "theatre", theatre),
         "flashpoints": _build_yearly_table(factory, batch.replicates, "flashpoints", batch.flashpoints),
     }
+    if any(map(len, batch.events)):
+        tables["events"] = _build_events_table(factory, batch)
+    return tables
+
+
+def _build_events_table(factory: ModelFactory, batch: BatchResult) -> pa.Table:
+    """Build a table with one row per event, in the order in which it is stored."""
+    import pyarrow as pa
+
+    names = [scenario.name for scenario in factory.scenarios]
+    tables = []
+    for index in np.argsort(np.array(names)):
+        events = batch.events[index]
+        grid = factory.scenario_arrays[index].grid
+        labels = get_event_labels(grid)
+        world = events["world"].copy()
+        first_rows = np.searchsorted(world, np.arange(len(batch)))
+        numbers = {"value": events["value"], "change": events["change"]}
+        numbers |= zip(GAIN_COLUMNS, events["gains"].T, strict=True)
+        columns = {
+            "scenario": _build_categorical_column(np.full(len(events), index), names),
+            "replicate": batch.replicates.astype(np.int32)[world],
+            "sequence": (np.arange(len(events)) - first_rows[world]).astype(np.int32),
+            "year": _get_step_start_years(grid)[events["step"]],
+            **{name: _build_categorical_column(events[name], labels[name]) for name in TEXT_FIELDS},
+            **{name: _build_column_with_gaps(values.copy()) for name, values in numbers.items()},
+        }
+        tables.append(pa.table(columns))
+    return pa.concat_tables(tables)
+
+
+def _build_column_with_gaps(values: Floats) -> pa.Array:
+    """Build a column that is null where `values` is NaN. Nulls take no space in a Parquet file."""
+    import pyarrow as pa
+
+    is_valid = np.packbits(~np.isnan(values), bitorder="little")
+    return pa.Array.from_buffers(pa.float64(), len(values), [pa.py_buffer(is_valid), pa.py_buffer(values)])
 
 
 def build_draws_and_failures_tables(factory: ModelFactory, output: AccumulatedRunResults) -> dict[str, pa.Table]:

@@ -1,0 +1,251 @@
+"""The log of events. A phase calls `log_events` where something happens; only models that store events keep a log."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from contextlib import contextmanager
+from typing import TYPE_CHECKING, Any, NamedTuple
+
+import numpy as np
+from numpy.typing import NDArray
+
+from sim.common.schema.events import EVENT_CAUSES, EVENT_KINDS, EVENT_RESULTS, GAIN_TERMS, RunEvent
+from sim.common.schema.tables import CONQUERED
+from sim.model.numerics import Flags, Floats, Ints
+from sim.model.utility import total_utility
+from sim.scenario.schedule import ADMINISTRATIONS
+
+if TYPE_CHECKING:
+    from sim.model.batch import WorldBatch
+    from sim.policy.levers import TimeGrid
+
+TEXT_FIELDS = ("event", "country", "flashpoint", "before", "after", "cause")
+EVENT_DTYPE = np.dtype(
+    [
+        ("world", np.int32),
+        ("step", np.int32),
+        *((name, np.int16) for name in TEXT_FIELDS),
+        ("value", np.float64),
+        ("change", np.float64),
+        ("gains", np.float64, (len(GAIN_TERMS),)),
+    ]
+)
+"""One event. Text is an index into `get_event_labels`, and 0 if it does not apply. Missing numbers are NaN."""
+
+_BLANK_EVENT = np.array((0, 0, *[0] * len(TEXT_FIELDS), np.nan, np.nan, [np.nan] * len(GAIN_TERMS)), EVENT_DTYPE)
+
+EventArray = NDArray[np.void]
+"""Events of type `EVENT_DTYPE`, by world and then in the order in which they happened."""
+
+_FIXED_STATES = ("", *EVENT_RESULTS, *ADMINISTRATIONS, CONQUERED)
+KIND_CODES = {name: code for code, name in enumerate(EVENT_KINDS)}
+CAUSE_CODES = {name: code for code, name in enumerate(EVENT_CAUSES, 1)}
+STATE_CODES = {name: code for code, name in enumerate(_FIXED_STATES)}
+FIRST_POSTURE_CODE = len(_FIXED_STATES)
+"""In `before` and `after`, a posture is its index plus this."""
+
+
+class Cells(NamedTuple):
+    """The places of some events in arrays of shape (countries or flashpoints, worlds)."""
+
+    rows: Ints
+    worlds: Ints
+
+    def take(self, values: Any) -> Any:
+        """Return one value per event, from an array that broadcasts to that shape."""
+        values = np.asarray(values)
+        if values.ndim == 0:
+            return values
+        worlds = self.worlds if values.shape[-1] > 1 else np.zeros_like(self.worlds)
+        return values[worlds] if values.ndim == 1 else values[self.rows if len(values) > 1 else 0, worlds]
+
+    def take_by_posture(self, values: Floats, posture: Ints) -> Floats:
+        """Return one value per event, given its posture, from an array of shape (postures, countries, worlds)."""
+        values = values.reshape((1,) * (3 - values.ndim) + values.shape)
+        index = [part if size > 1 else 0 * part for part, size in zip((posture, *self), values.shape, strict=True)]
+        return values[tuple(index)]
+
+
+Details = Mapping[str, Any]
+"""Fields of `EVENT_DTYPE`, each with one value per event or one for all."""
+
+Explanation = Callable[[Cells], Details]
+"""Computes further fields of the events in some cells. It is called only if events are recorded."""
+
+
+class EventLog:
+    """The events of a batch of worlds."""
+
+    def __init__(self) -> None:
+        self._chunks: list[tuple[int, Details]] = []
+
+    def add(self, count: int, details: Details) -> None:
+        """Append some events."""
+        self._chunks.append((count, details))
+
+    def to_array(self, worlds: Flags | None = None) -> EventArray:
+        """Return the events of all worlds, or of some, which are then numbered from 0."""
+        world = np.concatenate([np.empty(0, np.intp), *(details["world"] for _, details in self._chunks)])
+        positions = np.empty_like(world)
+        order = np.argsort(
+            world.astype(np.min_scalar_type(world.max(initial=0))), kind="stable"
+        )  # short keys sort faster
+        positions[order] = np.arange(len(world))
+        events = np.frombuffer(bytearray(_BLANK_EVENT.tobytes()) * len(world), EVENT_DTYPE)
+        start = 0
+        for count, details in self._chunks:
+            rows = positions[start : start + count]
+            start += count
+            for name, values in details.items():
+                events[name][rows] = values
+        if worlds is not None:
+            events = events[worlds[events["world"]]]
+            events["world"] = (worlds.cumsum() - 1)[events["world"]]
+        return events
+
+
+# --- Recording ----------------------------------------------------------------------------------------------------
+def log_events(
+    batch: WorldBatch,
+    kind: str,
+    where: Flags | Cells,
+    cause: str | Explanation | None = None,
+    *,
+    unit: str = "country",
+    **fields: Any,
+) -> None:
+    """Record events of one kind in the current step, if the batch keeps a log.
+
+    Args:
+        batch: the worlds.
+        kind: a key of `EVENT_KINDS`.
+        where: where they happen; shape (countries or flashpoints, worlds), or (worlds,) if they concern the region.
+        cause: a key of `EVENT_CAUSES`, or a function that returns the cause and other fields.
+        unit: `country` or `flashpoint`.
+        **fields: further fields of `EVENT_DTYPE`, as arrays that broadcast to the shape of `where`.
+    """
+    if batch.events is None:
+        return
+    cells = where if isinstance(where, Cells) else _find_cells(where, batch.worlds)
+    if not len(cells.worlds):
+        return
+    details: dict[str, Any] = {"world": cells.worlds, "step": batch.t, "event": KIND_CODES[kind]}
+    if isinstance(where, Cells) or where.ndim > 1:
+        details[unit] = cells.rows + 1
+    details |= {name: cells.take(values) for name, values in fields.items()}
+    if cause is not None:
+        details |= {"cause": CAUSE_CODES[cause]} if isinstance(cause, str) else cause(cells)
+    batch.events.add(len(cells.worlds), details)
+
+
+def _find_cells(where: Flags, worlds: int) -> Cells:
+    if where.shape[-1] != worlds:
+        where = np.broadcast_to(where, (*where.shape[:-1], worlds))
+    return Cells(*np.divmod(np.flatnonzero(where), worlds))
+
+
+def cause_where(condition: Any, cause: str, otherwise: str) -> Explanation:
+    """Return the explanation that gives one cause where a condition holds, and another elsewhere."""
+    return lambda cells: {"cause": np.where(cells.take(condition), CAUSE_CODES[cause], CAUSE_CODES[otherwise])}
+
+
+def state_where(condition: Any, state: str, otherwise: str) -> Ints:
+    """Return the code of one value of `before` or `after` where a condition holds, and of another elsewhere."""
+    return np.where(condition, STATE_CODES[state], STATE_CODES[otherwise])
+
+
+def log_posture_changes(batch: WorldBatch, before: Ints, after: Ints, cause: str | Explanation) -> None:
+    """Record the changes of posture. Those of conquered countries are left to `log_conquests`."""
+    if batch.events is not None:
+        moves = (after != before) & ~batch.state.fallen
+        log_events(batch, "posture", moves, cause, before=before + FIRST_POSTURE_CODE, after=after + FIRST_POSTURE_CODE)
+
+
+def log_conquests(batch: WorldBatch, was_fallen: Flags, cause: str) -> None:
+    """Record the countries that have just been conquered."""
+    if batch.events is not None:
+        falls = batch.state.fallen & ~was_fallen
+        before = batch.state.posture + FIRST_POSTURE_CODE
+        log_events(batch, "posture", falls, cause, before=before, after=STATE_CODES[CONQUERED])
+
+
+@contextmanager
+def log_assignments(batch: WorldBatch, cause: str) -> Iterator[None]:
+    """Record the events that result from assigning to state variables, as custom rules and policies can."""
+    if batch.events is None:
+        yield
+        return
+    state = batch.state
+
+    def encode_postures() -> Ints:
+        return np.where(state.fallen, STATE_CODES[CONQUERED], state.posture + FIRST_POSTURE_CODE)
+
+    before, treaty, government, armed = encode_postures(), state.treaty.copy(), +state.government, +state.armed
+    yield
+    after = encode_postures()
+    swing = state.government - government
+    log_events(batch, "government", swing != 0, cause, value=state.government, change=swing)
+    log_events(batch, "nuclear", state.armed != armed, cause, value=state.armed, change=state.armed - armed)
+    log_events(batch, "treaty_end", treaty & ~state.treaty, cause)
+    log_events(batch, "posture", after != before, cause, before=before, after=after)
+
+
+# --- The gain from a decision -------------------------------------------------------------------------------------
+def split_gain(batch: WorldBatch, terms: Sequence[Floats], total: Floats, residual: Floats | float = 0.0) -> Floats:
+    """Return the parts of a gain in the order of `GAIN_TERMS`, with one row per event.
+
+    Args:
+        batch: the worlds.
+        terms: the gain in each built-in term.
+        total: the gain in utility. A custom rule may have added to the terms.
+        residual: the gain through the baseline residual.
+    """
+    gains = np.zeros((len(total), len(GAIN_TERMS)))
+    gains[:, : len(terms)] = np.transpose(terms)
+    if batch.has_custom_utility:
+        gains[:, -2] = total - total_utility(terms)
+    gains[:, -1] = residual
+    return gains + 0.0  # the sign of a zero can depend on the other worlds
+
+
+def compare_postures(batch: WorldBatch, cells: Cells, before: Ints, after: Ints, *, with_residual: bool) -> Floats:
+    """Return the parts of the gain from moving between two postures, each given as one index per event."""
+
+    def subtract(values: Floats) -> Floats:
+        return cells.take_by_posture(values, after) - cells.take_by_posture(values, before)
+
+    residual = -subtract(batch.residual) if with_residual else 0.0
+    return split_gain(batch, [subtract(term) for term in batch.terms], subtract(batch.utility), residual)
+
+
+def attribute_decisions(causes: Any, gains: Floats, *, is_scripted: Flags, is_overruled: Flags) -> dict[str, Any]:
+    """Return the cause and the gains of decisions. Gains play no part where a script or a custom rule decides."""
+    causes = np.where(is_scripted, CAUSE_CODES["script"], np.where(is_overruled, CAUSE_CODES["rule"], causes))
+    return {"cause": causes, "gains": np.where((is_scripted | is_overruled)[:, None], np.nan, gains)}
+
+
+# --- Reading ------------------------------------------------------------------------------------------------------
+def get_event_labels(grid: TimeGrid) -> dict[str, Sequence[str]]:
+    """Return the labels of each of `TEXT_FIELDS`."""
+    states = (*_FIXED_STATES, *grid.postures)
+    return {
+        "event": tuple(EVENT_KINDS),
+        "country": ("", *grid.countries),
+        "flashpoint": ("", *grid.flashpoints),
+        "before": states,
+        "after": states,
+        "cause": ("", *EVENT_CAUSES),
+    }
+
+
+def list_events_of_world(events: EventArray, world: int, grid: TimeGrid) -> list[RunEvent]:
+    """Return the events of the world at a position in the batch, in the order in which they happened."""
+    labels = get_event_labels(grid)
+    listed = []
+    for row in events[events["world"] == world]:
+        text: dict[str, Any] = {name: labels[name][row[name]] for name in TEXT_FIELDS}
+        value, change = (None if math.isnan(row[name]) else float(row[name]) for name in ("value", "change"))
+        gains = {} if math.isnan(row["gains"][0]) else dict(zip(GAIN_TERMS, row["gains"].tolist(), strict=True))
+        listed.append(RunEvent(float(grid.starts[row["step"]]), **text, value=value, change=change, gains=gains))
+    return listed
