@@ -31,7 +31,7 @@ def compute_open_bases(batch: WorldBatch) -> Floats:
     """Return the thousands of troops that each host lets the hub use for others. A pact opens no more than a treaty."""
     troops = batch.parameters.countries["hub_troops"] * batch.levers.troops[batch.t]
     cooperation = compute_cooperation(batch).limit_side(batch.posture_table.ally_side)
-    return troops * positive_part(cooperation.alignment)
+    return np.asarray(troops * positive_part(cooperation.alignment))
 
 
 def compute_regional_access(batch: WorldBatch) -> Floats:
