@@ -85,6 +85,8 @@ def _draw_gains(gains: ScenarioGains, countries: Sequence[str]) -> Figure:
     sentences = [caveat, "Dots: mean change with its 90% CI; grey if it is not clear."]
     if gains.runs == WHERE_FORMED:
         sentences.append(f"The {format_count(gains.world_count, 'run')} with a pact, against the same runs without.")
+    elif gains.world_count < results.world_count:
+        sentences.append(f"From the first {format_count(gains.world_count, 'run')}.")
     if not countries and len(codes) < len(gains.totals):
         sentences.append(f"The {len(codes)} of {len(gains.totals)} countries that change most are shown.")
     layout = FigureLayout(

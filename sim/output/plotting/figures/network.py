@@ -204,6 +204,8 @@ def _name_change(change: float) -> str:
 def _format_subtitle(results: StudyResults, panels: Sequence[NetworkPanel]) -> str:
     """Give the year, and explain the marks of differences."""
     text = f"The network in {results.last_year}."
+    if len(results.scenarios) == 1:
+        text += " The title counts each country's most common posture over all runs."
     if any(panel.total_change for panel in panels):
         text += results.insert_power_names(
             " Green and orange mark clear differences from the baseline: lines for ties between countries,"
