@@ -2,17 +2,12 @@
 
 from __future__ import annotations
 
-import math
 from collections.abc import Mapping
-from typing import TYPE_CHECKING
 
 import numpy as np
 
-from sim.model.numerics import Flags, Floats, Ints, is_zero, sum_in_order
+from sim.model.numerics import Flags, Floats, Ints, is_zero
 from sim.policy.levers import Levers
-
-if TYPE_CHECKING:
-    from sim.model.batch import WorldBatch
 
 MAX_TIE_DEPTH = 0.95
 """The greatest depth that an institution can have."""
@@ -92,14 +87,3 @@ def compute_tie_depths(
         depths = depths + offered[:, None] * (accepts[first] & accepts[second])
     depths = np.minimum(strength * depths, 1)
     return depths if is_zero(fallen) else np.where(fallen[first] | fallen[second], 0.0, depths)
-
-
-def compute_mean_tie_depth(batch: WorldBatch) -> Floats:
-    """Return the mean depth of ties over all pairs of countries; shape (worlds,)."""
-    state = batch.state
-    existing = batch.ties[batch.t]
-    offered = batch.offered_ties[batch.t]
-    first, second = np.nonzero(np.triu(existing + offered, 1))
-    pairs = (first, second)
-    depths = compute_tie_depths(pairs, existing[pairs], offered[pairs], state.lead, state.joined, state.fallen)
-    return sum_in_order(depths) / max(math.comb(len(existing), 2), 1)

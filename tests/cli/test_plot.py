@@ -60,7 +60,7 @@ def test_selection_gets_its_own_files_and_leaves_the_study_valid(plot: Call, fig
 
 def test_country_selects_the_figures_that_it_applies_to(plot: Call) -> None:
     stems = [Path(line).stem for line in plot("--country JPN --format png --dpi 50 -o paper").out.split()]
-    assert stems == ["alignment-JPN", "sides-JPN", "postures-JPN", "network-JPN"]
+    assert stems == ["alignment-JPN", "sides-JPN", "postures-JPN", "network-JPN", "gains-JPN"]
 
 
 def test_headline_and_resolution(plot: Call, figures: Path) -> None:

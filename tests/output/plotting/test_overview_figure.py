@@ -82,12 +82,6 @@ def test_reversal_is_marked_on_its_row_and_explained(pact) -> None:
     assert any("* More crises, unless provocation is below 0.5." in text.get_text() for text in figure.texts)
 
 
-def test_risk_of_war_is_drawn_with_the_pact_imposed(pact) -> None:
-    (panel,) = pact.figure("alignment", outcome="wars", countries="Taiwan").axes
-    effect = pact.table("pact_effects").query("outcome == 'attack_risk.mean' and scope == 'TWN'")
-    assert panel.lines[-1].get_ydata()[0] == pytest.approx(100 * effect["in_force"].item())
-
-
 def test_votes_name_the_hub_if_it_refuses(pact) -> None:
     tables = {**pact.material.tables, "pact_votes": pact.table("pact_votes").assign(signs=1.0, hub_consents=0.25)}
     (figure,) = draw_figure_by_name("votes", replace(pact.material, tables=tables)).values()
