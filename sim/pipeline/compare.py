@@ -73,8 +73,8 @@ def run_scenario_comparison(
     yearly tables, unless you give --keep; after Ctrl-C, repeat the command to
     continue.
     """
+    from sim.pipeline.dispatch import answer_request
     from sim.pipeline.selection import select_scenarios
-    from sim.pipeline.simulate import simulate_and_build_answer
     from sim.scenario.collection import is_collection, is_folder
     from sim.studies.analysis.ranking import DEFAULT_RANKING_OUTCOME
     from sim.studies.simulation.request import RunRequest
@@ -105,7 +105,7 @@ def run_scenario_comparison(
     if runs_as_job and not needs_yearly_tables:
         request = replace(request, kind="ranking")
     with connect_dask_cluster(session, executor, scheduler) as cluster:
-        return simulate_and_build_answer(session, request, cluster=cluster)
+        return answer_request(session, request, cluster=cluster)
 
 
 def _load_before_and_after(

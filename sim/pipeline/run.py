@@ -61,7 +61,7 @@ def run_or_repeat_scenario(
     new study that records the original and the changes. --set changes all of its
     scenarios; B:path=value changes only one.
     """
-    from sim.pipeline.simulate import simulate_and_build_answer
+    from sim.pipeline.dispatch import answer_request
     from sim.scenario.collection import is_collection, point_to_compare
     from sim.studies.simulation.request import RunRequest
 
@@ -74,15 +74,15 @@ def run_or_repeat_scenario(
     if is_collection(scenario):
         raise point_to_compare(scenario, "run takes one scenario")
     scenarios = session.load_scenarios(scenario, replicates=replicates)
-    return simulate_and_build_answer(session, RunRequest("run", scenarios, options=RunOptions(**run_options)))
+    return answer_request(session, RunRequest("run", scenarios, options=RunOptions(**run_options)))
 
 
 def _repeat_study_from_manifest(
     session: QuestionSession, source: Path, replicates: int | None, run_options: Mapping[str, Any]
 ) -> Answer:
     """Repeat the study that `source` names, applying any overrides from the options."""
+    from sim.pipeline.dispatch import answer_request
     from sim.pipeline.rerun import apply_cli_overrides_to_request, build_rerun_request
-    from sim.pipeline.simulate import simulate_and_build_answer
 
     study = open_study(_find_study_to_repeat(session, source))
     folder, original = study.path, study.manifest
@@ -93,7 +93,7 @@ def _repeat_study_from_manifest(
     if not changes:
         session = replace(session, table_format=session.table_format or original.format)
     varies = ParentStudyLink(study=original.study, changes=changes) if changes else original.varies
-    answer = simulate_and_build_answer(session, request, varies)
+    answer = answer_request(session, request, varies)
     if changes:
         return answer
 

@@ -31,7 +31,7 @@ from sim.scenario.calibration_mode import (
 )
 from sim.scenario.override_records import build_override_records
 from sim.studies.analysis.in_memory import InMemoryOutcomes
-from sim.studies.analysis.ranking import MAX_OVERVIEW_SCENARIOS, leads_with_ranking
+from sim.studies.analysis.ranking import leads_with_ranking
 from sim.studies.analysis.results import StudyResults
 from sim.studies.analysis.wars import ScriptedWarStatistics
 from sim.studies.explanation.choice_shifts import iter_choice_shift_rows
@@ -48,21 +48,17 @@ from sim.studies.simulation.factory import ModelFactory
 from sim.studies.simulation.output import AccumulatedRunResults, BatchResult, get_result_tables_of_scenario
 from sim.studies.simulation.provenance import extract_evidence_for_analysis, list_plugin_dependencies
 from sim.studies.simulation.request import RunRequest, check_same_flashpoints, check_scenarios_comparable
-from sim.studies.simulation.runner import MAX_BATCH_SIZE, ProgressCallback, run_worlds
+from sim.studies.simulation.runner import ProgressCallback, run_worlds
 from sim.studies.simulation.tables import build_draws_and_failures_tables, build_yearly_tables
 from sim.studies.simulation.tie_schedule import build_tie_schedule_rows
 
 if TYPE_CHECKING:
     from sim.common.storage.tables import TableData
-    from sim.studies.sweeps.dask_runner import DaskSweepExecutor
 
 ENGINE_NAMES = ("ensemble", "mesa")
 """Accepted values of the deprecated `engine` option."""
 
 _DeferredTablesJob: TypeAlias = "BackgroundJob[list[Mapping[str, TableData]]]"
-
-MAX_ROWS_IN_MEMORY = 1_000_000
-"""Rows of the `countries` table, about 400 MB, above which a long list of scenarios is simulated a few at a time."""
 
 
 @dataclass(frozen=True)
@@ -123,10 +119,7 @@ class UnsavedStudy:
 
 
 def simulate_and_build_answer(
-    session: QuestionSession,
-    request: RunRequest,
-    varies: ParentStudyLink | None = None,
-    cluster: DaskSweepExecutor | None = None,
+    session: QuestionSession, request: RunRequest, varies: ParentStudyLink | None = None
 ) -> Answer:
     """Simulate scenarios, show the headline and return the answer. Its tables are analysed when it is saved.
 
@@ -134,48 +127,8 @@ def simulate_and_build_answer(
         session: The shared options, which give the number of workers and the custom rule.
         request: What to simulate.
         varies: The study from which this one was derived, if any.
-        cluster: Where to run a ranking, instead of in local processes.
     """
     request = replace(request, workers=session.workers, agent=session.agent)
-    check_scenarios_comparable(request.scenarios)
-    check_same_flashpoints(request.scenarios)
-    if request.kind == "ranking":
-        return _simulate_ranking(session, request, varies, cluster)
-    group_size = _count_scenarios_that_fit_in_memory(request)
-    if len(request.scenarios) > max(group_size, MAX_OVERVIEW_SCENARIOS):
-        from sim.pipeline.long_lists import simulate_long_list
-
-        answer = simulate_long_list(session, request, max(group_size - 1, 1))
-        assert answer.manifest is not None
-        return replace(answer, manifest=answer.manifest.model_copy(update={"varies": varies}))
-    return _simulate_in_memory(session, request, varies)
-
-
-def _count_scenarios_that_fit_in_memory(request: RunRequest) -> int:
-    baseline = request.scenarios[0]
-    n_steps = (baseline.end - baseline.start + 1) / baseline.step
-    # Worlds that are not kept pass through memory too, a batch at a time.
-    n_worlds = min(count_requested_worlds(request), max(request.options.keep, MAX_BATCH_SIZE))
-    return int(MAX_ROWS_IN_MEMORY / (n_worlds * n_steps * len(baseline.include)))
-
-
-def _simulate_ranking(
-    session: QuestionSession, request: RunRequest, varies: ParentStudyLink | None, cluster: DaskSweepExecutor | None
-) -> Answer:
-    """Start a ranking on the job runner of sweeps, or continue the same one if it was interrupted."""
-    from sim.pipeline.ranking import run_ranking_job
-    from sim.studies.sweeps.job import create_or_reuse_sweep_job
-    from sim.studies.sweeps.ranking import prepare_ranking
-
-    evidence = session.evidence.for_scenarios(*request.scenarios)
-    ModelFactory(evidence, request.scenarios).validate()
-    manifest = build_simulation_manifest(request, evidence, count_requested_worlds(request))
-    sweep = prepare_ranking(manifest.model_copy(update={"varies": varies}), evidence)
-    return run_ranking_job(session, create_or_reuse_sweep_job(session.output_dir, sweep), cluster)
-
-
-def _simulate_in_memory(session: QuestionSession, request: RunRequest, varies: ParentStudyLink | None) -> Answer:
-    """Simulate all scenarios together, and show the headline."""
     n_requested = count_requested_worlds(request)
     names = " and ".join(scenario.name for scenario in request.scenarios)
     pact_job = _use_idle_cores(session, request, n_requested)

@@ -88,6 +88,8 @@ def test_the_study_reopens_plots_exports_and_repeats(ranked: sim.Comparison, ins
     assert "| placebo |" in (ranked.path / "summary.md").read_text(encoding="utf-8")
     assert "Nuclear-armed" in inside("results", path, "--details").out
     assert inside("plot", path, "--format", "pdf", "-o", "paper").out.strip().endswith("ranking.pdf")
+    assert inside("report", path, "-o", "report.html").code == 0
+    assert "placebo" in Path("report.html").read_text(encoding="utf-8")
     assert inside("export", path, "-o", "data").code == 0
     assert "lower 90% bound of the paired difference" in Path("data/codebook.csv").read_text(encoding="utf-8")
     assert len(ranked.table("tidy")) == SMALL["replicates"] * len(ranked.scenarios)
@@ -201,7 +203,7 @@ def test_a_ranking_runs_on_dask(inside: Any, folder: Path) -> None:
 @pytest.mark.parametrize("keep", [1000, 5])
 def test_a_long_list_has_the_same_tables_in_groups(monkeypatch: pytest.MonkeyPatch, keep: int) -> None:
     whole = sim.compare(LONG_LIST, keep=keep, **SMALL)
-    monkeypatch.setattr("sim.pipeline.simulate._count_scenarios_that_fit_in_memory", lambda _: 4)
+    monkeypatch.setattr("sim.pipeline.dispatch._count_scenarios_that_fit_in_memory", lambda _: 4)
     joined = sim.compare(LONG_LIST, keep=keep, **SMALL)
     assert (joined.name, joined.tables) == (whole.name, whole.tables)
     assert {"ranking", "countries", "pact_effects", "flips"} <= set(joined.tables)
@@ -223,7 +225,7 @@ def test_an_interrupted_long_list_keeps_its_finished_scenarios(inside: Any, monk
         add(*arguments)
         raise KeyboardInterrupt
 
-    monkeypatch.setattr("sim.pipeline.simulate._count_scenarios_that_fit_in_memory", lambda _: 3)
+    monkeypatch.setattr("sim.pipeline.dispatch._count_scenarios_that_fit_in_memory", lambda _: 3)
     monkeypatch.setattr(long_lists._JoinedTables, "add", add_and_interrupt)
     output = inside("compare", *LONG_LIST, *QUICK)
     assert (output.code, "after 3 of 7 scenarios" in output.err) == (130, True), output.err

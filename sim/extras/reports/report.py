@@ -74,13 +74,13 @@ class ReportChapter:
     @property
     def has_summary_sections(self) -> bool:
         """Whether the study is a run, comparison or explanation. Other kinds write their own Markdown pages."""
-        return "levels" in self.results.tables or bool(list_explained_choices(self.results))
+        return "postures" in self.results.tables or bool(list_explained_choices(self.results))
 
     @cached_property
     def brief(self) -> ComparisonBrief | None:
         """The study's brief, or None if it is not a comparison."""
         tables = self.results.tables
-        return build_brief(self.results) if "comparison" in tables and "levels" in tables else None
+        return build_brief(self.results) if "comparison" in tables and "postures" in tables else None
 
     @property
     def title(self) -> str:
@@ -102,7 +102,7 @@ class ReportChapter:
         results = self.results
         if self.brief is not None:
             return render_opening(results, self.brief.happens, self.brief.answer)
-        if "levels" not in results.tables:
+        if "postures" not in results.tables:
             return Markup()
         answer = [line for name in results.scenarios for line in build_scenario_summary_sentences(results, name)]
         return render_opening(results, describe_proposal(results), answer)

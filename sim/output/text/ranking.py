@@ -105,7 +105,7 @@ def list_ranking_outcomes(results: StudyResults) -> list[RankingOutcome]:
     ranked = get_ranked_column(results.manifest, results.outcomes)
     if ranked not in outcomes:
         swept = SweptOutcome.create(results, *ranked)
-        label = ", ".join(filter(None, [swept.label.replace(", ", " "), swept.unit]))
+        label = ", ".join(filter(None, [swept.label.replace(", end", " at the end").replace(", ", " "), swept.unit]))
         outcomes[ranked] = replace(swept.outcome, label=label, decimals=swept.outcome.decimals + 1)
 
     listed = []

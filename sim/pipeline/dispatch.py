@@ -1,0 +1,72 @@
+"""Choose how to simulate a request: all at once, a few scenarios at a time, or on the job runner of sweeps."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from typing import TYPE_CHECKING
+
+from sim.common.schema.manifest import ParentStudyLink
+from sim.pipeline.question import Answer, QuestionSession
+from sim.pipeline.simulate import build_simulation_manifest, count_requested_worlds, simulate_and_build_answer
+from sim.studies.analysis.ranking import MAX_OVERVIEW_SCENARIOS
+from sim.studies.simulation.factory import ModelFactory
+from sim.studies.simulation.request import RunRequest, check_same_flashpoints, check_scenarios_comparable
+from sim.studies.simulation.runner import MAX_BATCH_SIZE
+
+if TYPE_CHECKING:
+    from sim.studies.sweeps.dask_runner import DaskSweepExecutor
+
+MAX_ROWS_IN_MEMORY = 1_000_000
+"""Rows of the `countries` table, about 400 MB, above which a long list of scenarios is simulated a few at a time."""
+
+
+def answer_request(
+    session: QuestionSession,
+    request: RunRequest,
+    varies: ParentStudyLink | None = None,
+    cluster: DaskSweepExecutor | None = None,
+) -> Answer:
+    """Simulate a run, comparison or ranking in the way that suits its size, and return the answer.
+
+    Args:
+        session: The shared options, which give the number of workers and the custom rule.
+        request: What to simulate.
+        varies: The study from which this one was derived, if any.
+        cluster: Where to run a ranking, instead of in local processes.
+    """
+    request = replace(request, workers=session.workers, agent=session.agent)
+    check_scenarios_comparable(request.scenarios)
+    check_same_flashpoints(request.scenarios)
+    if request.kind == "ranking":
+        return _simulate_ranking(session, request, varies, cluster)
+    group_size = _count_scenarios_that_fit_in_memory(request)
+    if len(request.scenarios) > max(group_size, MAX_OVERVIEW_SCENARIOS):
+        from sim.pipeline.long_lists import simulate_long_list
+
+        answer = simulate_long_list(session, request, max(group_size - 1, 1))
+        assert answer.manifest is not None
+        return replace(answer, manifest=answer.manifest.model_copy(update={"varies": varies}))
+    return simulate_and_build_answer(session, request, varies)
+
+
+def _count_scenarios_that_fit_in_memory(request: RunRequest) -> int:
+    baseline = request.scenarios[0]
+    n_steps = (baseline.end - baseline.start + 1) / baseline.step
+    # Worlds that are not kept pass through memory too, a batch at a time.
+    n_worlds = min(count_requested_worlds(request), max(request.options.keep, MAX_BATCH_SIZE))
+    return int(MAX_ROWS_IN_MEMORY / (n_worlds * n_steps * len(baseline.include)))
+
+
+def _simulate_ranking(
+    session: QuestionSession, request: RunRequest, varies: ParentStudyLink | None, cluster: DaskSweepExecutor | None
+) -> Answer:
+    """Start a ranking on the job runner of sweeps, or continue the same one if it was interrupted."""
+    from sim.pipeline.ranking import run_ranking_job
+    from sim.studies.sweeps.job import create_or_reuse_sweep_job
+    from sim.studies.sweeps.ranking import prepare_ranking
+
+    evidence = session.evidence.for_scenarios(*request.scenarios)
+    ModelFactory(evidence, request.scenarios).validate()
+    manifest = build_simulation_manifest(request, evidence, count_requested_worlds(request))
+    sweep = prepare_ranking(manifest.model_copy(update={"varies": varies}), evidence)
+    return run_ranking_job(session, create_or_reuse_sweep_job(session.output_dir, sweep), cluster)
