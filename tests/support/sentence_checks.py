@@ -264,6 +264,12 @@ def check_alignment(tables: StudyTables, match: re.Match[str]) -> bool:
     return levels_match and is_significant(row) and int(match[3]) == tables.end
 
 
+@register_clause_check(r"(COUNTRY) (spends|loses) (NUM)% of GDP (?:on defence|a year in trade), instead of (NUM)%")
+def check_cost_to_country(tables: StudyTables, match: re.Match[str]) -> bool:
+    outcome = "effort.mean" if match[2] == "spends" else "trade_loss.mean"
+    return matches_levels(tables.get_difference(outcome, *tables.find_countries(match[1])), match[3], match[4])
+
+
 PREDICATE = "|".join(POSTURES.values())
 
 

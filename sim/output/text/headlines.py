@@ -30,7 +30,7 @@ from sim.output.text.phrases import (
     MIN_REPORTED_EFFECT,
     is_significant_row,
 )
-from sim.output.text.targets import list_targeted_countries
+from sim.output.text.targets import COST_OUTCOMES, list_cost_effects, list_targeted_countries
 from sim.output.text.wars import (
     describe_attack_risk_changes,
     describe_attack_risk_with_pact,
@@ -72,7 +72,7 @@ def build_scenario_summary_sentences(results: StudyResults, scenario: str) -> li
 
 
 def find_leading_effect(results: StudyResults, scenario: str) -> ScenarioEffect | None:
-    """Return the effect that a scenario's summary names first, apart from its war and pact, if it names any."""
+    """Return the effect that a scenario's summary names first, apart from its war, its pact and a country's costs."""
     covered = PACT_FORMATION_OUTCOMES if results.scenario_rows("pact_votes", scenario) else ()
     effects = _rank_effects(results, scenario, covered)
     final = [effect for effect in effects if effect.outcome not in _INTERMEDIATE_OUTCOMES]
@@ -80,7 +80,8 @@ def find_leading_effect(results: StudyResults, scenario: str) -> ScenarioEffect 
     for effect in (*final, *intermediate):
         if effect.size >= MIN_HEADLINE_EFFECT:
             return effect
-    return next(iter([*_find_effects_on_targets(results, scenario, final), *final]), None)
+    on_targets = _find_effects_on_targets(results, scenario, final)
+    return next(iter([*(effect for effect in on_targets if effect.outcome not in COST_OUTCOMES), *final]), None)
 
 
 def _rank_effects(results: StudyResults, scenario: str, covered: Collection[str]) -> list[ScenarioEffect]:
@@ -103,6 +104,7 @@ def _find_effects_on_targets(
     largest = []
     for code in list_targeted_countries(results, scenario):
         candidates = [effect for effect in effects if effect.scope == code]
+        candidates += list_cost_effects(results, scenario, code)
         row = alignments.get(code)
         if row and is_significant_row(row) and abs(row["difference"]) >= MIN_REPORTED_EFFECT:
             candidates.append(describe_alignment_change(results, row))

@@ -4,7 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from sim.output.text.effects import get_alignment_changes, get_scenario_policies_from_manifest
+from sim.common.utils.formatting import format_fixed_decimals
+from sim.common.utils.messages import Message, translatable
+from sim.output.text.effects import ScenarioEffect, get_alignment_changes, get_scenario_policies_from_manifest
+from sim.output.text.phrases import MIN_REPORTED_EFFECT, format_country_name, is_significant_row
 from sim.studies.analysis.results import Row, StudyResults
 
 MAX_TARGETS = 5
@@ -12,6 +15,16 @@ MAX_TARGETS = 5
 
 _TARGET_FIELDS = ("country", "countries", "invite", "invited", "members")
 """The fields in which policies name the countries that they act on."""
+
+_COST_TEMPLATES = translatable(
+    {
+        "effort.mean": "{country} spends {share}% of GDP on defence, instead of {before}%",
+        "trade_loss.mean": "{country} loses {share}% of GDP a year in trade, instead of {before}%",
+    }
+)
+
+COST_OUTCOMES = tuple(_COST_TEMPLATES)
+"""Outcomes that are reported for a single country only if it is targeted."""
 
 
 def list_targeted_countries(results: StudyResults, scenario: str) -> list[str]:
@@ -30,6 +43,21 @@ def list_targeted_countries(results: StudyResults, scenario: str) -> list[str]:
         return []
     moves = get_alignment_changes(results, scenario) if baseline else {}
     return sorted(codes, key=lambda code: -round(abs(moves[code]["difference"]), 9) if code in moves else 0)
+
+
+def list_cost_effects(results: StudyResults, scenario: str, code: str) -> list[ScenarioEffect]:
+    """List the changes in a country's defence spending and trade losses, sized as those of the region are."""
+    effects = []
+    for outcome, template in _COST_TEMPLATES.items():
+        row = results.comparison_rows(outcome, scenario, "country").get(code)
+        if not row or not is_significant_row(row) or min(row["level_a"], row["level_b"]) < 0:
+            continue
+        size = abs(row["difference"]) / (max(row["level_a"], row["level_b"]) if outcome == "effort.mean" else 1)
+        before, after = (format_fixed_decimals(row[level]) for level in ("level_a", "level_b"))
+        if size >= MIN_REPORTED_EFFECT and before != after:
+            sentence = Message(template, country=format_country_name(results, code), share=after, before=before)
+            effects.append(ScenarioEffect(outcome, code, size, sentence.with_highlight(f"{after}%")))
+    return effects
 
 
 def _iter_named_countries(policy: Row) -> Iterator[str]:

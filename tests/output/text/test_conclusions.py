@@ -121,6 +121,11 @@ def test_targeted_countries_are_named_and_suggested(targeted: StudyResults) -> N
     assert choose_country_to_explain(targeted) == ("KOR", None)
 
 
+def test_tariff_on_one_country_reports_its_loss() -> None:
+    study = sim.compare("status_quo", sets=["horizon.end=2029", "Vietnam.tariff=40"], replicates=5, workers=1)
+    assert any(sentence.startswith("Vietnam loses") for sentence in study.in_short()[:2])
+
+
 def test_small_change_in_nuclear_weapons_does_not_displace_larger_effects() -> None:
     sizes = {"nuclear.end": 0.05, "alignment.end": 0.38, "crises.sum": 0.23}
     effects = [ScenarioEffect(outcome, "all", size, "") for outcome, size in sizes.items()]

@@ -22,7 +22,7 @@ def build_conclusions_section(results: StudyResults) -> OverviewSection:
     parts = [[lead_in], *(wrap_lines(sentence, "  ", indent=4) for sentence in others)]
     whole, *shorter = list_leading_parts(parts, minimum=2)
     versions = [whole, *([f"{lead_in.removesuffix(':')} (more in --details):", *lines[1:]] for lines in shorter)]
-    return OverviewSection(versions, SectionPriority.HIGH)
+    return OverviewSection(versions, SectionPriority.HIGH if results.is_comparison else SectionPriority.LOW)
 
 
 def build_assumptions_section(results: StudyResults) -> OverviewSection:
