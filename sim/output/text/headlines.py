@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Collection, Sequence
 
 from sim.common.schema.outcomes import ALL
-from sim.common.utils.messages import Message, join_semicolons, make_sentence, split_sentence_at_semicolon
+from sim.common.utils.messages import Message, join_list, join_semicolons, make_sentence, split_sentence_at_semicolon
 from sim.output.text.effects import (
     PACT_FORMATION_OUTCOMES,
     ScenarioEffect,
@@ -28,6 +28,7 @@ from sim.output.text.pacts import (
 from sim.output.text.phrases import (
     MIN_HEADLINE_EFFECT,
     MIN_REPORTED_EFFECT,
+    format_country_name,
     is_significant_row,
 )
 from sim.output.text.targets import COST_OUTCOMES, list_cost_effects, list_targeted_countries
@@ -165,6 +166,10 @@ def _describe_largest_effects(
     sentences += [*(make_sentence(effect.sentence) for effect in on_targets), *further]
 
     remainder: str = Message("other effects are small" if follows_others else "all effects are small")
+    targets = [] if follows_others or on_targets else list_targeted_countries(results, scenario)
+    if targets:
+        names = join_list([format_country_name(results, code) for code in targets])
+        remainder = Message("all effects are small, also on {countries}", countries=names)
     if effects and effects[0] not in on_targets:
         remainder = join_semicolons([remainder, Message("the largest: {change}", change=describe(effects[0]))])
     elif not has_significant_difference(results, scenario):
