@@ -32,7 +32,7 @@ from sim.output.text.findings import (
     needs_more_runs,
 )
 from sim.output.text.phrases import format_country_name, is_significant_row
-from sim.studies.analysis.results import Row, StudyResults
+from sim.studies.analysis.results import Row, StudyResults, dataframe_to_dicts
 
 if TYPE_CHECKING:
     import pandas as pd
@@ -90,7 +90,8 @@ def _draw_differences(
     scenarios = list(differences)
     is_pair = len(scenarios) == 1
     final: dict[str, dict[str, Row]] = {
-        name: {code: path.iloc[-1].to_dict() for code, path in paths.items()} for name, paths in differences.items()
+        name: {code: dataframe_to_dicts(path)[-1] for code, path in paths.items()}
+        for name, paths in differences.items()
     }
     ranked = sorted(
         final[scenarios[0]], key=lambda code: -max(abs(rows[code]["difference"]) for rows in final.values())

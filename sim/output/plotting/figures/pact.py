@@ -44,7 +44,7 @@ from sim.output.text.findings import is_finding, name_cause, name_scenario
 from sim.output.text.pacts import describe_refusal_reason, read_hub_share
 from sim.output.text.phrases import format_country_name, format_first_decade_end, format_run_share
 from sim.output.text.summary_tables import list_relevant_pact_vote_terms
-from sim.studies.analysis.results import Row, StudyResults
+from sim.studies.analysis.results import Row, StudyResults, dataframe_to_dicts
 
 if TYPE_CHECKING:
     import pandas as pd
@@ -400,7 +400,7 @@ def _format_pact_title(
         reference = format_percent(marked[references[0]][year])
         if difference is None:
             return f"{title} in {int(year)}, against {reference} for {results.scenario_title(references[0])}"
-        if is_finding(difference.iloc[-1].to_dict(), 1):
+        if is_finding(dataframe_to_dicts(difference)[-1], 1):
             return f"{title} in {int(year)}, instead of {reference}"
         return f"{title} in {int(year)}, not clearly different from {reference}"
     (first_year, first_share), *later = marked[scenario].items()
