@@ -171,12 +171,12 @@ def check_no_moves(tables: StudyTables, title: str) -> Problems:
 
 
 def check_sides_title(tables: StudyTables, title: str) -> Problems:
-    if span := re.search(r"most common posture in (\S+)(?: to (\S+))? of runs", title):
+    if not tables.material.is_comparison:
         largest = get_end_shares(tables, tables.scenario).max(axis=1)
-        if not (matches_share(span[1], largest.min()) and matches_share(span[2] or span[1], largest.max())):
-            yield f"the largest shares are {largest.min()} to {largest.max()}: {title}"
-    elif not tables.material.is_comparison:
-        yield from check_counts(tables, title)
+        stated = re.search(r"in (\S+) of runs", title)
+        is_least_certain = all(largest[code] == largest.min() for code in tables.find_countries(title))
+        if not (is_least_certain and matches_share(stated[1] if stated else "100%", largest.min())):
+            yield f"the least certain posture has a share of {largest.min()}: {title}"
     elif re.search("little|statistically significant", title):
         yield from check_no_moves(tables, title)
     elif not tables.find_countries(title):
@@ -457,11 +457,12 @@ def test_figures_keep_totals_apart_from_their_parts(evidence: Evidence, tmp_path
     assert all(rounds_to(label.split()[1], value) for label, value in zip(labels, net_values, strict=True))
     assert len(votes.get_xticks()) > 1
 
-    flashpoints = draw_figure_by_name("flashpoints", material)["flashpoints"]
-    numbers = [number for text in flashpoints.axes[0].texts for number in re.findall(NUMBER, text.get_text())]
-    assert len(numbers) == len(scenarios) * len(tables.facts.flashpoints)
-    (total,) = tables.select("levels", outcome="crises.sum", scope="all")
-    assert f"{total['mean']:.1f} (Asian NATO)" in normalise(flashpoints.texts[1].get_text())
+    crises = draw_figure_by_name("flashpoints", material)["flashpoints"].axes[0]
+    names = [label.get_text() for label in crises.get_yticklabels()]
+    assert names[0] == "Whole region"
+    total, *parts = (line.get_xdata()[0] for line in crises.lines if line.get_marker() == "o")
+    assert len(parts) == len(tables.facts.flashpoints)
+    assert total == pytest.approx(sum(parts))
 
 
 # --- sweeps

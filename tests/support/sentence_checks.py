@@ -139,6 +139,11 @@ def find_false_clauses(tables: StudyTables, sentence: str) -> Iterator[str]:
         yield f"no check covers a number in: {text}"
 
 
+@register_clause_check(r"In another (NUM)% of runs, enough countries ratify but POWER refuses")
+def check_share_blocked_by_hub(tables: StudyTables, match: re.Match[str]) -> bool:
+    return matches_share(match[1], tables.select("pact_votes")[0]["hub_blocks"])
+
+
 # --- significance
 
 

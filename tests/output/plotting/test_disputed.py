@@ -68,8 +68,10 @@ def test_title_quotes_the_lowest_and_highest_third_of_the_strongest_parameter(re
 
 
 def test_two_significant_parameters_make_a_grid_whose_extremes_are_not_quoted(results: StudyResults) -> None:
-    title, labels = read_texts(results, "us_retreat")
     names = ("law.deterrence", "law.provocation")
+    trends = results.frame("trends")
+    tables = {**results.tables, "trends": trends.assign(significant=trends["parameter"].isin(names))}
+    title, labels = read_texts(replace(results, tables=tables), "us_retreat")
     assert set(list_questions(labels)) == {BELIEF_QUESTIONS[name].text for name in names}
     assert sum(" instead of " in label or " and " in label for label in labels) == 9
 
