@@ -197,6 +197,7 @@ def run_examples(page: str) -> dict[Example, str]:
     namespace: dict[str, Any] = {"__name__": "manual"}
     for example in extract_examples(page):
         if example.kind == "file":
+            Path(example.file_name).parent.mkdir(exist_ok=True)
             Path(example.file_name).write_text(example.text, encoding="utf-8")
         elif example.kind == "python":
             with patch.multiple(sim, **_scale_down_api()):
