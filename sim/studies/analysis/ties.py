@@ -36,9 +36,10 @@ def build_tie_tables(worlds: StoredWorldTrajectories) -> dict[str, pd.DataFrame]
     for step, year in enumerate(panel.years):
         for index, (depths, differences) in enumerate(network.iter_depths(step)):
             key = network.edges.assign(scenario=panel.scenarios[index], year=year)
-            frames.append(_summarise_depths(key, depths, differences, paired))
+            is_listed = network.is_listed[index]
+            frames.append(_summarise_depths(key, depths, differences, paired)[is_listed])
             if year == panel.years[-1] and ends_with_pact[index].any():
-                pact_frames.append(_summarise_depths(key, depths, differences, ends_with_pact[index]))
+                pact_frames.append(_summarise_depths(key, depths, differences, ends_with_pact[index])[is_listed])
     tables = {"ties": frames, "pact_ties": pact_frames}
     return {name: pd.concat(parts, ignore_index=True) for name, parts in tables.items() if parts}
 
@@ -48,6 +49,8 @@ class _RecordedNetwork:
 
     Attributes:
         edges: The kind and the two ends of each edge: the pairs that have a tie in any scenario, then the spokes.
+        is_listed: Whether an edge exists in a scenario or in the baseline; shape (scenarios, edges). A scenario's rows
+            then do not depend on which other scenarios the study has.
     """
 
     def __init__(self, worlds: StoredWorldTrajectories) -> None:
@@ -77,6 +80,9 @@ class _RecordedNetwork:
             self._cooperation = panel.arrays.get_column("cooperation")
             edges += [("cooperation", hub.code, country) for country in countries]
         self.edges = pd.DataFrame(edges, columns=["kind", "first", "second"])
+        exists = np.asarray(self._schedule.any(axis=(0, 2)))
+        self.is_listed = np.ones((len(panel.scenarios), len(edges)), np.bool_)
+        self.is_listed[:, : len(first)] = exists | exists[0]
 
     def iter_depths(self, step: int) -> Iterator[tuple[Array, Array | None]]:
         """Yield each scenario's depths and their differences from the baseline, if any; shape (edges, worlds)."""

@@ -52,3 +52,11 @@ def test_outcome_is_the_mean_over_all_pairs(study) -> None:
     assert study.levels("mean_tie")["mean"].to_dict() == pytest.approx((final["depth"].sum() / pair_count).to_dict())
     difference = final["difference"].sum()["deepen_the_network"] / pair_count
     assert study.difference("mean_tie").value == pytest.approx(difference)
+
+
+def test_new_tie_is_listed_only_for_its_scenario() -> None:
+    offer = {"type": "minilateral", "start": 2027, "members": ["TWN", "NZL"], "depth": 0.9}
+    scenario = {"name": "new_tie", "extends": "status_quo", "policies": [offer]}
+    study = sim.compare("status_quo", scenario, "us_retreat", replicates=10, until=2031, workers=1)
+    assert set(study.table("ties").query("first == 'NZL' and second == 'TWN'")["scenario"]) == {"new_tie"}
+    assert len(study.figure("network").axes) == 3

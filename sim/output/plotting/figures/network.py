@@ -246,7 +246,7 @@ def _build_legend(results: StudyResults, panels: Sequence[NetworkPanel], codes: 
     pairs = _select_ties(panels, codes)
     for panel in panels:
         kinds.update(kind for code in codes for kind in _measure_hub_links(results, panel, code))
-        kinds.update(_name_change(panel.ties[pair].change) for pair in pairs)
+        kinds.update(_name_change(panel.ties[pair].change) for pair in pairs if pair in panel.ties)
         changes = [link.change for code, link in panel.cooperation.items() if code in codes]
         kinds.update(map(_name_change, filter(None, changes)))
         if _select_pact_pairs(panel, codes):
@@ -278,7 +278,7 @@ def _draw_panel(
     name = f"{results.scenario_title(panel.scenario)}, {panel.runs}"
     ring = np.array(list(positions.values()))
     edges: list[tuple[Array, str, float]] = []  # the points, kind and width of each line
-    for first, second in sorted(pairs, key=lambda pair: abs(panel.ties[pair].change)):
+    for first, second in sorted(panel.ties.keys() & pairs, key=lambda pair: (abs(panel.ties[pair].change), pair)):
         tie = panel.ties[first, second]
         points = _trace_chord(positions[first], positions[second], ring)
         edges.append((points, _name_change(tie.change), _FULL_TIE_WIDTH * tie.depth))
