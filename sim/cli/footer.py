@@ -15,6 +15,7 @@ from sim.output.text.compact_layout import SCREEN_WIDTH
 from sim.pipeline.options import DEFAULT_RESULTS_DIR
 
 if TYPE_CHECKING:
+    from sim.output.text.story_page import RunStory
     from sim.pipeline.question import QuestionCommand
     from sim.studies.analysis.results import StudyResults
 
@@ -88,6 +89,29 @@ def format_overview_footer(
         entries["Again"] = format_shell_command(_build_repeat_command(results.manifest, display_path(folder)))
     else:
         entries["Details"] = format_shell_command(["pactsim", "results", reference, "--details"])
+    return _align_entries(entries)
+
+
+def format_story_footer(story: RunStory, folder: Path, figure: Path | None, *, details: bool) -> list[str]:
+    """Return the lines that follow a story: its study, its figure, and how to follow other runs."""
+    command = ["pactsim", "story", _refer_to_study(story.manifest, folder)]
+    history = story.run.history
+    if history.scenario != story.manifest.names[-1]:
+        command += ["--scenario", story.manifest.letter(history.scenario)]
+    entries = {"Study": display_path(folder)}
+    if figure is not None:
+        entries["Figure"] = display_path(figure)
+    if story.run.n_kept > 1 and not story.run.condition:
+        lacks_pact = history.region["pact_offered"].any() and not history.region["pact_in_force"].iloc[-1]
+        entries["Others"] = format_shell_command(
+            [*command, "--where", "pact_in_force.end > 0" if lacks_pact else "wars > 0"]
+        )
+    if not details:
+        entries["Details"] = format_shell_command([*command, "--run", str(story.number), "--details"])
+    return _align_entries(entries)
+
+
+def _align_entries(entries: Mapping[str, str]) -> list[str]:
     return [f"{label + ':':<{_LABEL_WIDTH}}{text}" for label, text in entries.items()]
 
 

@@ -31,6 +31,7 @@ from sim.scenario.calibration_mode import (
 )
 from sim.scenario.override_records import build_override_records
 from sim.studies.analysis.in_memory import InMemoryOutcomes
+from sim.studies.analysis.loader import is_single_run
 from sim.studies.analysis.ranking import leads_with_ranking
 from sim.studies.analysis.results import StudyResults
 from sim.studies.analysis.wars import ScriptedWarStatistics
@@ -109,7 +110,7 @@ class UnsavedStudy:
         """Return in-memory results for the headline, or None for an explanation or if some worlds are not in memory."""
         if self.manifest.kind == "explain" or self.output.n_kept < self.output.n_finished:
             return None
-        if leads_with_ranking(self.manifest):
+        if leads_with_ranking(self.manifest) or is_single_run(self.manifest):
             return None  # it has no headline
         outcomes = self.read_kept_worlds()
         war_rows = ScriptedWarStatistics(outcomes.panel("countries"), outcomes.panel("theatre")).build_rows()

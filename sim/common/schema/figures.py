@@ -59,6 +59,12 @@ CORE_FIGURES = (
         "the result of a comparison of two scenarios: who moves, and what changes in the region",
     ),
     FigureSpec(
+        "story",
+        "sim.output.plotting.figures.story:plot_story",
+        "one run year by year: postures, governments, sanctions, crises and wars",
+        absence="sim.output.plotting.figures.story:explain_missing_story",
+    ),
+    FigureSpec(
         "war",
         "sim.output.plotting.figures.war:plot_war_outcomes",
         "whether a country that the scenario has attacked holds out, and who helps it",

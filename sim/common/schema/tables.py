@@ -698,6 +698,18 @@ ANALYSIS_TABLES = _index_by_name(
         define_integer_column("worlds", "number of runs that end with a pact in force", 1),
     ),
     define_table(
+        "side_changes",
+        "how often a country ever holds a posture closer to one power than its first, in the runs kept year by year",
+        "scenario country towards",
+        SCENARIO,
+        COUNTRY,
+        define_text_column("towards", "'hub' or 'challenger'"),
+        define_fraction_column("share", "share of runs; conquests and allies that join a pact do not count"),
+        *define_interval_columns("", "its 90% interval", "share"),
+        define_float_column("median_year", "median year of the first such move, in the runs that have one", "year"),
+        WORLDS,
+    ),
+    define_table(
         "paths",
         "a quantity of the region, a country or a flashpoint in one year, over runs",
         "scenario quantity scope year",

@@ -58,7 +58,8 @@ def render_figure_to_folder(
     from sim.output.plotting.files import save_study_figure
     from sim.output.plotting.style import use_figure_style
 
-    if not options.is_requested and not get_figure_spec(name).is_worthwhile(results):
+    shows_shares_of_one_run = results.run is not None and name != "story"
+    if not options.is_requested and (shows_shares_of_one_run or not get_figure_spec(name).is_worthwhile(results)):
         return []
     paths = []
     with use_figure_style():

@@ -19,6 +19,7 @@ from sim.output.text.overview.page import format_overview_answer
 from sim.output.text.pacts import describe_better_pact_terms, describe_pact_prospects, describe_what_makes_refusers_sign
 from sim.output.text.pages import list_scenarios_needing_own_answer
 from sim.output.text.reversal_tables import tabulate_conclusions
+from sim.output.text.side_changes import SIDE_CHANGES_TITLE, tabulate_side_changes
 from sim.output.text.summary_tables import (
     build_pact_terms_table,
     tabulate_headline_differences,
@@ -44,6 +45,7 @@ def build_details_page(results: StudyResults) -> list[Section]:
             tabulate_final_country_alignment(results, scenario),
         ]
         page.append(Section(f"Details: {results.scenario_title(scenario)}", blocks))
+        page.append(Section(SIDE_CHANGES_TITLE, [tabulate_side_changes(results, scenario)]))
         page.append(Section(GAINS_TITLE, build_gains_blocks(results, scenario)))
     return drop_empty_sections([*page, Section("", [results.partial_paths_note, _describe_timing(results)])])
 

@@ -30,7 +30,7 @@ LARGE_SWING = 0.3
 """The smallest change in a government's leaning that is told as a change of direction."""
 
 _MIN_TERM_SHARE = 0.1
-"""Terms that are smaller than this share of the largest one are not named."""
+"""Terms that are smaller than this share of the net gain are not named."""
 
 _ADMINISTRATIONS = translatable(
     {"america_first": "an America First administration", "internationalist": "an internationalist administration"}
@@ -55,6 +55,7 @@ _SENTENCES: Mapping[str, str | tuple[str, str]] = translatable(
         "treaty_offer declined": "{hub} offers {country} a treaty, which it declines.",
         "treaty_end": ("{country} loses its treaty with {hub}.", "{countries} lose their treaties with {hub}."),
         "pact_offer": "The pact is offered to {countries}.",
+        "pact_offer unnamed": "The pact is offered.",
         "refusal": "{country} refuses to sign the pact.",
         "signature": ("{country} signs the pact.", "{countries} sign the pact."),
         "withdrawal": ("The signature of {country} lapses.", "The signatures of {countries} lapse."),
@@ -136,6 +137,8 @@ def tell_events(
         scenario: the resolved scenario, to tell also when its policies begin and end.
     """
     lines = [StoryLine(year, "policy", make_sentence(clause)) for year, clause in list_policy_changes(scenario or {})]
+    told_years = {line.year for line in lines}
+    events = [event for event in events if event.event != "pact_offer" or int(event.year) not in told_years]
     previous: Sequence[RunEvent] = ()
     for _, group in groupby(events, key=lambda event: event.year):
         step = list(group)
@@ -175,6 +178,8 @@ def _choose_sentence(event: RunEvent) -> str:
     variant = event.after
     if event.event == "election" and event.after == event.before:
         variant = "same"
+    elif event.event == "pact_offer" and not event.country:
+        variant = "unnamed"
     elif event.change and (event.event == "nuclear" or abs(event.change) >= LARGE_SWING):
         variant = "up" if event.change > 0 else "down"
     key = f"{event.event} {variant}"
@@ -249,7 +254,7 @@ def explain_event(event: RunEvent, facts: StudyReferenceData) -> str:
 
 def _list_terms(gains: Mapping[str, float], facts: StudyReferenceData) -> Iterator[str]:
     """Yield a sentence on the main terms that favour a move or an offer, and one on those that oppose it."""
-    smallest = max(NEGLIGIBLE_UTILITY, _MIN_TERM_SHARE * max(map(abs, gains.values())))
+    smallest = max(NEGLIGIBLE_UTILITY, _MIN_TERM_SHARE * abs(sum(gains.values())))
     powers = build_power_name_placeholders(facts)
     for sign, template in ((1, translatable("For: {terms}.")), (-1, translatable("Against: {terms}."))):
         ranked = sorted(gains, key=lambda term: -sign * gains[term])

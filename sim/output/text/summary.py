@@ -30,6 +30,8 @@ from sim.output.text.headlines import build_scenario_summary_sentences
 from sim.output.text.overview.caveats import MIN_RELIABLE_RUNS
 from sim.output.text.ranking import build_ranking_sections, shows_ranking
 from sim.output.text.reversal_tables import tabulate_conclusions
+from sim.output.text.side_changes import SIDE_CHANGES_TITLE, tabulate_side_changes
+from sim.output.text.story_page import RunStory
 from sim.output.text.summary_tables import (
     HAZARD_NOTE,
     build_flashpoint_table,
@@ -79,6 +81,9 @@ def format_study_summary_markdown(results: StudyResults, figures: Sequence[Path]
 
 def iter_summary_sections(results: StudyResults) -> Iterator[Section]:
     """Yield the sections for a run, comparison or explanation, most important first."""
+    if results.run is not None:
+        yield RunStory(results.manifest, results.run).build_section()
+        return
     if "ranking" in results.tables:
         yield from build_ranking_sections(results)
     has_outcomes = "levels" in results.tables and results.manifest.kind != "ranking"
@@ -123,6 +128,8 @@ def _iter_outcome_sections(results: StudyResults) -> Iterator[Section]:
         levels = [tabulate_outcome_mean_and_spread(results, scenario) for scenario in scenarios]
         yield Section("Results", levels, figures=("flashpoints",))
         yield _build_countries_section(results, scenarios)
+    if "side_changes" in results.tables:
+        yield Section(SIDE_CHANGES_TITLE, [tabulate_side_changes(results, scenario) for scenario in scenarios])
 
 
 def _build_countries_section(results: StudyResults, scenarios: Sequence[str]) -> Section:

@@ -12,6 +12,7 @@ from sim.output.text import choices, ranking
 from sim.output.text.details import build_details_page, build_explanation_details_page
 from sim.output.text.overview.explanation import format_explanation_overview
 from sim.output.text.overview.page import has_overview, render_overview_answer, render_overview_outcomes
+from sim.output.text.story_page import RunStory
 from sim.output.text.sweep_page import build_sweep_page
 from sim.output.text.terminal_page import TerminalText
 from sim.studies.analysis.results import StudyResults, dataframe_to_dicts
@@ -31,6 +32,7 @@ _JSON_TABLES = (
     "reversals",
     "pact_reversals",
     "gains",
+    "side_changes",
     "baselines",
     "choice_postures",
     "choice_gaps",
@@ -52,6 +54,9 @@ def list_terminal_parts(results: StudyResults, *, details: bool = False) -> list
         return [lambda results: _render_explanation(results, details=details)]
     if results.manifest.kind == "sweep":
         return [lambda results: TerminalText(build_sweep_page(results, details=details))]
+    if results.run is not None:
+        story = RunStory(results.manifest, results.run)
+        return [lambda _: render_story(story, details=details)]
     if not has_overview(results):
         return []
     if ranking.shows_ranking(results):
@@ -61,6 +66,12 @@ def list_terminal_parts(results: StudyResults, *, details: bool = False) -> list
         return [*parts, _render_details] if details and "postures" in results.tables else parts
     overview: list[PartRenderer] = [render_overview_answer, render_overview_outcomes]
     return [*overview, _render_details] if details else overview
+
+
+def render_story(story: RunStory, *, details: bool = False) -> RenderableType:
+    """Render the story of a run, with its title in bold. With `details`, include the minor events."""
+    title, *lines = story.format_text(details=details)
+    return Group(Text(title, "bold"), *map(Text, lines))
 
 
 def _render_details(results: StudyResults) -> RenderableType:
@@ -104,6 +115,8 @@ def study_to_dict(results: StudyResults) -> dict[str, Any]:
     for name in table_names:
         if name in results.tables:
             data[name] = dataframe_to_dicts(results.frame(name))
+    if results.run is not None:
+        data["story"] = RunStory(manifest, results.run).to_dict()
     if choices.list_explained_choices(results):
         data.update(choices.serialize_explanation(results))
     return data

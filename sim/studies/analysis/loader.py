@@ -14,6 +14,7 @@ if TYPE_CHECKING:
     from sim.common.schema.manifest import Manifest
     from sim.common.storage.studies import StoredStudy
     from sim.studies.analysis.results import StudyResults
+    from sim.studies.analysis.run_selection import SelectedRun
     from sim.studies.analysis.stored_worlds import StoredWorldTrajectories
 
 MAX_HEATMAP_POINTS = 10_000
@@ -35,7 +36,7 @@ def load_stored_study_results(study: StoredStudy) -> StudyResults:
 
         with suppress(InputError):  # the other results remain readable if the tables of the runs are damaged
             tables["trends"] = build_disputed_trends_table(StoredWorldTrajectories(study))
-    return StudyResults(study.manifest, tables)
+    return StudyResults(study.manifest, tables, run=_read_single_run(study))
 
 
 def analyse_stored_worlds(study: StoredStudy, worlds: StoredWorldTrajectories | None = None) -> StudyResults:
@@ -46,7 +47,22 @@ def analyse_stored_worlds(study: StoredStudy, worlds: StoredWorldTrajectories | 
     raw_tables = {name: study.table(name) for name in _raw_table_names(study.manifest) if study.has_table(name)}
     has_worlds = study.has_table("countries") or study.has_table("terms")
     analysis_tables = build_study_analysis_tables(study, worlds) if has_worlds else {}
-    return StudyResults(study.manifest, {**analysis_tables, **raw_tables})
+    return StudyResults(study.manifest, {**analysis_tables, **raw_tables}, run=_read_single_run(study))
+
+
+def is_single_run(manifest: Manifest) -> bool:
+    """Return whether a study is told as the story of its only run."""
+    from sim.studies.analysis.ranking import leads_with_ranking
+
+    return manifest.kind in ("run", "compare") and manifest.replicates == 1 and not leads_with_ranking(manifest)
+
+
+def _read_single_run(study: StoredStudy) -> SelectedRun | None:
+    if not (is_single_run(study.manifest) and study.has_table("countries")):
+        return None
+    from sim.studies.analysis.run_selection import select_run
+
+    return select_run(study, run=1)
 
 
 def load_and_analyse_study(study_dir: Path) -> StudyResults:

@@ -25,6 +25,7 @@ if TYPE_CHECKING:
     import pandas as pd
 
     from sim.common.schema.measurement import OutcomeValues
+    from sim.studies.analysis.run_selection import SelectedRun
 
 Row = Mapping[str, Any]
 """One row of a table, by column name."""
@@ -68,6 +69,7 @@ class StudyResults:
         source: Outcome values of every world, or None to use the tables.
         world_mask: Worlds of `source` to include. None includes all of them.
         source_years: Years that the worlds of `source` cover.
+        run: The only run of a stored study that is told as a story instead of in shares; see `is_single_run`.
     """
 
     manifest: Manifest
@@ -75,6 +77,7 @@ class StudyResults:
     source: PerWorldOutcomeProvider | None = None
     world_mask: WorldMask | None = None
     source_years: tuple[float, ...] = ()
+    run: SelectedRun | None = None
     # A field rather than a cached property, so that copies made by `select_worlds` share it.
     _source_cache: dict[str, OutcomeValues] = field(default_factory=dict, repr=False, compare=False)
 

@@ -33,6 +33,7 @@ from sim.studies.analysis.samples import (
     read_outcome_samples,
     split_outcomes_into_chunks,
 )
+from sim.studies.analysis.side_changes import build_side_changes_table
 from sim.studies.analysis.stored_worlds import StoredWorldTrajectories, open_outcome_source
 from sim.studies.analysis.terciles import (
     group_worlds_by_tercile,
@@ -75,6 +76,7 @@ def build_study_analysis_tables(
         tables["trends"] = build_disputed_trends_table(worlds)
         tables["postures"] = build_posture_shares_table(worlds)
         tables["pact_postures"] = build_pact_posture_shares_table(worlds)
+        tables["side_changes"] = build_side_changes_table(worlds)
         tables["pact_runs"] = build_pact_runs_table(worlds)
         tables["paths"] = build_time_series_table(worlds)
         tables |= build_tie_tables(worlds)

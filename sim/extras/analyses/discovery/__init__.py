@@ -1,6 +1,6 @@
 """Scenario discovery: find the regions of the uncertain inputs in which a condition holds or a claim is right.
 
-The command `discover` reads its cases from a sweep (`conditions`, `sweep_cases`) or simulates them for two claims
+The command `discover` reads its cases from a sweep (`sweep_cases`) or simulates them for two claims
 (`debate`). `prim` and `tree` search the cases for `boxes`, and `report` presents the result. This module declares the
 tables and figures of the package.
 """

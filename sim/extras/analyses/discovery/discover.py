@@ -13,7 +13,6 @@ from sim.common.storage.studies import StoredStudy, open_study
 from sim.common.utils.formatting import format_count, format_percent, join_words
 from sim.errors import InputError
 from sim.extras.analyses.discovery import CATEGORY_SEPARATOR, DISCOVERY_PAGE, DISCOVERY_TABLES
-from sim.extras.analyses.discovery.conditions import WHERE_OPTION, parse_discovery_condition
 from sim.extras.analyses.discovery.prim import DEFAULT_MAX_BOXES, DEFAULT_MIN_MASS
 from sim.extras.analyses.discovery.report import attach_discovery_markdown_page, format_boxes_and_tree
 from sim.extras.analyses.discovery.space import (
@@ -33,6 +32,7 @@ from sim.pipeline.completion import complete_study_names
 from sim.pipeline.options import MAX_SEED, make_cli_value_option
 from sim.pipeline.question import Answer, AnswerBasis, QuestionSession, TargetStudy, question
 from sim.studies.analysis.conditions import ExpressionNameResolver
+from sim.studies.analysis.run_conditions import WHERE_OPTION, parse_run_condition
 
 DEFAULT_DEBATE_REPLICATES = 1000
 DEFAULT_DEBATE_SEED = 2026
@@ -150,7 +150,7 @@ def find_condition_boxes_in_sweep(
     manifest = study.manifest
     if manifest.kind != "sweep":
         raise InputError.at(display_path(study.path), f"expected a sweep, but found a study of kind '{manifest.kind}'")
-    terms = parse_discovery_condition(where, ExpressionNameResolver.for_sweep(manifest))
+    terms = parse_run_condition(where, ExpressionNameResolver.for_sweep(manifest))
     baseline_title = manifest.title(study.scenarios[0])
     condition = " and ".join(term.describe(baseline_title) for term in terms)
     space = read_sweep_as_discovery_cases(study, terms, worlds=worlds)

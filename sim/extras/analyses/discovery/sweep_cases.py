@@ -15,11 +15,11 @@ from sim.common.storage.studies import StoredStudy
 from sim.common.utils.formatting import humanize_setting_path, humanize_unit
 from sim.errors import InputError
 from sim.extras.analyses.discovery.boxes import DiscoveryCases
-from sim.extras.analyses.discovery.conditions import WHERE_OPTION, OutcomeThresholdTerm
 from sim.extras.analyses.discovery.space import DiscoveryInputDimension, DiscoverySearchSpace
 from sim.model.numerics import Floats
 from sim.scenario.description import label_parameter_in_sentence
 from sim.studies.analysis.results import Row, dataframe_to_dicts
+from sim.studies.analysis.run_conditions import WHERE_OPTION, OutcomeThresholdTerm
 from sim.studies.sweeps.levels import UNCHANGED_LABEL
 
 SCENARIO_COLUMN = "scenario"

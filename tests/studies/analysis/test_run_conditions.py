@@ -12,8 +12,8 @@ from hypothesis import strategies as st
 from sim.common.schema.expressions import OPERATORS, ComparisonWithConstant
 from sim.common.schema.outcome_catalogue import build_outcome_catalogue
 from sim.errors import InputError, InputProblem
-from sim.extras.analyses.discovery.conditions import OutcomeThresholdTerm, parse_discovery_condition
 from sim.studies.analysis.conditions import ExpressionNameResolver
+from sim.studies.analysis.run_conditions import OutcomeThresholdTerm, parse_run_condition
 
 OUTCOME_NAMES = (
     "hazard.mean", "hub_side.end", "pact_in_force.end", "pact_in_force.ten_years",
@@ -49,27 +49,27 @@ def format_term(term: OutcomeThresholdTerm, gap: str) -> str:
     st.lists(condition_terms, min_size=1, max_size=4), st.sampled_from(("", " ", "  ")), st.sampled_from(("and", "AND"))
 )
 def test_formatted_conditions_round_trip(terms: list[OutcomeThresholdTerm], gap: str, conjunction: str) -> None:
-    assert parse_discovery_condition(
-        f" {conjunction} ".join(format_term(term, gap) for term in terms), RESOLVER
-    ) == tuple(terms)
+    assert parse_run_condition(f" {conjunction} ".join(format_term(term, gap) for term in terms), RESOLVER) == tuple(
+        terms
+    )
 
 
 @given(st.text(max_size=40))
 def test_any_text_parses_or_fails_with_a_valid_column(text: str) -> None:
     problems: Sequence[InputProblem] = ()
     try:
-        parse_discovery_condition(text, RESOLVER)
+        parse_run_condition(text, RESOLVER)
     except InputError as error:
         problems = error.problems
     assert all(1 <= problem.address.column <= len(text) + 1 for problem in problems)
 
 
 def test_unambiguous_outcome_names_can_be_shortened() -> None:
-    assert parse_discovery_condition("hub_side.JPN >= 40 %", RESOLVER) == (
+    assert parse_run_condition("hub_side.JPN >= 40 %", RESOLVER) == (
         make_term("hub_side.end", "JPN", False, ComparisonWithConstant(">=", 0.4)),
     )
-    assert parse_discovery_condition("trust < 40 %", RESOLVER)[0].threshold == ComparisonWithConstant("<", 0.4)
-    assert parse_discovery_condition("side@2030.JPN>0", RESOLVER) == (
+    assert parse_run_condition("trust < 40 %", RESOLVER)[0].threshold == ComparisonWithConstant("<", 0.4)
+    assert parse_run_condition("side@2030.JPN>0", RESOLVER) == (
         make_term("side.end@2030", "JPN", False, ComparisonWithConstant(">", 0.0)),
     )
 
@@ -90,7 +90,7 @@ def test_unambiguous_outcome_names_can_be_shortened() -> None:
 )
 def test_errors_report_their_column(text: str, column: int, name: str) -> None:
     with pytest.raises(InputError) as caught:
-        parse_discovery_condition(text, RESOLVER)
+        parse_run_condition(text, RESOLVER)
     assert str(caught.value).startswith(f"--where:1:{column}: ")
     assert name in str(caught.value)
 
@@ -104,6 +104,6 @@ def test_errors_report_their_column(text: str, column: int, name: str) -> None:
     ],
 )
 def test_value_range_uses_the_unit_of_the_threshold(text: str, ends: tuple[float, float], expected: str) -> None:
-    (term,) = parse_discovery_condition(text, RESOLVER)
+    (term,) = parse_run_condition(text, RESOLVER)
     assert term.format_range(np.array(ends)) == expected
     assert not term.is_met_by(np.array([np.nan])).any()

@@ -66,7 +66,7 @@ class OutcomeThresholdTerm(NamedTuple):
         return " points" if self.is_change else PERCENT
 
 
-def parse_discovery_condition(text: str, resolver: ExpressionNameResolver) -> tuple[OutcomeThresholdTerm, ...]:
+def parse_run_condition(text: str, resolver: ExpressionNameResolver) -> tuple[OutcomeThresholdTerm, ...]:
     """Parse comparisons joined by "and".
 
     Raises:

@@ -1,0 +1,140 @@
+"""The `pactsim story` command."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from typing import TYPE_CHECKING, Annotated
+
+import typer
+
+from sim.cli.terminal import print_json, print_study_page, print_unwrapped_lines, print_warnings
+from sim.errors import EXIT_OK, InputError
+from sim.pipeline.options import DEFAULT_RESULTS_DIR, DEFAULT_STUDY, ResultsOption, StudyArgument, make_cli_value_option
+
+if TYPE_CHECKING:
+    from sim.output.text.story_page import RunStory
+
+EXAMPLES = {
+    "story": ("pactsim story", "pactsim story latest --run 7", 'pactsim story latest --where "pact_in_force.end > 0"')
+}
+
+DEFAULT_SCENARIOS = ("status_quo", "asian_nato")
+DEFAULT_RUNS = 200
+
+
+def tell_story_of_run(
+    study: StudyArgument = DEFAULT_STUDY,
+    *,
+    run: Annotated[
+        int | None, make_cli_value_option("--run", "N", "Number of the run, from 1. [default: a typical one]")
+    ] = None,
+    where: Annotated[
+        str | None, make_cli_value_option("--where", "CONDITION", "Take a typical run among those that meet this.")
+    ] = None,
+    scenario: Annotated[
+        str | None, make_cli_value_option("--scenario", "NAME", "Scenario to follow. [default: the last]")
+    ] = None,
+    details: Annotated[bool, typer.Option("--details", help="Also list the minor events.")] = False,
+    no_figures: Annotated[bool, typer.Option("--no-figures", help="Do not draw the figure.")] = False,
+    output: Annotated[
+        Path | None,
+        typer.Option("--output", "-o", metavar="DIR", help="Folder for the figure. [default: STUDY/figures]"),
+    ] = None,
+    results: ResultsOption = None,
+    json: Annotated[bool, typer.Option("--json", help="Print the story and its events as JSON.")] = False,
+) -> int:
+    """Follow one run year by year: who moves, when and why.
+
+    Lists the events of one run of a saved run or comparison, and draws story.png. In a
+    comparison, it shows where the scenario parts from the first one. If no such study
+    has been saved, status_quo and asian_nato are compared first.
+
+    --where takes comparisons of outcomes, joined by "and", such as "wars > 0" or
+    "side.end.JPN < 0.5 and CHANGE(crises) > 0".
+    """
+    from sim.cli.footer import format_story_footer
+    from sim.common.storage.studies import open_study
+    from sim.output.text.story_page import RunStory
+    from sim.output.text.terminal import render_story
+    from sim.studies.analysis.run_selection import select_run
+
+    stored = open_study(_find_or_create_study(study, results or DEFAULT_RESULTS_DIR, as_json=json))
+    story = RunStory(stored.manifest, select_run(stored, run, where, scenario))
+    if not json:
+        print_study_page(render_story(story, details=details))
+    if no_figures and output is not None:
+        print_warnings(["--output has no effect with --no-figures"])
+    figure = None if no_figures else _save_figure(story, output or stored.path / "figures")
+    if json:
+        print_json({"path": str(stored.path), "figure": figure and str(figure), **story.to_dict()})
+    else:
+        print_unwrapped_lines(format_story_footer(story, stored.path, figure, details=details))
+    return EXIT_OK
+
+
+def _find_or_create_study(study: Path, results_dir: Path, *, as_json: bool) -> Path:
+    """Return the folder of the study. `latest` is the latest run or comparison, which is created if there is none."""
+    from sim.common.storage.studies import find_study_folder
+    from sim.common.utils.quoting import format_shell_command
+    from sim.scenario.catalogue import list_scenarios
+    from sim.studies.analysis.run_selection import KINDS_WITH_STORIES
+
+    try:
+        folder = find_study_folder(study, results_dir, *KINDS_WITH_STORIES)
+    except InputError:
+        if study == DEFAULT_STUDY:
+            return _compare_default_scenarios(results_dir, as_json=as_json)
+        if str(study) not in {entry.name for entry in list_scenarios()}:
+            raise
+        folder = study
+    if not folder.is_dir() and folder.suffix in ("", ".yaml", ".yml"):
+        command = format_shell_command(["pactsim", "run", str(study), "--runs", "1"])
+        raise InputError.at(study, f"is a scenario, not a saved study; to follow one run of it, use '{command}'")
+    if study == DEFAULT_STUDY and (latest := find_study_folder(study, results_dir)) != folder:
+        print_warnings([f"{latest.name} keeps no events, so the latest run or comparison is used"])
+    return folder
+
+
+def _compare_default_scenarios(results_dir: Path, *, as_json: bool) -> Path:
+    from sim.cli.terminal import TerminalProgressBar
+    from sim.common.storage.output_files import check_output_folder
+    from sim.pipeline.execute import run_question_and_save
+    from sim.pipeline.question import QuestionSession, find_registered_question
+    from sim.pipeline.reporter import ProgressReporter
+
+    class Reporter(ProgressReporter):
+        def progress_bar(self, total: int, description: str) -> TerminalProgressBar:
+            return TerminalProgressBar(total, description, silent=as_json)
+
+    command = ("pactsim", "compare", *DEFAULT_SCENARIOS, "--runs", str(DEFAULT_RUNS))
+    print_warnings([f"no run or comparison has been saved yet, so this is run first: {' '.join(command)}"])
+    results_dir = check_output_folder(results_dir, "results")
+    session = QuestionSession(Reporter(), lookup_dir=results_dir, output_dir=results_dir)
+    options = {"scenarios": list(DEFAULT_SCENARIOS), "replicates": DEFAULT_RUNS}
+    saved = run_question_and_save(
+        find_registered_question("compare"), session, (), options, figures=False, command=command
+    )
+    if saved.interrupted:
+        raise KeyboardInterrupt
+    assert saved.folder is not None
+    return saved.folder
+
+
+def _save_figure(story: RunStory, folder: Path) -> Path:
+    """Save the figure and return its PNG file. Only that of the study's typical run is called `story`."""
+    from sim.common.storage.output_files import check_output_folder
+    from sim.common.storage.staging import stage_output_files
+    from sim.output.plotting.figures.story import draw_story
+    from sim.output.plotting.files import save_study_figure
+    from sim.output.plotting.style import use_figure_style
+
+    manifest, run = story.manifest, story.run
+    stem = "story"
+    if run.history.scenario != manifest.names[-1]:
+        stem += f"-{manifest.letter(run.history.scenario)}"
+    if (run.condition or not run.n_candidates) and manifest.replicates > 1:
+        stem += f"-run{story.number}"
+    folder = check_output_folder(folder, "figures")
+    with stage_output_files(folder, "figures") as staging_dir, use_figure_style():
+        save_study_figure(draw_story(story), staging_dir, stem, manifest)
+    return folder / f"{stem}.png"

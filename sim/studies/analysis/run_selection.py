@@ -1,0 +1,198 @@
+"""Choose the run of a study whose story is told: by its number, or a typical one, possibly under a condition."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import TYPE_CHECKING
+
+import numpy as np
+
+from sim.common.parsing.files import display_path
+from sim.common.schema.manifest import Manifest, find_common_year_range
+from sim.common.schema.measurement import measure_outcome
+from sim.common.schema.outcome_catalogue import build_outcome_catalogue
+from sim.common.schema.outcomes import ALL, YEAR_SEPARATOR
+from sim.common.utils.formatting import format_count
+from sim.common.utils.quoting import format_shell_command
+from sim.errors import InputError, suggest_similar_name
+from sim.studies.analysis.conditions import ExpressionNameResolver
+from sim.studies.analysis.run_conditions import WHERE_OPTION, OutcomeThresholdTerm, parse_run_condition
+from sim.studies.analysis.run_history import RunHistory, read_run_history
+from sim.studies.analysis.stored_worlds import StoredWorldTrajectories, find_measurable_outcomes
+
+if TYPE_CHECKING:
+    from sim.common.storage.studies import StoredStudy
+    from sim.model.numerics import Flags, Floats
+
+KINDS_WITH_STORIES = ("run", "compare")
+
+TYPICAL_RULE = "closest to the medians of years with a pact, wars, crises, moves, final sides, nuclear states and trust"
+"""How `find_typical_run` chooses, in words."""
+
+
+@dataclass(frozen=True)
+class SelectedRun:
+    """A run, and how it was chosen.
+
+    Attributes:
+        replicate: Its index in the tables. Users count runs from 1.
+        history: The run in the scenario whose story is told.
+        baseline: The same run in the study's first scenario, if that is another.
+        n_kept: The number of runs that the study keeps year by year.
+        n_candidates: The number of these among which it is the typical one; 0 if it was chosen by its number.
+        condition: The condition that the candidates meet. May be empty.
+    """
+
+    replicate: int
+    history: RunHistory
+    baseline: RunHistory | None
+    n_kept: int
+    n_candidates: int
+    condition: str
+
+
+def select_run(
+    study: StoredStudy, run: int | None = None, where: str | None = None, scenario: str | None = None
+) -> SelectedRun:
+    """Choose a run and read it.
+
+    Args:
+        study: A run or comparison.
+        run: The run's number, from 1. By default, a typical one.
+        where: A condition on the outcomes of the scenario, as `discover --where` takes it.
+        scenario: Name or letter of the scenario. By default, the last.
+
+    Raises:
+        InputError: If the study has no such run, or keeps no yearly detail of it.
+    """
+    _check_has_stories(study)
+    if run is not None and where is not None:
+        raise InputError.at(WHERE_OPTION, "cannot be combined with --run, which already names one run")
+    name = _resolve_scenario(study.manifest, scenario)
+    index = study.scenarios.index(name)
+    worlds = StoredWorldTrajectories(study)
+    panel = worlds.panel("theatre")
+    is_kept = panel.present[0] & panel.present[index]
+
+    n_candidates = 0
+    if run is not None:
+        _check_run_is_kept(study, run, panel.replicates[is_kept].tolist())
+        replicate = run - 1
+    else:
+        candidates = is_kept
+        if where is not None:
+            candidates = _find_matching_runs(worlds, index, is_kept, where)
+        n_candidates = int(candidates.sum())
+        replicate = int(panel.replicates[candidates][find_typical_run(_describe_runs(worlds, index)[:, candidates])])
+    baseline = read_run_history(study, study.scenarios[0], replicate) if index else None
+    history = read_run_history(study, name, replicate)
+    return SelectedRun(replicate, history, baseline, int(is_kept.sum()), n_candidates, (where or "").strip())
+
+
+def find_typical_run(measures: Floats) -> int:
+    """Return the position of the run with the smallest sum of distances from the medians, in standard deviations.
+
+    `measures` has the shape (measures, runs). The first run wins a tie.
+    """
+    distances = np.abs(measures - np.median(measures, axis=1, keepdims=True))
+    spreads = np.maximum(measures.std(axis=1, keepdims=True), 1e-9)
+    return int((distances / spreads).sum(axis=0).round(6).argmin())
+
+
+def _describe_runs(worlds: StoredWorldTrajectories, scenario: int) -> Floats:
+    """Return the measures that `TYPICAL_RULE` names; shape (measures, runs)."""
+    region, places, countries = (worlds.panel(table) for table in ("theatre", "flashpoints", "countries"))
+    severity = places.to_array("severity")[scenario]
+    values = (
+        region.to_array("pact_in_force")[scenario],
+        severity == 3,
+        severity > 0,
+        countries.to_array("changed")[scenario],
+        countries.to_array("side")[scenario, :, -1:],
+        countries.to_array("nuclear")[scenario, :, -1:],
+        region.to_array("mean_trust")[scenario],
+    )
+    return np.array([measure.sum(axis=(1, 2)) for measure in values], np.float64)
+
+
+# --- Conditions -------------------------------------------------------------------------------------------------------
+def _find_matching_runs(worlds: StoredWorldTrajectories, scenario: int, is_kept: Flags, where: str) -> Flags:
+    """Return the kept runs that meet a condition."""
+    study = worlds.study
+    manifest = study.manifest
+    years = find_common_year_range(manifest)
+    scopes = {
+        "countries": {code: manifest.country(code) for code in worlds.panel("countries").units},
+        "flashpoints": {key: place.name for key, place in manifest.facts.flashpoints.items()},
+        "theatre": {},
+    }
+    catalogue = build_outcome_catalogue(worlds.postures, manifest.facts, years)
+    terms = parse_run_condition(where, ExpressionNameResolver(study.scenarios[scenario], years, catalogue, scopes))
+
+    values = [_measure_term(worlds, term, scenario) for term in terms]
+    matches = is_kept & np.all([term.is_met_by(value) for term, value in zip(terms, values, strict=True)], axis=0)
+    if not matches.any():
+        ranges = [
+            f"{term.outcome.name} ranges from {term.format_range(value[is_kept])}"
+            for term, value in zip(terms, values, strict=True)
+        ]
+        runs = format_count(int(is_kept.sum()), "run")
+        message = f"no run of {study.scenarios[scenario]} meets the condition; in {runs}, {', and '.join(ranges)}"
+        if worlds.has_outcome_table:
+            message += f". The other runs have no yearly detail; {_advise_keeping(study, manifest.replicates)}"
+        raise InputError.at(WHERE_OPTION, message)
+    return np.asarray(matches)
+
+
+def _measure_term(worlds: StoredWorldTrajectories, term: OutcomeThresholdTerm, scenario: int) -> Floats:
+    """Return the value that a comparison tests, in each kept run."""
+    name = term.outcome.name.partition(YEAR_SEPARATOR)[0]
+    if not find_measurable_outcomes(worlds, [name]):
+        raise InputError.at(WHERE_OPTION, f"{name} cannot be measured from this study's yearly tables")
+    if term.is_change and scenario == 0:
+        raise InputError.at(WHERE_OPTION, "CHANGE needs a scenario that is compared with the first; remove it")
+    panel = worlds.panel(term.outcome.table)
+    measured = measure_outcome(term.outcome, panel.arrays)
+    values = measured.total if term.scope == ALL else measured.by_unit[panel.units.index(term.scope)]
+    return np.asarray(values[scenario] - values[0] if term.is_change else values[scenario])
+
+
+# --- Errors -----------------------------------------------------------------------------------------------------------
+def _check_has_stories(study: StoredStudy) -> None:
+    manifest = study.manifest
+    if manifest.kind in KINDS_WITH_STORIES and study.has_table("countries"):
+        return
+    scenario = manifest.names[-1] if manifest.names else "asian_nato"
+    command = format_shell_command(["pactsim", "run", scenario, "--runs", "1"])
+    message = f"only studies of run and compare keep the events of single runs; to follow one, use '{command}'"
+    raise InputError.at(manifest.study, message)
+
+
+def _resolve_scenario(manifest: Manifest, text: str | None) -> str:
+    if text is None:
+        return manifest.names[-1]
+    by_letter = {manifest.letter(name): name for name in manifest.names}
+    name = text if text in manifest.names else by_letter.get(text.upper())
+    if name is None:
+        message = f"the study has no scenario '{text}'; it has {', '.join(manifest.names)}"
+        raise InputError.at("--scenario", message, suggest_similar_name(text, manifest.names))
+    return name
+
+
+def _check_run_is_kept(study: StoredStudy, run: int, kept: list[int]) -> None:
+    if run - 1 in kept:
+        return
+    n_runs = study.manifest.replicates
+    if not 1 <= run <= n_runs:
+        message = f"there is no run {run}; the study has {format_count(n_runs, 'run')}, counted from 1"
+    elif study.has_table("failures") and run - 1 in study.table("failures")["replicate"].tolist():
+        message = f"run {run} failed; the table failures has its error under replicate {run - 1}"
+    else:
+        message = f"the study keeps yearly detail only up to run {kept[-1] + 1}; {_advise_keeping(study, run)}"
+    raise InputError.at("--run", message)
+
+
+def _advise_keeping(study: StoredStudy, count: int) -> str:
+    command = ["pactsim", "run", "--from", display_path(study.path), "--keep", str(count)]
+    advice = f"to keep more, simulate it again with '{format_shell_command(command)}'"
+    return advice if study.has_table("events") else f"{advice}, which uses today's model and gives different runs"
