@@ -34,9 +34,9 @@ def test_the_typical_run_is_closest_to_the_medians() -> None:
             "utility",
             0.5,
             -0.2,
-            "For: security +0.50. Against: baseline residual −0.20. Net gain +0.30, probability 4%.",
+            "For: security +0.50. Against: baseline residual -0.20. Net gain +0.30, probability 4%.",
         ),
-        ("chance", 0.5, -0.6, "A chance move, not favoured by utility: net gain −0.10, probability 4%."),
+        ("chance", 0.5, -0.6, "A chance move, not favoured by utility: net gain -0.10, probability 4%."),
         ("script", 0.5, 0, "The scenario sets this."),
         ("treaty_end", 0.5, 0, "Forced by the loss of its treaty."),
     ],
@@ -46,7 +46,7 @@ def test_terms_are_named_only_if_they_favoured_a_move(
 ) -> None:
     gains = dict.fromkeys(GAIN_TERMS, 0.0) | {"security": security, "unexplained": residual}
     event = RunEvent(2030, "posture", "VNM", before="hedge", after="network", cause=cause, value=0.04, gains=gains)
-    assert explain_event(event, study.manifest.facts) == expected
+    assert explain_event(event, study.manifest.facts) == expected.replace("-", "\N{MINUS SIGN}")
 
 
 def test_every_move_is_told_with_a_reason(study: sim.Comparison) -> None:

@@ -69,7 +69,7 @@ _SENTENCES: Mapping[str, str | tuple[str, str]] = translatable(
         "war": "War: {place}.",
         "invasion": "{challenger} invades {countries}.",
         "hub_response supports": "{hub} supports {countries}.",
-        "hub_response stays_out": "{hub} does not support {countries}.",
+        "hub_response stays_out": "{hub} does not support {country}.",
         "war_support fights": ("{country} joins the fight.", "{countries} join the fight."),
         "war_support lends_bases": ("{country} lends its bases.", "{countries} lend their bases."),
         "nuclear up": "{country} acquires nuclear weapons.",
@@ -220,6 +220,9 @@ def _is_minor(event: RunEvent, step: Sequence[RunEvent], previous: Sequence[RunE
             return event.after == event.before
         case "crisis":
             return event.after == "minor"
+        case "signature" | "ratification":
+            joins = any(other.country == event.country and other.after == "pact" for other in step)
+            return event.cause == "script" and joins
         case "treaty_end":
             return event.cause == "conquest"
         case "treaty_offer" if event.after == "accepted":

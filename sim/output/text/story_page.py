@@ -121,7 +121,8 @@ class RunStory:
         further = [code for code in movers if sides.get(last[code], 0) < sides.get(first[code], 0)]
         hub = fill_power_name_placeholders("{hub}", self.manifest.facts)
         if closer and further:
-            return f"{self._name_subject(further)} further from {hub}, {len(closer)} closer"
+            others = self._name(closer[0]) if len(closer) == 1 else f"{len(closer)} others"
+            return f"{self._name_subject(further)} further from {hub} and {others} closer"
         if closer or further:
             return f"{self._name_subject(closer or further)} {'closer to' if closer else 'further from'} {hub}"
         return f"{self._name_subject(movers)} in another posture"
