@@ -22,9 +22,10 @@ from sim.common.utils.messages import encode_messages_for_translation, messages_
 from sim.errors import InputError
 from sim.evidence.loader import Evidence, load_evidence
 from sim.evidence.what_if import copy_shared_values_to_countries
+from sim.extras.web.first_screen import describe_hub_consent, find_headline_mark, serialize_overview
 from sim.extras.web.live_runs import simulate_against_baseline
 from sim.extras.web.resumable import ResumableTasks, run_to_completion
-from sim.extras.web.series import SERIES_TABLES, build_yearly_series
+from sim.extras.web.series import SERIES_TABLES, build_yearly_series, list_country_events
 from sim.extras.web.single_pass import ExplainedSimulationResult
 from sim.output.text.headlines import compose_scenario_headlines, find_headline_number_span
 from sim.output.text.pacts import describe_refusal_reason, get_pact_formation_outcome
@@ -57,7 +58,7 @@ MEAN_COLUMNS = ("deterrence", "effort", "trade_loss", "nuclear", "signed")
 """Columns of the `countries` table whose mean over worlds is returned for each country and year."""
 
 COMPARED_OUTCOMES = ("pact_in_force.ten_years", "pact_in_force.ever", "flashpoint_deterrence.mean")
-"""Outcomes whose level is returned, so that the page can compare one answer with another."""
+"""Outcomes whose level and value in each run are returned, so that the page can compare one answer with another."""
 
 AnswerRequest = Mapping[str, Any]
 REQUEST_KEYS = ("scenario", "against", "assume", "worlds", "world", "explain")
@@ -79,7 +80,7 @@ def answer(request: AnswerRequest, seeds: Path | None = None) -> dict[str, Any]:
             scenario file as a mapping or as YAML text. `against`: the baseline, in the same form; by default the status
             quo. `assume`: parameter values by path, which apply to both scenarios as with `--set`. `worlds`: the number
             of worlds, or a list of their numbers, starting at 1. `world`: the number of a single world to simulate.
-            `explain`: false to leave out the reasons for postures and the domestic obstacles, which is faster.
+            `explain`: false to leave out the overview, the reasons for postures and the domestic obstacles.
         seeds: Folder of the evidence; by default the bundled one.
 
     Returns:
@@ -159,13 +160,20 @@ def _iter_request_steps(
         "years": results.years,
         "say": {"lines": lines, "number": find_headline_number_span(lines[0])},
         "levels": _format_compared_levels(results, scenario.name),
+        "values": {name: outcomes.read([name])[0].total[1].round(6).tolist() for name in COMPARED_OUTCOMES},
+        "mark": find_headline_mark(results, scenario.name),
+        "overview": serialize_overview(results) if explain else None,
+        "consent": describe_hub_consent(results, scenario.name),
         "pact_outcome": list(get_pact_formation_outcome(results, scenario.name)),
         "votes": [{**vote, "because": describe_refusal_reason(results, vote)} for vote in votes],
         "scenarios": [
             _serialize_scenario_results(baseline, baseline_run, page_indices),
             _serialize_scenario_results(scenario, scenario_run, page_indices),
         ],
-        "series": build_yearly_series({table: outcomes.panel(table) for table in SERIES_TABLES}),
+        "series": build_yearly_series(
+            {table: outcomes.panel(table) for table in SERIES_TABLES},
+            events=list_country_events(results.outcomes, results.postures),
+        ),
         "why": [_explain_final_postures(run, baseline_run, page_indices) for run in (baseline_run, scenario_run)],
         "notes": [*_describe_unused_settings(request, scenario), *scenario_run.notes],
         "file": build_scenario_diff_file(scenario.resolved(), load_scenario("status_quo").resolved()),

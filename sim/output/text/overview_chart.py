@@ -159,6 +159,7 @@ class OverviewChart:
         pact: How often the pact forms, if that is in question.
         countries: Changes of alignment or, in studies that did not record it, of the side taken.
         outcomes: Changes in the main outcomes, as fractions of the baseline's level.
+        runs_with_pact: If the changes are measured only in the runs that end with the pact, their number; else 0.
     """
 
     title: str
@@ -167,6 +168,7 @@ class OverviewChart:
     pact: PactPanel | None
     countries: DifferencePanel
     outcomes: DifferencePanel
+    runs_with_pact: int = 0
 
 
 def build_overview_chart(results: StudyResults) -> OverviewChart | None:
@@ -211,6 +213,7 @@ def build_overview_chart(results: StudyResults) -> OverviewChart | None:
             caption=f"Change relative to {'before' if is_before_after(results) else 'the baseline'}",
             rows=[_build_outcome_row(outcome, row, reversals) for outcome, row in outcomes],
         ),
+        runs_with_pact=int(pact_rows[0]["worlds"]) if pact_rows else 0,
     )
 
 

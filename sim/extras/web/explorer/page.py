@@ -32,6 +32,7 @@ from sim.extras.web.explorer.dot_layout import MapLayoutItem, compute_map_layout
 from sim.extras.web.explorer.reasons import build_posture_reason_phrases
 from sim.extras.web.explorer.theme import build_theme_css, posture_theme_colours
 from sim.extras.web.explorer.translations import load_translations
+from sim.extras.web.first_screen import describe_hub_consent
 from sim.extras.web.javascript import bundle_javascript_file
 from sim.output.plotting.basemap import build_basemap
 from sim.output.text.phrases import (
@@ -83,6 +84,8 @@ def render_dashboard_page(request: AnswerRequest, engine: str, seeds: Path | Non
             {**scenario, **build_scenario_display_texts(results, scenario["name"])} for scenario in scenarios
         ],
         "series": response["series"],
+        "marks": [None, response["mark"]],
+        "overviews": [None, response["overview"]],
         "fullWorlds": full_worlds,
         "isPreview": response["worlds"] != full_worlds,
         "beliefs": [],
@@ -202,6 +205,7 @@ def build_explorer_and_dashboard_data(
             {vote["country"]: round(vote["signs"], 3) for vote in results.scenario_rows("pact_votes", name)}
             for name in results.scenarios
         ],
+        "consents": [describe_hub_consent(results, name) for name in results.scenarios],
         "languages": load_translations(words),
         "modelVersions": {"stored": results.manifest.law, "live": MODEL_VERSION},
     }

@@ -32,8 +32,10 @@ from sim.extras.web.explorer.reasons import (
     WarningCallback,
     rerun_to_record_final_choices,
 )
+from sim.extras.web.explorer.scenario_pairs import pair_with_baseline
 from sim.extras.web.explorer.translations import describe_unused_translations
-from sim.extras.web.series import SERIES_TABLES, build_yearly_series
+from sim.extras.web.first_screen import find_headline_mark, serialize_overview
+from sim.extras.web.series import SERIES_TABLES, build_yearly_series, list_country_events
 from sim.output.text.belief_answers import (
     MIN_VIEW_WORLDS,
     WorldsMatchingBeliefs,
@@ -136,9 +138,19 @@ def write_explorer_page(
     views = list_world_subsets_by_belief(beliefs, len(subsets.replicates))
     panels = {table: worlds.panel(table) for table in SERIES_TABLES if study.has_table(table)}
     custom_columns = find_columns_replaced_by_rule(study.manifest.options)
+    marks = [find_headline_mark(results, name) for name in results.scenarios[1:]]
+    per_world = subsets.select_worlds(views[0].chosen, {})
+    overviews = [serialize_overview(pair_with_baseline(results, per_world, name)) for name in results.scenarios[1:]]
     data |= {
         "worlds": len(world_ids),
-        "series": build_yearly_series(panels, include_alignment="alignment" not in custom_columns),
+        "series": build_yearly_series(
+            panels,
+            include_alignment="alignment" not in custom_columns,
+            events=list_country_events(results.outcomes, results.postures),
+            event_series={mark["series"] for mark in marks if mark},
+        ),
+        "marks": [None, *marks],
+        "overviews": [None, *overviews],
         "fullWorlds": len(world_ids),
         "isPreview": False,
         "scenarios": [build_scenario_display_texts(results, name) for name in results.scenarios],

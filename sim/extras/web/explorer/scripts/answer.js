@@ -51,11 +51,13 @@ function renderSummary(summary) {
 
 /** Say how many runs the results come from, and compare them with the reader's earlier settings. */
 function renderRunsAndComparison() {
-  const number = worlds.matching.length.toLocaleString("en");
+  const number = (data.preview?.after.worlds ?? worlds.matching.length).toLocaleString("en");
+  const isPreview = Boolean(data.preview || data.isPreview);
+  document.documentElement.classList.toggle("provisional", isPreview);
   const preview = message("Preview from {number} runs; refining.", { number });
   /** @param {Phrase} refined */
   const runsNote = (refined) =>
-    data.isPreview ? element("b", { class: "preview" }, preview) : element("span", {}, refined);
+    isPreview ? element("b", { class: "preview" }, preview) : element("span", {}, refined);
 
   const simulated = message(
     "Monte Carlo runs: {number}. Each run is one possible course of events, with its own random draws.",

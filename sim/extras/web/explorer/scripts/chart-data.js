@@ -1,9 +1,11 @@
 /** Decide what the charts show: the outcomes on offer, the reader's choice, the values and the range of each axis. */
 
 import { focusedCountry } from "./country-panel.js";
-import { BASELINE, data } from "./data.js";
+import { BASELINE, data, lastYear } from "./data.js";
 import { message } from "./messages.js";
 import { state } from "./state.js";
+import { translate } from "./translation.js";
+import { worlds } from "./worlds.js";
 
 /** @import { ChartContent, ChartLines, OutcomeSpec } from "./types.js" */
 
@@ -12,6 +14,10 @@ export const MAX_CHARTS = 4;
 /** The choices for the selected country's alignment, and for that of all countries in small panels. */
 const SELECTED_COUNTRY = "alignment";
 export const ALL_COUNTRIES = "all";
+
+/** The choices for all countries' differences, and for the outcome of one country that the headline states. */
+export const DIFFERENCES = "differences";
+const HEADLINE = "headline";
 
 /**
  * Return the regional outcomes by the name of their series. See `sim/extras/web/series.py`.
@@ -23,8 +29,9 @@ function describeRegionalOutcomes() {
   return {
     pact_in_force: { title: "Pact in force", unit: "% of runs", ...percent, decimals: 0, step: 1, includes: [0, 1] },
     crises: { title: "Crises", unit: "Cumulative number", scale: 1, suffix: "", decimals: 1, step: 2, includes: [0] },
+    wars: { title: "Wars", unit: "Cumulative number", scale: 1, suffix: "", decimals: 2, step: 0.2, includes: [0] },
     defenders_prevail: { title: "Defenders prevail", unit: "% of clashes", ...percent, decimals: 1, step: 0.1 },
-    trade_loss: { title: "Trade loss", unit: "% of GDP", ...shareOfGdp, step: 0.5, includes: [0] },
+    trade_loss: { title: "Trade loss", unit: "% of GDP", ...shareOfGdp, step: 0.1, includes: [0] },
     defence_spending: { title: "Defence spending", unit: "% of GDP", ...shareOfGdp, step: 0.5 },
     trust: {
       title: message("Trust in {hub}", data.powers),
@@ -33,6 +40,7 @@ function describeRegionalOutcomes() {
       decimals: 0,
       step: 0.2,
     },
+    nuclear: { title: "Nuclear-armed countries", unit: "Number", scale: 1, suffix: "", decimals: 2, step: 0.5 },
   };
 }
 
@@ -48,7 +56,7 @@ function describeAlignment(country) {
     scale: 1,
     suffix: "",
     decimals: 2,
-    step: 0.5,
+    step: 0.1,
   };
 }
 
@@ -57,13 +65,28 @@ function describeAlignment(country) {
  * @returns {ChartContent}
  */
 export function chartContent() {
-  const { series, previousSeries, isPreview = false } = data;
+  const { series, previousSeries, preview, isPreview = false } = data;
+  if (preview) return { series: preview.series, previous: preview.shown, isPreview: true };
   const isComparable = previousSeries?.runs === series.runs && String(previousSeries.years) === String(series.years);
   return {
     series: { ...series, scenarios: [series.scenarios[BASELINE], series.scenarios[state.scenario]] },
     previous: isComparable ? previousSeries : undefined,
     isPreview,
   };
+}
+
+/** Return the names of the scenario's line and the baseline's. */
+export function nameScenarios() {
+  const [baseline, scenario] = [BASELINE, state.scenario].map((index) => data.scenarios[index].label);
+  return translate(baseline) === translate(scenario)
+    ? { baseline: "Before", scenario: "After" }
+    : { baseline, scenario };
+}
+
+/** Return whether the charts show all stored runs, while the headline is about those that match some beliefs. */
+export function isUnfiltered() {
+  // Live results hold only the runs that match the reader's beliefs. The page has no room to store each combination.
+  return data.series === data.storedSeries && worlds.matching.length < data.worlds;
 }
 
 /**
@@ -76,7 +99,36 @@ function findLines(outcome, spec) {
   const { series, previous } = chartContent();
   const [baseline, scenario] = series.scenarios.map((values) => values[outcome]);
   if (!baseline || !scenario) return [];
-  return [{ ...spec, outcome, baseline, scenario, previous: previous?.scenarios[1][outcome] }];
+  const mark = data.marks[state.scenario];
+  const isMarked = mark?.series === outcome && !data.preview && !isUnfiltered();
+  const lines = { baseline, scenario, previous: previous?.scenarios[1][outcome] };
+  return [{ ...spec, outcome, ...lines, mark: isMarked ? mark : undefined }];
+}
+
+/**
+ * Return the panel on the outcome of one country that the headline states, if it states one.
+ * @returns {ChartLines[]}
+ */
+function listHeadlinePanels() {
+  const mark = data.marks[state.scenario];
+  if (!mark) return [];
+  const country = data.countries.find(({ code }) => mark.series.endsWith(`.${code}`));
+  if (!country) return [];
+  if (mark.series.startsWith("alignment."))
+    return findLines(mark.series, { ...describeAlignment(country.name), country });
+  if (!mark.title) return [];
+  const share = { ...describeRegionalOutcomes().pact_in_force, title: mark.title, country, step: 0.2, includes: [0] };
+  const panels = findLines(mark.series, share);
+  if (!mark.isComplement) return panels;
+  /** @param {number[]} values */
+  const complement = (values) => values.map((value) => 1 - value);
+  return panels.map((panel) => ({
+    ...panel,
+    outcome: `holds_out.${country.code}`,
+    baseline: complement(panel.baseline),
+    scenario: complement(panel.scenario),
+    previous: panel.previous && complement(panel.previous),
+  }));
 }
 
 /**
@@ -85,6 +137,7 @@ function findLines(outcome, spec) {
  * @returns {ChartLines[]}
  */
 export function listPanels(choice) {
+  if (choice === HEADLINE) return listHeadlinePanels();
   if (choice !== SELECTED_COUNTRY && choice !== ALL_COUNTRIES) {
     const spec = new Map(Object.entries(describeRegionalOutcomes())).get(choice);
     return spec ? findLines(choice, spec) : [];
@@ -98,7 +151,11 @@ export function listPanels(choice) {
 
 /** Return the choices that the results have values for, with their titles. */
 export function listChoices() {
-  return [...Object.keys(describeRegionalOutcomes()), SELECTED_COUNTRY, ALL_COUNTRIES].flatMap((choice) => {
+  const names = [HEADLINE, ...Object.keys(describeRegionalOutcomes()), DIFFERENCES, SELECTED_COUNTRY, ALL_COUNTRIES];
+  return names.flatMap((choice) => {
+    if (choice === DIFFERENCES && data.overviews[state.scenario]?.countries.length) {
+      return [{ choice, title: message("Change in alignment by {year}", { year: data.years[lastYear()] }) }];
+    }
     const [panel] = listPanels(choice);
     if (!panel) return [];
     return [{ choice, title: choice === ALL_COUNTRIES ? "Alignment: all countries" : panel.title }];
@@ -107,7 +164,8 @@ export function listChoices() {
 
 /** Return the lines of every outcome and country. */
 export function listAllPanels() {
-  return [...Object.keys(describeRegionalOutcomes()), ALL_COUNTRIES].flatMap(listPanels);
+  const panels = [...Object.keys(describeRegionalOutcomes()), ALL_COUNTRIES].flatMap(listPanels);
+  return [...panels, ...listHeadlinePanels().filter(({ outcome }) => !outcome.startsWith("alignment."))];
 }
 
 /** Return whether a pact comes into force in the results on display, or in the scenario that they started from. */
@@ -126,9 +184,15 @@ function hasPact() {
  */
 export function listVisibleCharts(count) {
   const choices = listChoices();
-  const defaults = hasPact()
-    ? ["pact_in_force", SELECTED_COUNTRY, "defenders_prevail", "trade_loss"]
-    : ["defenders_prevail", SELECTED_COUNTRY, "crises", "trade_loss"];
+  const headline = [HEADLINE, data.marks[state.scenario]?.series];
+  const [first, ...others] = new Set(
+    [...headline, hasPact() ? "pact_in_force" : "", "defenders_prevail", "crises"].filter((name) =>
+      choices.some(({ choice }) => choice === name),
+    ),
+  );
+  // The selected country's alignment must not repeat the headline's chart.
+  const isRepeated = listHeadlinePanels()[0]?.outcome === listPanels(SELECTED_COUNTRY)[0]?.outcome;
+  const defaults = [first, DIFFERENCES, others[0], isRepeated ? others[1] : SELECTED_COUNTRY];
   const charts = defaults.slice(0, count).map((defaultChoice, slot) => {
     const [preferred] = [state.charts[slot], defaultChoice].flatMap((name) =>
       choices.filter(({ choice }) => choice === name),
@@ -142,13 +206,15 @@ export function listVisibleCharts(count) {
 /**
  * Return the range of the vertical axis that some panels share, in the units of the series.
  *
- * It covers every stored scenario and ends on multiples of a coarse step, so that small changes leave it as it is.
+ * It covers the stored results and ends on multiples of a coarse step, so that small changes leave it as it is.
  * @param {ChartLines[]} panels
  * @returns {[number, number]}
  */
 export function computeAxisRange(panels) {
   const values = panels.flatMap(({ outcome, baseline, scenario, previous = [], includes = [] }) => [
-    ...data.storedSeries.scenarios.flatMap((stored) => stored[outcome] ?? []),
+    ...[BASELINE, state.startingScenario ?? state.scenario].flatMap(
+      (one) => data.storedSeries.scenarios[one][outcome] ?? [],
+    ),
     ...baseline,
     ...scenario,
     ...previous,

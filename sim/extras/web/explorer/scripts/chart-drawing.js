@@ -1,27 +1,27 @@
 /** Draw line charts as SVG. Styles are inline and refer only to colour variables, so that a chart can be exported. */
 
-import { computeAxisRange, formatChartValue } from "./chart-data.js";
+import { computeAxisRange, formatChartValue, nameScenarios } from "./chart-data.js";
 import { line, scaleLinear } from "./d3.js";
 import { svgElement } from "./dom.js";
+import { message } from "./messages.js";
 import { translate } from "./translation.js";
 
 /** @import { ChartLines, DrawnPanel, LineStyle, Phrase } from "./types.js" */
 /** @typedef {{left: number, top: number, right: number, bottom: number}} Box */
 
 /**
- * The lines of a chart in the order of the legend. They differ in width or dashes as well as in colour.
- * @type {LineStyle[]}
+ * Return the lines of a chart in the order of the legend. They differ in width or dashes as well as in colour.
+ * @returns {LineStyle[]}
  */
-export const LINE_STYLES = [
-  { key: "scenario", name: "Scenario", colour: "var(--accent)", stroke: "stroke-width: 2.5" },
-  { key: "baseline", name: "Baseline", colour: "var(--ink)", stroke: "stroke-width: 1.25" },
-  {
-    key: "previous",
-    name: "Previous",
-    colour: "var(--soft)",
-    stroke: "stroke-width: 2; stroke-dasharray: 2 4; stroke-opacity: .6",
-  },
-];
+export function listLineStyles() {
+  const { scenario, baseline } = nameScenarios();
+  const dotted = "stroke-width: 2; stroke-dasharray: 2 4; stroke-opacity: .6";
+  return [
+    { key: "scenario", name: scenario, colour: "var(--accent)", stroke: "stroke-width: 2.5" },
+    { key: "baseline", name: baseline, colour: "var(--ink)", stroke: "stroke-width: 1.25" },
+    { key: "previous", name: "Previous", colour: "var(--soft)", stroke: dotted },
+  ];
+}
 
 /** Sizes in pixels. */
 const FONT_SIZE = 11;
@@ -30,8 +30,8 @@ const TICK_LABEL_WIDTH = 28;
 const END_VALUE_WIDTH = 44;
 const PANEL_GAP = 14;
 
-/** A narrower chart has no room for the names of its lines beside their last values. */
-const MIN_WIDTH_FOR_NAMES = 290;
+/** A narrower plot leaves the names of its lines to the legend, instead of showing them beside their last values. */
+const MIN_WIDTH_BESIDE_NAMES = 200;
 
 /**
  * Draw a line of text.
@@ -63,10 +63,51 @@ export function drawLine({ key, colour, stroke }, path) {
  * @param {ChartLines} panel
  */
 export function listLines(panel) {
-  return LINE_STYLES.flatMap((style) => {
+  return listLineStyles().flatMap((style) => {
     const values = panel[style.key];
     return values ? [{ ...style, values }] : [];
   });
+}
+
+/**
+ * Translate a label, and cut it to a width in pixels.
+ * @param {Phrase} phrase
+ * @param {number} width
+ */
+export function shortenText(phrase, width) {
+  const characters = [...translate(phrase)];
+  if (estimateTextWidth(characters.join("")) <= width) return characters.join("");
+  while (characters.length > 1 && estimateTextWidth(`${characters.join("")}…`) > width) characters.pop();
+  return `${characters.join("")}…`;
+}
+
+/**
+ * Mark the value that the headline states: a point in its year, or a level if it is the mean over all years.
+ * @param {DrawnPanel} panel
+ */
+function drawHeadlineMark({ lines, box, x, y }) {
+  if (!lines.mark) return [];
+  const { year, value: level } = lines.mark;
+  const value = formatChartValue(lines, level);
+  const text =
+    year === null
+      ? message("{value} on average", { value })
+      : message("{value} in {year}", { value, year: Math.floor(year) });
+  const centre = year === null ? (box.left + box.right) / 2 : x(Math.min(year, x.domain()[1]));
+  const halfWidth = 0.6 * estimateTextWidth(translate(text));
+  const left = Math.max(box.left + halfWidth, Math.min(centre, box.right - halfWidth));
+  const halo = "paint-order: stroke; stroke: var(--paper); stroke-width: 4px; stroke-linejoin: round";
+  const style = `fill: var(--accent); font-size: 13px; font-weight: 700; text-anchor: middle; ${halo}`;
+  const label = drawText(text, left, y(level) - LINE_HEIGHT, style);
+  label.classList.add("headline-mark");
+  const guide = year === null ? `M${box.left},${y(level)}H${box.right}` : `M${centre},${y(level)}V${box.bottom}`;
+  return [
+    svgElement("path", { d: guide, style: "stroke: var(--accent); stroke-dasharray: 2 3" }),
+    ...(year === null
+      ? []
+      : [svgElement("circle", { cx: centre, cy: y(level), r: 4.5, style: "fill: var(--accent)" })]),
+    label,
+  ];
 }
 
 /**
@@ -179,8 +220,8 @@ function placePanel(lines, box, years, range) {
  * @param {Box} area
  */
 function drawSinglePanel(lines, years, area) {
-  const withNames = area.right >= MIN_WIDTH_FOR_NAMES;
-  const nameWidth = Math.max(...LINE_STYLES.map(({ name }) => estimateTextWidth(translate(name))));
+  const nameWidth = Math.max(...listLineStyles().map(({ name }) => estimateTextWidth(translate(name))));
+  const withNames = area.right - area.left - END_VALUE_WIDTH - nameWidth >= MIN_WIDTH_BESIDE_NAMES;
   const right = area.right - END_VALUE_WIDTH - (withNames ? nameWidth : 0);
   const panel = placePanel(lines, { ...area, top: area.top + 8, right }, years, computeAxisRange([lines]));
   const nodes = [
@@ -188,6 +229,7 @@ function drawSinglePanel(lines, years, area) {
     ...drawYearAxis(panel),
     ...drawLines(panel, years),
     ...drawEndLabels(panel, withNames),
+    ...drawHeadlineMark(panel),
   ];
   return { panels: [panel], nodes };
 }

@@ -3,27 +3,33 @@
 import { ChartCursor } from "./chart-cursor.js";
 import {
   chartContent,
+  DIFFERENCES,
   formatChartValue,
+  isUnfiltered,
   listAllPanels,
   listChoices,
   listPanels,
   listVisibleCharts,
   MAX_CHARTS,
+  nameScenarios,
 } from "./chart-data.js";
-import { drawChart, drawLine, drawText, estimateTextWidth, LINE_STYLES } from "./chart-drawing.js";
+import { drawChart, drawLine, drawText, estimateTextWidth, listLineStyles, shortenText } from "./chart-drawing.js";
 import { data } from "./data.js";
 import { byId, element, setAttributes, setText, svgElement } from "./dom.js";
 import { joinSentences, message } from "./messages.js";
+import { describeDifferences, drawDifferences } from "./overview.js";
 import { state } from "./state.js";
 import { translate } from "./translation.js";
 import { scheduleUrlUpdate } from "./url.js";
-import { worlds } from "./worlds.js";
 
-/** @import { ChartLines } from "./types.js" */
+/** @import { ChartLines, Phrase } from "./types.js" */
 
 /** The light theme's colours and the font, for a chart that leaves the page. */
 const EXPORT_STYLE =
-  "--ink: #16181c; --soft: #565b62; --line: #dedad0; --accent: #b93a0a; font-family: 'Libre Franklin', sans-serif";
+  "--paper: #fcfbf7; --ink: #16181c; --soft: #565b62; --line: #dedad0; --accent: #b93a0a; font-family: 'Libre Franklin', sans-serif";
+
+/** The width in pixels to which an exported legend cuts a scenario's name. */
+const MAX_NAME_WIDTH = 180;
 
 /** Sizes of `#charts` in pixels. */
 const MIN_WIDTH_FOR_TWO = 480;
@@ -70,11 +76,9 @@ function countCharts() {
 function describeRuns() {
   const { series, isPreview } = chartContent();
   const number = series.runs.toLocaleString("en");
+  if (data.preview) return message("Preview: change in {number} runs", { number: data.preview.after.worlds });
   if (isPreview) return message("Preview: first {number} runs", { number });
-  // Live results hold only the runs that match the reader's beliefs. The page has no room to store each combination.
-  if (data.series === data.storedSeries && worlds.matching.length < data.worlds) {
-    return message("All {number} runs, not filtered by beliefs", { number });
-  }
+  if (isUnfiltered()) return message("All {number} runs, not filtered by beliefs", { number });
   return series.runs === 1 ? "One run" : message("Mean of {number} runs", { number });
 }
 
@@ -85,7 +89,9 @@ function describeRuns() {
 function describePanel(panel) {
   const { years } = chartContent().series;
   const last = years.length - 1;
-  const ends = message("{title} in {year}: {scenario} in the scenario and {baseline} in the baseline.", {
+  const ends = message("{title} in {year}: {scenario} ({name}) and {baseline} ({other}).", {
+    name: nameScenarios().scenario,
+    other: nameScenarios().baseline,
     title: panel.title,
     year: Math.floor(years[last]),
     scenario: formatChartValue(panel, panel.scenario[last]),
@@ -98,14 +104,14 @@ function describePanel(panel) {
 
 /** Return the styles of the lines on display. */
 function listLegendEntries() {
-  return LINE_STYLES.filter(({ key }) => key !== "previous" || chartContent().previous);
+  return listLineStyles().filter(({ key }) => key !== "previous" || chartContent().previous);
 }
 
 /**
  * Update one chart's menu and accessible names.
- * @param {{slot: number, choice: string}} chart
+ * @param {{slot: number, choice: string, title: Phrase}} chart
  */
-function renderMenu({ slot, choice }) {
+function renderMenu({ slot, choice, title }) {
   const { menu, plot } = frames[slot];
   // Replacing the options would close the menu while the reader is choosing.
   const choices = listChoices();
@@ -116,7 +122,24 @@ function renderMenu({ slot, choice }) {
   }
   if (menu.value !== choice) menu.value = choice;
   setAttributes(menu, { "aria-label": message("Outcome in chart {number}", { number: slot + 1 }) });
-  setAttributes(plot, { "aria-label": "Chart over time. Use the arrow keys to read its values." });
+  const name = choice === DIFFERENCES ? title : "Chart over time. Use the arrow keys to read its values.";
+  setAttributes(plot, { "aria-label": name });
+}
+
+/**
+ * Draw a choice, and describe it in words.
+ * @param {string} choice
+ * @param {number} width
+ * @param {number} height
+ */
+function drawChoice(choice, width, height) {
+  const overview = data.overviews[state.scenario];
+  if (choice === DIFFERENCES && overview) {
+    return { svg: drawDifferences(overview, width, height), panels: [], description: describeDifferences(overview) };
+  }
+  const panels = listPanels(choice);
+  const chart = drawChart(panels, chartContent().series.years, width, height);
+  return { ...chart, description: joinSentences(...panels.map(describePanel)) };
 }
 
 /**
@@ -127,10 +150,9 @@ function renderMenu({ slot, choice }) {
  */
 function renderPlot({ slot, choice }, width, height) {
   const { plot, cursor } = frames[slot];
-  const panels = listPanels(choice);
   const { years } = chartContent().series;
-  const chart = drawChart(panels, years, width, height);
-  setAttributes(chart.svg, { role: "img", "aria-label": joinSentences(...panels.map(describePanel)) });
+  const chart = drawChoice(choice, width, height);
+  setAttributes(chart.svg, { role: "img", "aria-label": chart.description });
   plot.querySelector("svg")?.remove();
   plot.prepend(chart.svg);
   cursor.attach(chart, years);
@@ -144,7 +166,7 @@ export function renderCharts() {
   byId("chart-legend").replaceChildren(
     ...listLegendEntries().map((style) => {
       const sample = svgElement("svg", { width: 18, height: 8, "aria-hidden": true }, drawLine(style, "M2,4H16"));
-      return element("li", {}, sample, style.name);
+      return element("li", {}, sample, element("span", {}, style.name));
     }),
   );
 
@@ -186,7 +208,7 @@ export function drawChartsForExport(width, height) {
   for (const [index, { choice, title }] of charts.entries()) {
     const x = (index % columns) * cellWidth;
     const y = Math.floor(index / columns) * cellHeight + textHeight;
-    const chart = drawChart(listPanels(choice), data.series.years, cellWidth - gap, cellHeight - textHeight).svg;
+    const chart = drawChoice(choice, cellWidth - gap, cellHeight - textHeight).svg;
     setAttributes(chart, { x, y, overflow: "visible" });
     svg.append(drawText(title, x, y - textHeight / 2, "fill: var(--ink); font-size: 14px; font-weight: 600"), chart);
   }
@@ -194,8 +216,9 @@ export function drawChartsForExport(width, height) {
   const y = height - textHeight / 2;
   let x = 0;
   for (const style of listLegendEntries()) {
-    svg.append(drawLine(style, `M${x + 2},${y}h14`), drawText(style.name, x + 22, y));
-    x += 22 + estimateTextWidth(translate(style.name)) + gap;
+    const name = shortenText(style.name, MAX_NAME_WIDTH);
+    svg.append(drawLine(style, `M${x + 2},${y}h14`), drawText(name, x + 22, y));
+    x += 22 + estimateTextWidth(name) + gap;
   }
   svg.append(drawText(describeRuns(), width, y, "text-anchor: end"));
   return svg;

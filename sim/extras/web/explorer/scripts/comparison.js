@@ -3,8 +3,9 @@
 import { listChanges } from "./changes.js";
 import { data, describeShare, findCountry, lastYear } from "./data.js";
 import { joinSentences, message } from "./messages.js";
+import { measureChange } from "./preview.js";
 
-/** @import { ModelResponse, Phrase, Vote } from "./types.js" */
+/** @import { ModelResponse, Phrase, Preview, Vote } from "./types.js" */
 
 /** More changes than this are counted in an explanation instead of being repeated. */
 const MAX_NAMED_CHANGES = 3;
@@ -19,17 +20,42 @@ const MIN_UTILITY_CHANGE = 0.005;
 const VOTE_TERMS = /** @type {const} */ (["security", "yielding", "trade", "market", "demands", "home"]);
 
 /**
+ * Return the main outcome of some answers and its title: whether the pact forms or, without one, whether defenders win.
+ * @param {(ModelResponse | undefined)[]} answers
+ */
+function chooseMainOutcome(answers) {
+  const withPact = answers.find((answer) => answer?.votes.length);
+  if (!withPact) return { outcome: "flashpoint_deterrence.mean", title: "Defenders prevail" };
+  const [outcome, year] = withPact.pact_outcome;
+  return { outcome, title: message("Pact in force by {year}", { year }) };
+}
+
+/**
+ * Describe how far a preview moves the main outcome. Its level in so few runs would mislead.
+ * @param {Preview} preview
+ */
+function describePreview({ before, after }) {
+  const { outcome, title } = chooseMainOutcome([after, before]);
+  const [change, low, high] = measureChange(before, after, outcome).map((share) => {
+    const points = Number((100 * share).toFixed(1));
+    return (points > 0 ? "+" : "") + points.toFixed(1).replace("-", "−");
+  });
+  const values = { outcome: title, change, low, high };
+  return message("{outcome}: {change} points (90% CI {low} to {high}) compared with the dimmed result.", values);
+}
+
+/**
  * Describe the main outcome now, with the previous setting and without the reader's changes.
  * @returns {Phrase} Empty if there is nothing to compare with.
  */
 export function describeComparison() {
+  if (data.preview) return describePreview(data.preview);
   const { current, previous, unchanged } = data.live ?? {};
   if (!current || !unchanged) return "";
 
-  const withPact = [current, previous, unchanged].find((answer) => answer?.votes.length);
-  const [outcome, year] = withPact?.pact_outcome ?? ["flashpoint_deterrence.mean", ""];
+  const { outcome, title } = chooseMainOutcome([current, previous, unchanged]);
   const values = {
-    outcome: withPact ? message("Pact in force by {year}", { year }) : "Defenders prevail",
+    outcome: title,
     now: current.levels[outcome],
     unchanged: unchanged.levels[outcome],
   };

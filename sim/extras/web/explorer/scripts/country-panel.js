@@ -208,6 +208,8 @@ export function renderCountryPanel() {
   const reasons = hasWorldReasons() ? state.worldReasons?.reasons : findView()?.why?.[state.scenario];
   const reason = reasons?.[country];
   if (reason) panel.append(reasonsSection(country, reason));
+  const consent = data.countries[country].code in data.signs[state.scenario] ? data.consents[state.scenario] : "";
+  if (consent) panel.append(element("p", { id: "consent" }, consent));
   const explanation = explainChanges(country);
   if (explanation) {
     panel.append(element("div", { class: "effect" }, element("h3", {}, "Your changes"), element("p", {}, explanation)));

@@ -101,6 +101,7 @@ export async function loadPageData() {
   const columns = page.views;
   Object.assign(data, page);
   data.storedSeries = data.series;
+  data.storedOverviews = data.overviews;
   data.views = Object.fromEntries(columns.keys.map((key, index) => [key, decodeView(columns, index, page)]));
   data.storedViews = data.views;
 

@@ -1,11 +1,14 @@
 /**
  * Run the reader's scenario, and show its results in place of the stored ones.
  *
- * A preview of the first runs is shown quickly, and then refined to all runs. At each stage, the previous setting and
- * the unchanged scenario are simulated with the same runs, so that a difference is never due to the sample.
+ * A preview from the first runs moves the charts quickly (preview.js). Everything else stays, dimmed, until all runs
+ * are simulated. The previous setting and the unchanged scenario are compared on the same runs.
  */
 
 import { getAssumedValues, listChangedParameters, startingScenario } from "./assumptions.js";
+import { renderAnswer } from "./answer.js";
+import { renderChangeList } from "./change-list.js";
+import { renderCharts } from "./charts.js";
 import { renderCountryPanel } from "./country-panel.js";
 import { BASELINE, data } from "./data.js";
 import { byId, setText } from "./dom.js";
@@ -13,6 +16,7 @@ import { describeError } from "./engine.js";
 import { joinSentences, message, withFullStop } from "./messages.js";
 import { isModelAvailable, runModel, showStatus } from "./model.js";
 import { endPrefetch, fetchAnswer, findCachedAnswer, prefetchAnswers } from "./model-requests.js";
+import { PREVIEW_WORLDS, shiftSeries } from "./preview.js";
 import { renderResults } from "./render.js";
 import { createDraft, getCustomTitle } from "./scenario.js";
 import { buildSeatScenario } from "./seat-script.js";
@@ -20,11 +24,8 @@ import { resetBeliefs, state } from "./state.js";
 import { pushUrl, scheduleUrlUpdate } from "./url.js";
 import { listBelievedWorlds } from "./worlds.js";
 
-/** @import { Edits, LiveResults, ModelRequest, ModelResponse, PageData, Scenario } from "./types.js" */
-/** @import { ScenarioDraft, ScenarioSource } from "./types.js" */
-
-/** The number of runs in a preview. More would delay it noticeably in Pyodide; see results/benchmarks.md. */
-const PREVIEW_WORLDS = 50;
+/** @import { Edits, LiveResults, ModelRequest, ModelResponse, PageData, Phrase, Preview } from "./types.js" */
+/** @import { Scenario, ScenarioDraft, ScenarioSource } from "./types.js" */
 
 /** Beliefs that fewer runs match get no answer. See `MIN_VIEW_WORLDS` in belief_answers.py. */
 const MIN_BELIEVED_WORLDS = 10;
@@ -166,6 +167,7 @@ function setActivity(activity) {
   for (const name of ["asking", "refining", "failed"]) {
     document.documentElement.classList.toggle(name, name === activity);
   }
+  if (activity !== "failed") setText(byId("failure"), "");
 }
 
 /** Abandon all unfinished work, and return a function that says whether new work has become obsolete in turn. */
@@ -177,7 +179,48 @@ function startRequest() {
 }
 
 /**
- * Compute and show the results of the current setting, stage by stage.
+ * Return the model's answer to a request, or undefined if the request is obsolete or invalid.
+ * @param {ModelRequest} request
+ * @param {() => boolean} isObsolete
+ */
+async function fetchValidAnswer(request, isObsolete) {
+  const answer = await fetchAnswer(request, isObsolete);
+  if (!answer) return undefined;
+  showStatus("The model runs on this device.");
+  return showProblems(answer) ? undefined : answer;
+}
+
+/** Return the setting of the results on display, or undefined if they are those of a game. */
+function displayedSetting() {
+  return data.live ? data.live.setting : unchangedSetting();
+}
+
+/**
+ * Compute and show the preview of a setting, and return whether its refinement should follow.
+ * @param {ModelRequest} setting
+ * @param {Stage} stage
+ * @param {() => boolean} isObsolete
+ */
+async function previewSetting(setting, stage, isObsolete) {
+  const displayed = displayedSetting();
+  if (!displayed || JSON.stringify(displayed) === JSON.stringify(setting)) return true;
+  const after = await fetchValidAnswer(buildRequest(setting, stage), isObsolete);
+  if (!after) return false;
+  if (typeof state.customScenario === "string") adoptLoadedScenario(after.file);
+  const before = await fetchAnswer(buildRequest(displayed, stage), isObsolete);
+  if (!before) return false;
+
+  const shown = { ...data.series, scenarios: [BASELINE, state.scenario].map((one) => data.series.scenarios[one]) };
+  const isComparable = [before, after].every(({ series }) => String(series?.years) === String(shown.years));
+  if (isComparable) {
+    showPreview({ before, after, shown, series: shiftSeries(shown, before.series, after.series) });
+    setActivity("refining");
+  }
+  return true;
+}
+
+/**
+ * Compute and show the results of the current setting: a preview if they take long, and then those of all runs.
  * @param {() => boolean} isObsolete
  */
 async function showStages(isObsolete) {
@@ -191,28 +234,24 @@ async function showStages(isObsolete) {
   const full = stages[stages.length - 1];
   // The dashboard opens with a preview of the unchanged scenario. This smaller one is for the reader's first change.
   if (!isChanged) await fetchAnswer(buildRequest(setting, stages[0]), isObsolete);
-  const needsPreview = isChanged && [...references, setting].some((one) => !findCachedAnswer(buildRequest(one, full)));
+  const needsPreview = isChanged && stages.length > 1 && !findCachedAnswer(buildRequest(setting, full));
+  if (needsPreview && !(await previewSetting(setting, stages[0], isObsolete))) return;
 
-  for (const stage of needsPreview ? stages : [full]) {
-    const current = await fetchAnswer(buildRequest(setting, stage), isObsolete);
-    if (!current) return;
-    showStatus("The model runs on this device.");
-    if (showProblems(current)) return;
-
-    const requests = references.map((reference) => buildRequest(reference, stage));
-    const show = () => {
-      const [unchanged, previous] = requests.map(findCachedAnswer).map((one) => (one?.problems ? undefined : one));
-      shownSettings = isChanged ? { current: setting, previous: previousSetting } : {};
-      showAnswer({ current, previous, unchanged, worlds: stage.worlds, isUpToDate: () => !isObsolete() }, stage);
-      setActivity("refining");
-    };
-    // The first answer does not wait for the answers that it is compared with.
-    if (stage === stages[0] && !requests.every(findCachedAnswer)) show();
-    for (const request of requests) {
-      if (!(await fetchAnswer(request, isObsolete))) return;
-    }
-    show();
+  const current = await fetchValidAnswer(buildRequest(setting, full), isObsolete);
+  if (!current) return;
+  const requests = references.map((reference) => buildRequest(reference, full));
+  const show = () => {
+    const [unchanged, previous] = requests.map(findCachedAnswer).map((one) => (one?.problems ? undefined : one));
+    shownSettings = isChanged ? { current: setting, previous: previousSetting } : {};
+    showAnswer({ setting, current, previous, unchanged, worlds: full.worlds, isUpToDate: () => !isObsolete() }, full);
+    setActivity("refining");
+  };
+  // The answer does not wait for the answers that it is compared with.
+  if (!requests.every(findCachedAnswer)) show();
+  for (const request of requests) {
+    if (!(await fetchAnswer(request, isObsolete))) return;
   }
+  show();
 }
 
 /** Run the current setting and show its results. Unfinished work for an earlier setting is abandoned. */
@@ -225,15 +264,20 @@ export async function requestResults() {
   const isObsolete = startRequest();
   const request = latestRequest;
   setActivity(state.customScenario ? "asking" : "refining");
-  let hasFailed = false;
+  /** @type {Phrase} */
+  let failure = "";
   try {
     await showStages(isObsolete);
+    if (byId("problems").textContent) failure = "The changes are not valid, so the page shows the previous answer.";
   } catch (error) {
-    hasFailed = true;
-    const failure = "The model could not be reached, so the page shows the previous answer.";
-    if (!isObsolete()) showStatus(joinSentences(failure, describeError(error)));
+    const consequence = "The model could not be reached, so the page shows the previous answer.";
+    failure = joinSentences(consequence, describeError(error));
+    if (!isObsolete()) showStatus(failure);
   }
-  if (request === latestRequest) setActivity(hasFailed ? "failed" : "");
+  if (request !== latestRequest) return;
+  if (data.preview) showPreview(undefined);
+  setActivity(failure ? "failed" : "");
+  setText(byId("failure"), failure);
 }
 
 /** Refine the preview that the dashboard opens with. A stored study needs no refinement. */
@@ -253,7 +297,9 @@ export function scheduleRefinement() {
  */
 async function prefetchPreviews(...settings) {
   const [preview] = listStages();
-  const requests = [...settings, unchangedSetting()].map((setting) => buildRequest(setting, preview));
+  const requests = [...settings, displayedSetting() ?? unchangedSetting()].map((setting) =>
+    buildRequest(setting, preview),
+  );
   const hasFinished = await prefetchAnswers(requests);
   // Remove the messages about loading the model, unless a change has followed.
   if (hasFinished && !state.customScenario) showStatus("");
@@ -347,16 +393,28 @@ function adoptLoadedScenario(scenario) {
 }
 
 /**
+ * Show a preview in the charts and below the headline, or remove it.
+ * @param {Preview | undefined} preview
+ */
+function showPreview(preview) {
+  data.preview = preview;
+  renderAnswer();
+  renderChangeList();
+  renderCharts();
+  scheduleUrlUpdate();
+}
+
+/**
  * Put live results in place of the stored ones, and render them.
  * @param {LiveResults} live
  * @param {Stage} stage
  */
-function showAnswer(live, { worlds, isPreview, matchesBeliefs }) {
+function showAnswer(live, { worlds, matchesBeliefs }) {
   const { current, previous } = live;
   setText(byId("notes"), describeNotes(current));
   if (typeof state.customScenario === "string") adoptLoadedScenario(current.file);
 
-  storedData ??= { ...data, live: undefined, previousSeries: undefined };
+  storedData ??= { ...data, live: undefined, previousSeries: undefined, preview: undefined };
   state.startingScenario ??= state.scenario;
   const [baseline, scenario] = current.scenarios;
   // Assumptions do not rename the page's own baseline.
@@ -366,7 +424,8 @@ function showAnswer(live, { worlds, isPreview, matchesBeliefs }) {
   const start = state.startingScenario;
 
   data.live = live;
-  data.isPreview = isPreview;
+  data.isPreview = false;
+  data.preview = undefined;
   data.worlds = worlds[worlds.length - 1] + 1;
   data.scenarios = [baselineTexts, scenario];
   data.views = matchesBeliefs ? { "": { say: [null, current.say], cells: [], why: current.why } } : {};
@@ -374,13 +433,16 @@ function showAnswer(live, { worlds, isPreview, matchesBeliefs }) {
   data.signs = [{}, Object.fromEntries(current.votes.map(({ country, signs }) => [country, signs]))];
   data.postureIndices = decodeWorldArrays([baseline.postures, scenario.postures], worlds);
   data.severities = decodeWorldArrays([baseline.crises, scenario.crises], worlds);
+  data.consents = ["", current.consent];
+  data.marks = [null, current.mark];
+  data.overviews = [null, current.overview];
   data.series = current.series;
   data.previousSeries = previous?.series;
 
   state.scenario = 1;
   state.worldReasons = undefined;
   renderResults();
-  if (!isPreview) requestWorldReasons();
+  requestWorldReasons();
 }
 
 /**
@@ -407,6 +469,6 @@ export function restoreOriginal() {
   shownSettings = {};
   setText(byId("problems"), "");
   setText(byId("notes"), "");
-  Object.assign(data, storedData);
+  Object.assign(data, storedData, { preview: undefined });
   storedData = undefined;
 }

@@ -10,6 +10,7 @@ import { byId, inputsNamed, query, setText } from "./dom.js";
 import { arrangeDots, layOutMap, paintDots, renderLegend, sampleWorldsForMap } from "./map.js";
 import { renderMapHeading } from "./map-heading.js";
 import { joinClauses, message } from "./messages.js";
+import { renderOverview } from "./overview.js";
 import { mappedScenario, state } from "./state.js";
 import { scheduleUrlUpdate } from "./url.js";
 import { selectMatchingWorlds, worlds } from "./worlds.js";
@@ -76,6 +77,7 @@ export function renderResults() {
   renderAnswer();
   renderChangeList();
   renderCharts();
+  renderOverview();
   renderSwitches();
   renderBeliefForm();
   renderBeliefTable();

@@ -45,7 +45,7 @@ function formatCsvCell(value) {
 function* seriesRows() {
   const { runs, years, charts } = chartData(true);
   for (const { outcome, country, unit, scale, baseline, scenario } of charts) {
-    const series = { record: "series", outcome: outcome.split(".")[0], country: country?.name, unit, runs };
+    const series = { record: "series", outcome: outcome.replace(/\.[^.]*$/, ""), country: country?.name, unit, runs };
     for (const [index, values] of new Map([
       [BASELINE, baseline],
       [state.scenario, scenario],

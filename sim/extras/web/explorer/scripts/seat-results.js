@@ -105,6 +105,7 @@ function pactResult(seat, response) {
     message("The pact is in force in {runs}.", { runs: describeShare(share, 1) }),
     describeParliament(seat, response, year),
     describeMainRefusal(seat, response),
+    response.consent,
   );
   const note = joinSentences(
     "Governments decide again every year, and sign only if enough others are willing.",

@@ -80,7 +80,7 @@ function waitForAnswer() {
   return new Promise((resolve) => {
     const observer = new MutationObserver(check);
     function check() {
-      if (root.classList.contains("asking")) return;
+      if (root.classList.contains("asking") || data.preview) return;
       observer.disconnect();
       resolve();
     }

@@ -103,7 +103,8 @@ function renderChartsImage(height) {
   const width = TEXT_COLUMN.right - TEXT_COLUMN.left;
   const charts = drawChartsForExport(width / CHARTS_SCALE, height / CHARTS_SCALE);
   // The slide has the reader's theme, which may be dark.
-  for (const name of ["--ink", "--soft", "--line", "--accent"]) charts.style.setProperty(name, themeValue(name));
+  for (const name of ["--paper", "--ink", "--soft", "--line", "--accent"])
+    charts.style.setProperty(name, themeValue(name));
   return svgToImage(charts, width, height);
 }
 

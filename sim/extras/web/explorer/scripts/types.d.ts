@@ -105,8 +105,56 @@ export interface Series {
   scenarios: Record<string, number[] | undefined>[];
 }
 
+/** The value that a headline states. See `sim/extras/web/first_screen.py`. */
+export interface HeadlineMark {
+  /** The name of the series. */
+  series: string;
+  /** Null for a mean over all years. */
+  year: number | null;
+  value: number;
+  /** The title of a country's series that is a share of runs. */
+  title?: Phrase;
+  /** Whether the title and the value are those of one minus the series. */
+  isComplement?: boolean;
+}
+
+/** A paired difference with its 90% interval. See `DifferenceRow` in `sim/output/text/overview_chart.py`. */
+export interface DifferenceRow {
+  label: Phrase;
+  value: number | null;
+  low: number | null;
+  high: number | null;
+  text: Phrase;
+  levels: string;
+  isSignificant: boolean;
+  reverses: boolean;
+}
+
+/** The content of the figure `overview`. */
+export interface Overview {
+  /** The runs in which the differences are measured. */
+  basis: Phrase;
+  headings: string[];
+  countries: DifferenceRow[];
+  outcomes: DifferenceRow[];
+  /** Whether each finding holds across the sampled assumptions. Empty if that was not tested. */
+  conclusions: Phrase[];
+}
+
+/** The estimated effect of a change. See `preview.js`. */
+export interface Preview {
+  /** The answers from the first runs, for the setting on display and for the new one. */
+  before: ModelResponse;
+  after: ModelResponse;
+  /** The baseline and the scenario on display, and the same with the paired difference added. */
+  shown: Series;
+  series: Series;
+}
+
 /** Answers of the live model that all come from the same runs. */
 export interface LiveResults {
+  /** The request that `current` answers, unless it belongs to a game. */
+  setting?: ModelRequest;
   current: ModelResponse;
   /** For the setting before the last change, and for the scenario that the reader started from. */
   previous?: ModelResponse;
@@ -126,7 +174,15 @@ export interface PageData {
   storedViews: PageData["views"];
   /** The baseline and the scenario before the reader's last change, for the same runs as `series`. */
   previousSeries?: Series;
+  /** Whether these are the dashboard's opening results, which come from fewer runs. */
   isPreview?: boolean;
+  preview?: Preview;
+  /** By scenario. */
+  marks: (HeadlineMark | null)[];
+  overviews: (Overview | null)[];
+  storedOverviews: (Overview | null)[];
+  /** By scenario: how often the hub consents to its pact, or nothing. */
+  consents: Phrase[];
   powers: { hub: string; challenger: string };
   /** The length of the arrays' axis of worlds. */
   worlds: number;
@@ -313,6 +369,11 @@ export interface ModelResponse {
   pending?: boolean;
   /** Percentages by outcome. */
   levels: Record<string, string>;
+  /** The same outcomes in each run. */
+  values: Record<string, number[]>;
+  mark: HeadlineMark | null;
+  overview: Overview | null;
+  consent: Phrase;
   /** The outcome that measures whether the pact forms, and the last year that it counts. */
   pact_outcome: [outcome: string, year: string];
   worlds: number;
@@ -366,11 +427,12 @@ export interface ChartLines extends OutcomeSpec {
   baseline: number[];
   scenario: number[];
   previous?: number[];
+  mark?: HeadlineMark;
 }
 
 export interface LineStyle {
   key: "scenario" | "baseline" | "previous";
-  name: string;
+  name: Phrase;
   colour: string;
   /** Further CSS declarations. */
   stroke: string;

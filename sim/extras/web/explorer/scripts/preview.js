@@ -1,0 +1,69 @@
+/**
+ * Estimate the effect of a change from a few runs, without their sampling error in the levels.
+ *
+ * The first runs of a study can be far from its mean. A preview therefore takes only the paired difference from them,
+ * between the new setting and the one on display, and adds it to the results on display.
+ */
+
+import { BASELINE } from "./data.js";
+
+/** @import { ModelResponse, Series } from "./types.js" */
+
+/** The number of runs in a preview. More would delay it noticeably in Pyodide; see results/benchmarks.md. */
+export const PREVIEW_WORLDS = 50;
+
+/** The 95th percentile of Student's t distribution with `PREVIEW_WORLDS` - 1 degrees of freedom. */
+const T_QUANTILE = 1.6766;
+
+/**
+ * Return the range of values that a series can take.
+ * @param {string} name
+ */
+function findBounds(name) {
+  if (name === "trade_loss") return [-Infinity, Infinity];
+  if (name.startsWith("alignment.")) return [-1, 1];
+  return ["crises", "wars", "nuclear", "defence_spending"].includes(name) ? [0, Infinity] : [0, 1];
+}
+
+/**
+ * Add the paired difference between two previews to the series on display.
+ * @param {Series} shown The baseline and the scenario, from all runs.
+ * @param {Series} before The preview of the same setting.
+ * @param {Series} after The preview of the new setting.
+ * @returns {Series}
+ */
+export function shiftSeries(shown, before, after) {
+  /** @type {(scenario: number, name: string) => number[] | undefined} */
+  const shift = (scenario, name) => {
+    const [levels, from, to] = [shown, before, after].map(({ scenarios }) => scenarios[scenario][name]);
+    if (!levels || !from || !to) return undefined;
+    const [low, high] = findBounds(name);
+    return levels.map((level, year) => Math.max(low, Math.min(high, level + (to[year] - from[year]))));
+  };
+  // A change that makes the scenario equal to its baseline, such as withdrawing the pact, must leave no gap.
+  /** @param {Series} series */
+  const hasNoEffect = ({ scenarios }) => JSON.stringify(scenarios[0]) === JSON.stringify(scenarios[1]);
+  const sources = [BASELINE, hasNoEffect(after) && !hasNoEffect(before) ? BASELINE : 1];
+  const scenarios = sources.map((source) =>
+    Object.fromEntries(Object.keys(shown.scenarios[source]).map((name) => [name, shift(source, name)])),
+  );
+  // The same holds for a pact that has been withdrawn while other policies remain.
+  /** @param {Series} series */
+  const hasPact = ({ scenarios: [, values] }) => values.pact_in_force?.some(Boolean);
+  if (hasPact(before) && !hasPact(after)) scenarios[1].pact_in_force = after.scenarios[1].pact_in_force;
+  return { ...shown, scenarios };
+}
+
+/**
+ * Return the mean paired difference in an outcome between two previews, and its 90% confidence interval.
+ * @param {ModelResponse} before
+ * @param {ModelResponse} after
+ * @param {string} outcome
+ */
+export function measureChange(before, after, outcome) {
+  const differences = after.values[outcome].map((value, run) => value - before.values[outcome][run]);
+  const mean = differences.reduce((sum, value) => sum + value, 0) / differences.length;
+  const variance = differences.reduce((sum, value) => sum + (value - mean) ** 2, 0) / (differences.length - 1);
+  const margin = T_QUANTILE * Math.sqrt(variance / differences.length);
+  return [mean, mean - margin, mean + margin];
+}
