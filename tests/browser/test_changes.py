@@ -167,16 +167,17 @@ def test_exports_name_the_changes_and_the_saved_command_gives_the_same_series(
     assert list(exported) == pytest.approx(expected, abs=1e-4)
 
 
-def test_preview_is_marked_and_invalid_changes_are_not_exported(address: str, page: Open) -> None:
+def test_exports_wait_for_all_runs_and_refuse_invalid_changes(address: str, page: Open) -> None:
     explorer = load_explorer(page(), f'{address}#change={{"policies":[{{"type":"tariff","start":"soon"}}]}}')
     explorer.locator("#numbers").click()
     explorer.get_by_text("Nothing was exported").wait_for()
+    assert "not valid" in explorer.locator("#failure").inner_text()
 
     explorer = load_explorer(page(), address)
     with explorer.expect_download() as download_info:
         evaluate(explorer, "(editScenario((draft) => (draft.policies[0].quorum = 2)), byId('numbers').click())")
     table = Path(download_info.value.path()).read_text(encoding="utf-8-sig")
-    assert "Preview from 50 runs" in table
+    assert f"Monte Carlo runs: {RUNS}." in table
     assert "“Quorum” changed from 3 to 2" in table
 
 

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from itertools import combinations
 from pathlib import Path
 from typing import Any
 
@@ -11,25 +10,11 @@ import pytest
 from explorer_browser import evaluate, load_explorer
 
 import sim
+from sim.common.utils.formatting import format_signed
 
 pytestmark = pytest.mark.browser
 
 Open = Callable[..., Any]
-
-SHOW_SHIFTED_PREVIEW = """(
-  Object.assign(data, {
-    previousSeries: data.storedSeries,
-    series: {
-      ...data.storedSeries,
-      runs: arg.runs,
-      scenarios: data.storedSeries.scenarios.map((values) =>
-        ({ ...values, trade_loss: values.trade_loss.map((value) => value + arg.shift) })),
-    },
-    isPreview: true,
-  }),
-  renderCharts()
-)"""
-"""Shows the stored results as the previous setting of a preview whose trade loss is higher."""
 
 
 @pytest.fixture(scope="module")
@@ -58,19 +43,19 @@ def list_outcomes(explorer: Any) -> list[str]:
 
 def test_charts_show_each_stored_scenario(open_explorer: Open, study: sim.Comparison) -> None:
     explorer = open_explorer(view="country=KOR")
-    pact, alignment, *_ = evaluate(explorer, "chartData().charts")
+    pact, _, alignment = evaluate(explorer, "chartData().charts")
     assert pact["scenario"] == pytest.approx(read_path(study, "asian_nato", "theatre.pact_in_force"), abs=1e-4)
     assert alignment["baseline"] == pytest.approx(
         read_path(study, "status_quo", "countries.alignment", "KOR"), abs=1e-4
     )
     assert explorer.locator("#chart-runs").text_content() == "Mean of 20 runs"
     description = explorer.locator(".chart-plot > svg").first.get_attribute("aria-label")
-    assert description == f"Pact in force in 2036: {pact['scenario'][-1]:.0%} in the scenario and 0% in the baseline."
+    assert description == f"Pact in force in 2036: {pact['scenario'][-1]:.0%} (An Asian NATO) and 0% (Nothing changes)."
 
     # A scenario without a pact opens with another outcome.
     explorer.locator("[name=scenario][value='2']").check()
-    first, alignment, *_ = evaluate(explorer, "chartData().charts")
-    assert first["outcome"] == "defenders_prevail"
+    first, *_, alignment = evaluate(explorer, "chartData().charts")
+    assert first["outcome"] != "pact_in_force"
     assert alignment["scenario"] == pytest.approx(
         read_path(study, "us_retreat", "countries.alignment", "KOR"), abs=1e-4
     )
@@ -90,7 +75,7 @@ def test_outcomes_are_chosen_and_read_by_keyboard(open_explorer: Open, study: si
     name = study.manifest.country(countries[2])
     value = read_path(study, "asian_nato", "countries.alignment", countries[2])[1]
     readout = explorer.locator(".chart-readout").first
-    assert readout.text_content().startswith(f"2027 {name}Scenario {value:.2f}")
+    assert readout.text_content().startswith(f"2027 {name}An Asian NATO {value:.2f}")
 
     explorer.wait_for_function("location.hash.includes('charts=all')")
     explorer.reload()
@@ -98,27 +83,39 @@ def test_outcomes_are_chosen_and_read_by_keyboard(open_explorer: Open, study: si
     assert menu.input_value() == "all"
 
 
-def test_preview_shows_the_previous_setting_on_the_same_axes(open_explorer: Open) -> None:
+@pytest.mark.parametrize(("index", "outcome"), [(1, "pact_in_force"), (2, "nuclear.KOR")])
+def test_first_chart_marks_the_headline(open_explorer: Open, index: int, outcome: str) -> None:
     explorer = open_explorer()
-    trade_loss = explorer.locator(".chart").nth(3)
-    stored_line = trade_loss.locator("[data-line=scenario]").get_attribute("d")
+    explorer.locator(f"[name=scenario][value='{index}']").check()
+    mark = evaluate(explorer, "chartData().charts[0]")
+    assert mark["outcome"] == outcome
+    share, year = explorer.locator(".chart .headline-mark").first.text_content().split(" in ")
+    assert explorer.locator(".headline b").text_content() == f"{share} of runs"
+    assert year == ("2035" if index == 1 else "2036")
+    assert f"{mark['scenario'][int(year) - 2026]:.0%}" == share
 
-    evaluate(explorer, SHOW_SHIFTED_PREVIEW, {"runs": 20, "shift": 0.01})
-    assert explorer.locator("#chart-runs").text_content() == "Preview: first 20 runs"
-    assert trade_loss.locator("[data-line=previous]").get_attribute("d") == stored_line
-    assert trade_loss.locator("[data-line=scenario]").get_attribute("d") != stored_line
-    centres = [label.bounding_box()["y"] for label in trade_loss.locator(".end-label").all()]
-    assert len(centres) == 3
-    assert all(abs(first - second) >= 12 for first, second in combinations(centres, 2))
 
-    # Results from different runs are never compared.
-    evaluate(explorer, SHOW_SHIFTED_PREVIEW, {"runs": 10, "shift": 0.01})
-    assert explorer.locator("#charts [data-line=previous]").count() == 0
+def test_charts_and_pictures_name_the_scenarios(open_explorer: Open) -> None:
+    explorer = open_explorer()
+    assert explorer.locator("#chart-legend li").all_text_contents() == ["An Asian NATO", "Nothing changes"]
+    exported = evaluate(explorer, "drawChartsForExport(900, 300).textContent")
+    assert all(text in exported for text in ("An Asian NATO", "Nothing changes", "Change in alignment by 2036"))
+    assert not any(word in exported + explorer.locator("#charts").text_content() for word in ("Scenario", "Baseline"))
+
+
+def test_second_chart_has_the_paired_difference_of_every_country(open_explorer: Open, study: sim.Comparison) -> None:
+    explorer = open_explorer()
+    explorer.locator("[name=scenario][value='2']").check()
+    rows = study.table("comparison").query("b == 'us_retreat' and outcome == 'alignment.end' and kind == 'country'")
+    expected = [f"{study.manifest.country(row.scope)}: {format_signed(row.difference)}" for row in rows.itertuples()]
+    chart = explorer.locator("[data-chart=differences]")
+    assert chart.locator("circle").count() == len(expected)
+    assert all(text in chart.get_attribute("aria-label") for text in expected)
 
 
 def test_phone_shows_one_chart_whose_values_appear_on_tap(open_explorer: Open) -> None:
     explorer = open_explorer(390, "charts=constructor", has_touch=True)
     assert list_outcomes(explorer) == ["pact_in_force"]
     explorer.locator(".chart-plot").first.tap(position={"x": 30, "y": 60})
-    assert explorer.locator(".chart-readout").first.text_content() == "2026 Scenario 0%Baseline 0%"
+    assert explorer.locator(".chart-readout").first.text_content() == "2026 An Asian NATO 0%Nothing changes 0%"
     assert explorer.evaluate("charts.scrollHeight <= charts.clientHeight && charts.scrollWidth <= charts.clientWidth")

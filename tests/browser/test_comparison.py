@@ -12,6 +12,8 @@ from explorer_browser import LAST_YEAR, RUNS, evaluate, load_explorer, serve_wit
 
 import sim
 from sim.cli.app import run_cli_app
+from sim.common.utils.formatting import format_signed
+from sim.common.utils.statistics import paired_difference
 
 pytestmark = pytest.mark.browser
 
@@ -19,17 +21,21 @@ Open = Callable[..., Any]
 
 ROUNDING = 1e-4
 
+PREVIEW_RUNS = 50
+
 RECORD_DISPLAYS = """(
   window.displays = [],
   new MutationObserver(() => displays.push({
-    runs: data.series.runs,
-    previousRuns: data.previousSeries?.runs,
-    comparedRuns: data.live?.unchanged?.worlds,
     isMarked: Boolean(document.querySelector(".preview")),
-    trust: data.live?.current.file.countries?.JPN?.hub_trust,
-  })).observe(document.getElementById("worlds"), { childList: true })
+    isDimmed: document.documentElement.matches(".provisional"),
+    texts: ["answer", "more", "overview", "country"].map((id) => byId(id).textContent),
+    comparison: byId("comparison").textContent,
+    charts: Object.fromEntries(chartData(true).charts.map((chart) => [chart.outcome, chart])),
+    trust: (data.preview?.after ?? data.live?.current)?.file.countries?.JPN?.hub_trust,
+  })).observe(document.getElementById("worlds"), { childList: true }),
+  renderAnswer()
 )"""
-"""Records every result that the page shows."""
+"""Records the result on display, and every later one."""
 
 
 @pytest.fixture
@@ -49,9 +55,9 @@ def read_parameter_override(explorer: Any, name: str) -> str:
     return f"countries.JPN.{name}={float(explorer.locator(f'#slider-{name}').input_value())}"
 
 
-def compare_on_command_line(folder: Path, scenario: str, overrides: list[str]) -> pd.DataFrame:
+def compare_on_command_line(folder: Path, scenario: str, overrides: list[str], runs: int = RUNS) -> pd.DataFrame:
     """Run `pactsim compare` and return its table `paths`."""
-    options = ["--runs", str(RUNS), "--until", str(LAST_YEAR), "--no-figures", "--workers", "1"]
+    options = ["--runs", str(runs), "--until", str(LAST_YEAR), "--no-figures", "--workers", "1"]
     sets = [argument for override in overrides for argument in ("--set", override)]
     assert run_cli_app(["compare", "status_quo", scenario, *sets, *options, "--results", str(folder)]) == 0
     (file,) = {path.resolve() for path in folder.rglob("paths.parquet")}
@@ -112,18 +118,67 @@ def test_model_in_the_browser_refines_to_the_results_of_the_command_line(
     assert_charts_equal_paths(explorer, compare_on_command_line(tmp_path / "results", "asian_nato", overrides))
 
 
-def test_preview_is_marked_and_compared_with_the_same_runs(explorer: Any, live_study: sim.Comparison) -> None:
+def test_preview_adds_the_paired_difference_of_the_command_line(explorer: Any, tmp_path: Path) -> None:
+    evaluate(explorer, RECORD_DISPLAYS)
+    move_slider(explorer, "hub_trust", "Home")
+    stored, preview, *_, refined = explorer.evaluate("displays")
+    assert [(one["isMarked"], one["isDimmed"]) for one in (preview, refined)] == [(True, True), (False, False)]
+    assert preview["texts"][:2] == stored["texts"][:2] != refined["texts"][:2]
+    assert preview["texts"][2:] == stored["texts"][2:]
+
+    settings = {"before": [], "after": [read_parameter_override(explorer, "hub_trust")]}
+    for name, overrides in settings.items():
+        compare_on_command_line(tmp_path / name, "asian_nato", overrides, PREVIEW_RUNS)
+
+    def read_runs(table: str, column: str, condition: str) -> list[Any]:
+        """Return a column before and after the change, with shape (years, runs)."""
+        frames = [pd.read_parquet(next((tmp_path / name).rglob(f"{table}.parquet"))) for name in settings]
+        return [
+            frame.query(condition).pivot(index="year", columns="replicate", values=column).to_numpy(float)
+            for frame in frames
+        ]
+
+    for line, scenario in (("baseline", "status_quo"), ("scenario", "asian_nato")):
+        before, after = read_runs("countries", "alignment", f"scenario == '{scenario}' and country == 'JPN'")
+        expected = stored["charts"]["alignment.JPN"][line] + (after - before).mean(axis=1)
+        assert preview["charts"]["alignment.JPN"][line] == pytest.approx(list(expected), abs=2 * ROUNDING)
+    assert preview["charts"]["alignment.JPN"]["previous"] == stored["charts"]["alignment.JPN"]["scenario"]
+
+    before, after = read_runs("theatre", "pact_in_force", "scenario == 'asian_nato'")
+    change, low, high = (
+        format_signed(100 * float(value), 1) for value in paired_difference(before.max(axis=0), after.max(axis=0))[2:]
+    )
+    assert f"{change} points (90% CI {low} to {high})" in preview["comparison"]
+
+
+def test_preview_of_a_change_without_effect_moves_nothing(explorer: Any) -> None:
+    evaluate(explorer, RECORD_DISPLAYS)
+    evaluate(explorer, "editScenario((draft) => draft.policies.push({ type: 'tariff', start: 2028, change: 0 }))")
+    wait_until_refined(explorer)
+    stored, preview, *_ = explorer.evaluate("displays")
+    assert preview["isMarked"]
+    assert preview["texts"] == stored["texts"]
+    for outcome, chart in stored["charts"].items():
+        assert all(preview["charts"][outcome][line] == chart[line] for line in ("baseline", "scenario"))
+
+
+def test_preview_of_a_withdrawn_pact_has_no_pact(explorer: Any) -> None:
+    evaluate(explorer, RECORD_DISPLAYS)
+    explorer.locator("#pact-switch").uncheck()
+    wait_until_refined(explorer)
+    _, preview, *_ = explorer.evaluate("displays")
+    assert preview["isMarked"]
+    assert all(chart["scenario"] == chart["baseline"] for chart in preview["charts"].values())
+
+
+def test_only_the_latest_change_is_shown_and_compared(explorer: Any, live_study: sim.Comparison) -> None:
     evaluate(explorer, RECORD_DISPLAYS)
     # The first change is obsolete before the model can answer it.
     edits = "[0.7, 0.2].forEach((value) => editScenario((draft) => setParameter(draft, arg, value)))"
     evaluate(explorer, edits, "countries.JPN.hub_trust")
     wait_until_refined(explorer)
-    displays = explorer.evaluate("displays")
-    assert [displays[0]["runs"], displays[-1]["runs"], displays[-1]["previousRuns"]] == [50, RUNS, RUNS]
-    for display in displays:
-        assert display["trust"] == 0.2
-        assert display["isMarked"] == (display["runs"] < RUNS)
-        assert {display["previousRuns"], display["comparedRuns"]} <= {None, display["runs"]}
+    assert {display["trust"] for display in explorer.evaluate("displays")[1:]} == {0.2}
+    assert explorer.locator("#charts [data-line=previous]").count() == 3
 
     levels = live_study.table("levels").query("scenario == 'asian_nato' and outcome == 'pact_in_force.ten_years'")
     assert f"{levels['mean'].item():.0%} without your changes" in explorer.locator("#comparison").text_content()
@@ -203,4 +258,5 @@ def test_willing_country_is_told_that_others_refuse(explorer: Any) -> None:
     explorer.locator("#slider-country").select_option("PHL")
     reasons = explorer.locator("#country .why")
     assert "It is willing to sign the pact, but others refuse, most often " in reasons.text_content()
+    assert "The US must consent too" in explorer.locator("#consent").text_content()
     assert "stand against" not in " ".join(reasons.locator("li.for").all_text_contents())

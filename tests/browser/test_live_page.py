@@ -108,6 +108,7 @@ def test_dashboard_refines_to_the_result_of_the_commands(served: str, page: Call
     assert headline == sim.answer({"scenario": "asian_nato", "worlds": 1000})["say"]["lines"][0]
     assert "1,000" in str(explorer.locator("#worlds").text_content())
     assert not explorer.locator("#restart").is_visible()
+    assert explorer.locator("#conclusions li").count() > 0
 
 
 def test_followed_world_gets_its_own_reasons(served: str, page: Callable[..., Any]) -> None:
@@ -138,6 +139,25 @@ def test_a_phone_is_told_why_the_download_failed(
         explorer.get_by_role("button", name="Load it").click()
         explorer.wait_for_selector("html.failed")
         assert "HTTP status 404" in explorer.locator("#change .status").text_content()
+
+
+def test_without_a_network_the_headline_is_dimmed_and_says_why(live_html: str, chromium: Any, tmp_path: Path) -> None:
+    written = tmp_path / "page.html"
+    written.write_text(live_html.replace('"runtime/"', '"http://runtime.invalid/"', 1), encoding="utf-8")
+    with chromium.new_context(viewport={"width": 1280, "height": 800}, offline=True) as context:
+        explorer = load_explorer(context.new_page(), written.as_uri())
+        explorer.locator("#slider-tariff").press("End")
+        explorer.wait_for_selector("html.failed")
+        assert "could not be reached" in explorer.locator("#failure").inner_text()
+        message, headline, charts = (
+            explorer.locator(name).bounding_box() for name in ("#failure", "#answer", "#charts")
+        )
+        assert headline["y"] < message["y"] < message["y"] + message["height"] <= charts["y"]
+        for stale in ("#answer", ".chart-plot", "#overview"):
+            explorer.wait_for_function(f"getComputedStyle(document.querySelector('{stale}')).filter !== 'none'")
+
+        explorer.locator("#restart").click()
+        assert not explorer.locator("#failure").is_visible()
 
 
 def test_slide_csv_and_scenario_file_can_be_downloaded(served: str, page: Callable[..., Any], tmp_path: Path) -> None:

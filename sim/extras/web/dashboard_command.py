@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from pathlib import Path
-from typing import Annotated
+from typing import Annotated, Any
 
 import typer
 
@@ -101,7 +101,7 @@ def _serve_dashboard_page(
     """Serve the page for two scenarios until Ctrl-C. If `player_country` is given, the page starts in game mode."""
     from sim.common.parsing.country_names import suggest_country, to_country_code
     from sim.evidence.loader import load_evidence
-    from sim.extras.web.endpoint import answer_explorer_request
+    from sim.extras.web.endpoint import AnswerRequest, answer_explorer_request
     from sim.extras.web.server import ANSWER_ROUTE, DashboardServer, bind_server_to_port, serve_dashboard
     from sim.policy.plugins import load_plugins
     from sim.scenario.input_warnings import describe_scenario_warnings
@@ -123,8 +123,13 @@ def _serve_dashboard_page(
             raise InputError.at("COUNTRY", f"'{player_country}' is not included in {scenario.name}", suggestion)
         url_fragment = f"#seat={code}"
 
+    def answer(request: AnswerRequest) -> dict[str, Any]:
+        from sim.extras.web.live_reversals import add_reversals_table
+
+        return answer_explorer_request(request, seeds, add_reversals_table)
+
     def create_server(host: str, port: int) -> DashboardServer:
-        return DashboardServer(host, port, lambda request: answer_explorer_request(request, seeds))
+        return DashboardServer(host, port, answer)
 
     def render_page() -> str:
         from sim.extras.web.explorer.page import render_dashboard_page

@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 import re
 from base64 import b64encode
-from collections.abc import Generator, Iterator, Mapping, Sequence
+from collections.abc import Callable, Generator, Iterator, Mapping, Sequence
 from dataclasses import asdict
 from pathlib import Path
 from typing import Any
@@ -61,6 +61,9 @@ COMPARED_OUTCOMES = ("pact_in_force.ten_years", "pact_in_force.ever", "flashpoin
 """Outcomes whose level and value in each run are returned, so that the page can compare one answer with another."""
 
 AnswerRequest = Mapping[str, Any]
+FurtherAnalysis = Callable[[StudyResults, Evidence, WorldIds], StudyResults]
+"""A function that adds tables to the results of some worlds."""
+
 REQUEST_KEYS = ("scenario", "against", "assume", "worlds", "world", "explain")
 
 _PARAMETER_PATH = re.compile(r"(countries|powers|flashpoints|institutions|postures|parameters)(\.\w[\w-]*)+")
@@ -96,14 +99,16 @@ def answer(request: AnswerRequest, seeds: Path | None = None) -> dict[str, Any]:
     return data
 
 
-def answer_explorer_request(request: AnswerRequest, seeds: Path | None = None) -> dict[str, Any]:
+def answer_explorer_request(
+    request: AnswerRequest, seeds: Path | None = None, analyse: FurtherAnalysis | None = None
+) -> dict[str, Any]:
     """Answer a request from the explorer page: like `answer`, but with sentences encoded for translation.
 
     If the request names a `client`, the work pauses after a moment and the answer is `{"pending": True}`. The client
-    repeats the request to continue, or sends another to abandon it.
+    repeats the request to continue, or sends another to abandon it. `analyse` is applied before the overview is built.
     """
     question = {key: value for key, value in request.items() if key != "client"}
-    steps = _answer_or_list_errors(question, seeds)
+    steps = _answer_or_list_errors(question, seeds, analyse)
     if "client" in request:
         result = _unfinished_answers.advance(str(request["client"]), json.dumps(question), steps)
     else:
@@ -112,10 +117,12 @@ def answer_explorer_request(request: AnswerRequest, seeds: Path | None = None) -
     return data
 
 
-def _answer_or_list_errors(request: AnswerRequest, seeds: Path | None) -> Generator[None, None, dict[str, Any]]:
+def _answer_or_list_errors(
+    request: AnswerRequest, seeds: Path | None, analyse: FurtherAnalysis | None = None
+) -> Generator[None, None, dict[str, Any]]:
     """Compute the data of an answer in steps, or list the problems of an invalid request."""
     try:
-        _, data = yield from _iter_request_steps(request, seeds)
+        _, data = yield from _iter_request_steps(request, seeds, analyse)
     except InputError as error:
         return {"problems": [str(problem) for problem in error.problems]}
     return data
@@ -131,7 +138,7 @@ def simulate_web_request(request: AnswerRequest, seeds: Path | None = None) -> t
 
 
 def _iter_request_steps(
-    request: AnswerRequest, seeds: Path | None
+    request: AnswerRequest, seeds: Path | None, analyse: FurtherAnalysis | None = None
 ) -> Generator[None, None, tuple[StudyResults, dict[str, Any]]]:
     """Do the work of `simulate_web_request`, yielding wherever it can be paused."""
     evidence = load_evidence(seeds)
@@ -150,6 +157,10 @@ def _iter_request_steps(
     assert isinstance(outcomes, InMemoryOutcomes)
     lines = compose_scenario_headlines(results, scenario.name)
     yield
+
+    if explain and analyse:
+        results = analyse(results, evidence, ids)
+        yield
 
     votes = results.scenario_rows("pact_votes", scenario.name)
     # The model numbers its postures differently from the page, where "conquered" is a posture too.

@@ -11,6 +11,7 @@ from typing import Any
 
 from sim.common.schema.outcomes import ALL
 from sim.common.schema.tables import ALL_RUNS, WHERE_FORMED
+from sim.common.utils.formatting import format_percent
 from sim.common.utils.messages import Message, capitalize_first, join_sentences, make_sentence, translatable
 from sim.extras.web.series import REGIONAL_SERIES, name_country_series
 from sim.output.text.headlines import find_leading_effect
@@ -22,7 +23,7 @@ from sim.output.text.phrases import (
     format_run_share,
     get_great_power_names,
 )
-from sim.output.text.reversals import find_conclusions
+from sim.output.text.reversals import find_conclusions, format_assumption_name
 from sim.output.text.wars import group_war_rows_by_year_and_target
 from sim.studies.analysis.results import StudyResults
 
@@ -118,6 +119,7 @@ def serialize_overview(results: StudyResults) -> dict[str, Any] | None:
         "headings": [chart.countries.heading, chart.outcomes.heading],
         "countries": [_serialize_row(row, messages) for row in chart.countries.rows],
         "outcomes": [_serialize_row(row, messages) for row in chart.outcomes.rows],
+        "assumption": _describe_key_assumption(results, chart),
         "conclusions": _list_conclusions(results, chart),
     }
 
@@ -147,6 +149,21 @@ def _serialize_row(row: DifferenceRow, messages: Mapping[str, str]) -> dict[str,
         "isSignificant": row.is_significant,
         "reverses": bool(row.reversal),
     }
+
+
+def _describe_key_assumption(results: StudyResults, chart: OverviewChart) -> str:
+    """Say on which assumption the chance of a pact depends most, if the overview names one."""
+    if chart.pact is None or not chart.pact.ends:
+        return ""
+    strongest = min(
+        (row for row in results.scenario_rows("assumptions", results.scenarios[1]) if row["significant"]),
+        key=lambda row: int(row["rank"]),
+    )
+    return Message(
+        "The chance of the pact depends most on {parameter}: {low} if that is low, {high} if it is high.",
+        parameter=format_assumption_name(strongest["parameter"]),
+        **{end: format_percent(share) for end, share in chart.pact.ends.items()},
+    )
 
 
 def _list_conclusions(results: StudyResults, chart: OverviewChart) -> list[str]:

@@ -14,8 +14,8 @@ from sim.common.schema.outcomes import ALL, Array
 from sim.common.utils.statistics import mean_with_confidence_interval, wilson_interval
 from sim.model.draws import sample_parameter_values
 from sim.policy.base import path_to_parameter_name
-from sim.studies.analysis.results import Row, dataframe_to_dicts
-from sim.studies.analysis.stored_worlds import StoredWorldTrajectories, StudyOutcomeSource, open_outcome_source
+from sim.studies.analysis.results import PerWorldOutcomeProvider, Row, dataframe_to_dicts
+from sim.studies.analysis.stored_worlds import StoredWorldTrajectories, open_outcome_source
 from sim.studies.analysis.trends import assess_trends, correlate_with_parameter_ranks
 
 MAX_ASSUMPTIONS = 3
@@ -79,7 +79,7 @@ def build_influential_parameters_table(
     return pd.DataFrame(rows)
 
 
-def read_outcome_by_scenario(source: StudyOutcomeSource, outcome: str, scope: str) -> Array:
+def read_outcome_by_scenario(source: PerWorldOutcomeProvider, outcome: str, scope: str) -> Array:
     """Return an outcome of the region or of one country, with shape (scenarios, runs). Unfinished runs are NaN."""
     (measured,) = source.read([outcome])
     if scope == ALL:

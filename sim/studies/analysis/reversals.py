@@ -14,7 +14,9 @@ from typing import Any, NamedTuple
 
 import numpy as np
 import pandas as pd
+from numpy.typing import NDArray
 
+from sim.common.schema.manifest import Manifest
 from sim.common.schema.outcomes import ALL, Array
 from sim.common.schema.tables import ALL_RUNS, IF_IMPOSED, SIGN_ERROR_RATE, WHERE_FORMED
 from sim.common.utils.statistics import mean_with_confidence_interval, student_t_quantile
@@ -26,7 +28,7 @@ from sim.studies.analysis.assumptions import (
     make_draw_reader,
     read_outcome_by_scenario,
 )
-from sim.studies.analysis.results import OutcomeAndScope, Row, dataframe_to_dicts
+from sim.studies.analysis.results import OutcomeAndScope, PerWorldOutcomeProvider, Row, dataframe_to_dicts
 from sim.studies.analysis.stored_worlds import StoredWorldTrajectories, open_outcome_source
 from sim.studies.analysis.trends import FALSE_DISCOVERY_RATE, assess_trends, correlate_with_parameter_ranks
 
@@ -128,24 +130,36 @@ def build_reversals_table(
         return pd.DataFrame()
     all_quantities = dict.fromkeys(chain([_PACT_AT_END], *quantities.values()))
     source = open_outcome_source(worlds, names={outcome for outcome, _ in all_quantities})
-    values = {key: read_outcome_by_scenario(source, *key) for key in all_quantities}
     numbers = dataframe_to_dicts(study.table("numbers"))
+    return pd.DataFrame(assess_differences(source, study.manifest, source.replicates, quantities, numbers))
+
+
+def assess_differences(
+    source: PerWorldOutcomeProvider,
+    manifest: Manifest,
+    replicates: NDArray[Any],
+    quantities: Mapping[str, Sequence[OutcomeAndScope]],
+    numbers: Sequence[Row],
+) -> list[dict[str, Any]]:
+    """Return the rows of the `reversals` table, given the outcomes of the runs `replicates` and the table `numbers`."""
+    all_quantities = dict.fromkeys(chain([_PACT_AT_END], *quantities.values()))
+    values = {key: read_outcome_by_scenario(source, *key) for key in all_quantities}
 
     rows = []
     for scenario, keys in quantities.items():
-        index = study.scenarios.index(scenario)
+        index = manifest.names.index(scenario)
         effects = np.stack([values[key][index] - values[key][0] for key in keys])
-        candidates = list_sampled_parameters(numbers, [scenario, study.scenarios[0]])
+        candidates = list_sampled_parameters(numbers, [scenario, manifest.names[0]])
         finished = ~np.isnan(effects).any(axis=0)
         has_pact = finished & (values[_PACT_AT_END] > 0)
         selections = {ALL_RUNS: finished}
         if not has_pact[0].any() and 0 < has_pact[index].sum() < finished.sum():
             selections[WHERE_FORMED] = has_pact[index]
         for basis, selected in selections.items():
-            read_draws = make_draw_reader(study.manifest.seed, source.replicates[selected])
+            read_draws = make_draw_reader(manifest.seed, replicates[selected])
             assessed = assess_signs(np.compress(selected, effects, axis=1), candidates, read_draws)
             rows += _add_keys(scenario, basis, keys, assessed)
-    return pd.DataFrame(rows)
+    return rows
 
 
 def build_pact_reversal_rows(

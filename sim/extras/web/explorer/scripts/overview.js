@@ -115,12 +115,13 @@ function conclusionSection(overview) {
   const stored = data.storedOverviews[state.startingScenario ?? state.scenario];
   const source = overview.conclusions.length || !stored ? overview : stored;
   if (!source.conclusions.length) return [];
-  const basis = message("{clause}.", { clause: source.basis });
-  const note = source === overview ? basis : joinSentences(basis, "Without your changes.");
+  const items = source.conclusions.map((phrase) => element("li", {}, phrase));
   return [
     element("h2", {}, "What would reverse this?"),
-    element("p", { class: "note" }, note),
-    element("ul", { id: "conclusions" }, ...source.conclusions.map((phrase) => element("li", {}, phrase))),
+    ...(source === overview ? [] : [element("p", { class: "note" }, "Without your changes.")]),
+    ...(source.assumption ? [element("p", {}, source.assumption)] : []),
+    element("p", { class: "note" }, source.basis),
+    element("ul", { id: "conclusions" }, ...items),
   ];
 }
 

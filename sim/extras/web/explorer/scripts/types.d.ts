@@ -137,6 +137,8 @@ export interface Overview {
   headings: string[];
   countries: DifferenceRow[];
   outcomes: DifferenceRow[];
+  /** The assumption on which the chance of a pact depends most, or nothing. */
+  assumption: Phrase;
   /** Whether each finding holds across the sampled assumptions. Empty if that was not tested. */
   conclusions: Phrase[];
 }
