@@ -25,10 +25,12 @@ from sim.evidence.what_if import copy_shared_values_to_countries
 from sim.extras.web.first_screen import describe_hub_consent, find_headline_mark, serialize_overview
 from sim.extras.web.live_runs import simulate_against_baseline
 from sim.extras.web.resumable import ResumableTasks, run_to_completion
+from sim.extras.web.run_story import serialize_story, simulate_events
 from sim.extras.web.series import SERIES_TABLES, build_yearly_series, list_country_events
 from sim.extras.web.single_pass import ExplainedSimulationResult
 from sim.output.text.headlines import compose_scenario_headlines, find_headline_number_span
 from sim.output.text.pacts import describe_refusal_reason, get_pact_formation_outcome
+from sim.output.text.story import tell_events
 from sim.policy.builtin import registry
 from sim.scenario.description import get_or_generate_scenario_texts
 from sim.scenario.files import locate_scenario_file
@@ -82,7 +84,7 @@ def answer(request: AnswerRequest, seeds: Path | None = None) -> dict[str, Any]:
         request: A mapping with these optional keys. `scenario`: the name of a bundled scenario, or the content of a
             scenario file as a mapping or as YAML text. `against`: the baseline, in the same form; by default the status
             quo. `assume`: parameter values by path, which apply to both scenarios as with `--set`. `worlds`: the number
-            of worlds, or a list of their numbers, starting at 1. `world`: the number of a single world to simulate.
+            of worlds, or a list of their numbers, starting at 1. `world`: the number of a single world, with its `story`.
             `explain`: false to leave out the overview, the reasons for postures and the domestic obstacles.
         seeds: Folder of the evidence; by default the bundled one.
 
@@ -162,6 +164,12 @@ def _iter_request_steps(
         results = analyse(results, evidence, ids)
         yield
 
+    story = None
+    if "world" in request:
+        story = serialize_story(
+            tell_events(simulate_events(scenario, ids), results.manifest.facts, scenario.resolved())
+        )
+
     votes = results.scenario_rows("pact_votes", scenario.name)
     # The model numbers its postures differently from the page, where "conquered" is a posture too.
     page_indices = [results.postures.index(name) for name in (*scenario_run.evidence.postures, CONQUERED)]
@@ -174,6 +182,7 @@ def _iter_request_steps(
         "values": {name: outcomes.read([name])[0].total[1].round(6).tolist() for name in COMPARED_OUTCOMES},
         "mark": find_headline_mark(results, scenario.name),
         "overview": serialize_overview(results) if explain else None,
+        "story": story,
         "consent": describe_hub_consent(results, scenario.name),
         "pact_outcome": list(get_pact_formation_outcome(results, scenario.name)),
         "votes": [{**vote, "because": describe_refusal_reason(results, vote)} for vote in votes],

@@ -84,6 +84,7 @@ def render_dashboard_page(request: AnswerRequest, engine: str, seeds: Path | Non
             {**scenario, **build_scenario_display_texts(results, scenario["name"])} for scenario in scenarios
         ],
         "series": response["series"],
+        "stories": [],
         "marks": [None, response["mark"]],
         "overviews": [None, response["overview"]],
         "fullWorlds": full_worlds,

@@ -150,6 +150,7 @@ def write_explorer_page(
             event_series={mark["series"] for mark in marks if mark},
         ),
         "marks": [None, *marks],
+        "stories": [],
         "overviews": [None, *overviews],
         "fullWorlds": len(world_ids),
         "isPreview": False,

@@ -18,6 +18,7 @@ import { isModelAvailable, runModel, showStatus } from "./model.js";
 import { endPrefetch, fetchAnswer, findCachedAnswer, prefetchAnswers } from "./model-requests.js";
 import { PREVIEW_WORLDS, shiftSeries } from "./preview.js";
 import { renderResults } from "./render.js";
+import { canRepeatRuns, renderStory } from "./run-story.js";
 import { createDraft, getCustomTitle } from "./scenario.js";
 import { buildSeatScenario } from "./seat-script.js";
 import { resetBeliefs, state } from "./state.js";
@@ -320,16 +321,21 @@ export function initPreloading() {
   });
 }
 
-/** Compute and show the countries' reasons in the followed world, if that needs no download. */
-export async function requestWorldReasons() {
-  const { world, seat } = state;
-  if (world < 0 || !isModelAvailable()) return;
+/**
+ * Compute and show the story of the followed world, and the countries' reasons in it.
+ * @param {boolean} mayDownload Whether to load the model if it is not yet running.
+ */
+export async function requestWorldReasons(mayDownload = false) {
+  const { world, seat, scenario } = state;
+  if (world < 0 || !(mayDownload || isModelAvailable()) || !canRepeatRuns()) return;
   const { live } = data;
-  const setting = seat ? { scenario: seatScenario(seat.country, seat.choices) } : currentSetting();
-  const response = await runModel({ ...setting, world: world + 1 });
-  if (state.world !== world || data.live !== live || response.problems) return;
-  state.worldReasons = { world, reasons: response.why[1] };
+  // The setting on display may be older than the reader's latest change.
+  const setting = seat ? { scenario: seatScenario(seat.country, seat.choices) } : displayedSetting();
+  const response = await runModel({ ...(setting ?? currentSetting()), world: world + 1 });
+  if (state.world !== world || state.scenario !== scenario || data.live !== live || response.problems) return;
+  state.worldReasons = { world, reasons: response.why[1], story: response.story };
   renderCountryPanel();
+  renderStory();
 }
 
 // --- showing an answer -----------------------------------------------------------------------------------------------
@@ -434,6 +440,7 @@ function showAnswer(live, { worlds, matchesBeliefs }) {
   data.postureIndices = decodeWorldArrays([baseline.postures, scenario.postures], worlds);
   data.severities = decodeWorldArrays([baseline.crises, scenario.crises], worlds);
   data.consents = ["", current.consent];
+  data.stories = [];
   data.marks = [null, current.mark];
   data.overviews = [null, current.overview];
   data.series = current.series;

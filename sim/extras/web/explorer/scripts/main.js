@@ -12,7 +12,13 @@ import { inputsNamed, query, registerStaticText } from "./dom.js";
 import { initEditor, renderEditor } from "./editor.js";
 import { initTextFitting } from "./fit-text.js";
 import { applyLanguage } from "./language.js";
-import { initPreloading, requestResults, restoreOriginal, scheduleRefinement } from "./live-results.js";
+import {
+  initPreloading,
+  requestResults,
+  requestWorldReasons,
+  restoreOriginal,
+  scheduleRefinement,
+} from "./live-results.js";
 import { layOutMap } from "./map.js";
 import { followWorld, initMapEvents } from "./map-events.js";
 import { initPlayback } from "./playback.js";
@@ -49,6 +55,7 @@ function initScenarioSwitches() {
     renderEditor();
     // Keep the beliefs if the reader has stated any.
     if (state.levels.every((level) => level === null)) resetBeliefs();
+    requestWorldReasons();
   });
   onRadioChange("side", (value) => {
     state.showBaseline = value === "0";

@@ -7,6 +7,7 @@ import { selectCountry } from "./editor.js";
 import { requestWorldReasons } from "./live-results.js";
 import { arrangeDots, clusterLayer, findWorldAtPointer, highlightWorld, map, paintDots } from "./map.js";
 import { renderMap, renderSwitches } from "./render.js";
+import { renderStory } from "./run-story.js";
 import { state } from "./state.js";
 import { scheduleUrlUpdate } from "./url.js";
 import { sampleDrawnWorlds, worlds } from "./worlds.js";
@@ -35,11 +36,14 @@ export function followWorld(world) {
   highlightWorld(world);
   scheduleUrlUpdate();
   renderCountryPanel();
+  renderStory();
   requestWorldReasons();
 }
 
-/** Follow the next drawn world. The first is taken from the middle of the sample, so it is a typical one. */
+/** Follow the next drawn world. The first is the study's typical run, or else from the middle of the sample. */
 function followNextWorld() {
+  const typical = data.stories[state.scenario]?.world ?? -1;
+  if (state.world < 0 && worlds.matching.includes(typical)) return followWorld(typical);
   const { drawn } = worlds;
   const position = state.world < 0 ? Math.floor(drawn.length / 2) : drawn.indexOf(state.world) + 1;
   followWorld(drawn[position % drawn.length]);

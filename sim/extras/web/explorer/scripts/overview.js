@@ -4,7 +4,7 @@ import { drawText, estimateTextWidth, shortenText } from "./chart-drawing.js";
 import { scaleLinear } from "./d3.js";
 import { data } from "./data.js";
 import { byId, element, svgElement } from "./dom.js";
-import { joinClauses, joinSentences, message } from "./messages.js";
+import { joinClauses, message } from "./messages.js";
 import { state } from "./state.js";
 import { isEnglish, translate } from "./translation.js";
 

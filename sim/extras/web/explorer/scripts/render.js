@@ -11,6 +11,7 @@ import { arrangeDots, layOutMap, paintDots, renderLegend, sampleWorldsForMap } f
 import { renderMapHeading } from "./map-heading.js";
 import { joinClauses, message } from "./messages.js";
 import { renderOverview } from "./overview.js";
+import { renderStory } from "./run-story.js";
 import { mappedScenario, state } from "./state.js";
 import { scheduleUrlUpdate } from "./url.js";
 import { selectMatchingWorlds, worlds } from "./worlds.js";
@@ -48,6 +49,7 @@ export function renderYear() {
   renderMapHeading();
   paintDots();
   renderCountryPanel();
+  renderStory();
 }
 
 /** Update the switches for the scenario, the map and the followed world. */

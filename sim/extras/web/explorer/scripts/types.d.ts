@@ -143,6 +143,12 @@ export interface Overview {
   conclusions: Phrase[];
 }
 
+/** The events of one run. See `sim/extras/web/run_story.py`. */
+export interface Story {
+  lines: [year: string, text: Phrase, reason: Phrase][];
+  note: Phrase;
+}
+
 /** The estimated effect of a change. See `preview.js`. */
 export interface Preview {
   /** The answers from the first runs, for the setting on display and for the new one. */
@@ -182,6 +188,8 @@ export interface PageData {
   /** By scenario. */
   marks: (HeadlineMark | null)[];
   overviews: (Overview | null)[];
+  /** By scenario: the run that `pactsim story` tells by default, and its story. */
+  stories: ({ world: number; story: Story } | null)[];
   storedOverviews: (Overview | null)[];
   /** By scenario: how often the hub consents to its pact, or nothing. */
   consents: Phrase[];
@@ -376,6 +384,8 @@ export interface ModelResponse {
   mark: HeadlineMark | null;
   overview: Overview | null;
   consent: Phrase;
+  /** Only for a request for a single world. */
+  story: Story | null;
   /** The outcome that measures whether the pact forms, and the last year that it counts. */
   pact_outcome: [outcome: string, year: string];
   worlds: number;
@@ -495,8 +505,8 @@ export interface State {
   country: number;
   /** Index of the world that is followed, or -1. */
   world: number;
-  /** Reasons by country in a single world, once the model has computed them. */
-  worldReasons?: { world: number; reasons: (Reason | null)[] };
+  /** Reasons by country and the story of a single world, once the model has computed them. */
+  worldReasons?: { world: number; reasons: (Reason | null)[]; story: Story | null };
   /** The outcome that the reader has chosen for each chart. An empty or missing entry means the default. */
   charts: string[];
   /** Language code, or empty to follow the browser. */
