@@ -30,7 +30,6 @@ from sim.extras.web.series import SERIES_TABLES, build_yearly_series, list_count
 from sim.extras.web.single_pass import ExplainedSimulationResult
 from sim.output.text.headlines import compose_scenario_headlines, find_headline_number_span
 from sim.output.text.pacts import describe_refusal_reason, get_pact_formation_outcome
-from sim.output.text.story import tell_events
 from sim.policy.builtin import registry
 from sim.scenario.description import get_or_generate_scenario_texts
 from sim.scenario.files import locate_scenario_file
@@ -166,9 +165,8 @@ def _iter_request_steps(
 
     story = None
     if "world" in request:
-        story = serialize_story(
-            tell_events(simulate_events(scenario, ids), results.manifest.facts, scenario.resolved())
-        )
+        events = [simulate_events(one, ids) for one in (scenario, baseline)]
+        story = serialize_story(results.manifest, scenario.name, *events)
 
     votes = results.scenario_rows("pact_votes", scenario.name)
     # The model numbers its postures differently from the page, where "conquered" is a posture too.

@@ -8,9 +8,10 @@ from typing import Any
 import numpy as np
 
 from sim.common.schema.events import RunEvent
+from sim.common.schema.manifest import Manifest
 from sim.common.utils.formatting import format_year
 from sim.model.events import list_events_of_world
-from sim.output.text.story import StoryLine, describe_how_to_read_reasons
+from sim.output.text.story import describe_how_to_read_reasons, tell_events
 from sim.scenario.models import Scenario
 from sim.studies.simulation.factory import ModelFactory, WorldIds
 
@@ -29,9 +30,23 @@ def simulate_events(scenario: Scenario, ids: WorldIds) -> list[RunEvent]:
         model.release()
 
 
-def serialize_story(lines: Iterable[StoryLine]) -> dict[str, Any]:
-    """Return a story without its minor events; see `Story` in `types.d.ts`."""
+def serialize_story(
+    manifest: Manifest, scenario: str, events: Iterable[RunEvent], baseline_events: Iterable[RunEvent]
+) -> dict[str, Any]:
+    """Return a run's story without its minor events, and how it differs from the baseline's; see `types.d.ts`."""
+    lines = tell_events(events, manifest.facts, manifest.scenarios[scenario])
+    baseline_lines = tell_events(baseline_events, manifest.facts, manifest.scenarios[manifest.names[0]])
+    shared = {(line.year, line.text) for line in lines} & {(line.year, line.text) for line in baseline_lines}
     return {
-        "lines": [[format_year(line.year), line.text, line.reason] for line in lines if not line.is_minor],
+        "lines": [
+            [format_year(line.year), line.text, line.reason, (line.year, line.text) not in shared]
+            for line in lines
+            if not line.is_minor
+        ],
+        "onlyInBaseline": [
+            [format_year(line.year), line.text, "", False]
+            for line in baseline_lines
+            if (line.year, line.text) not in shared and (not line.is_minor or line.event == "crisis")
+        ],
         "note": describe_how_to_read_reasons(),
     }

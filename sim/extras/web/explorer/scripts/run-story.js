@@ -1,12 +1,14 @@
 /** The dated events of the run that the reader follows, as `pactsim story` tells them. */
 
-import { data } from "./data.js";
+import { BASELINE, data } from "./data.js";
 import { button, byId, element, setText } from "./dom.js";
 import { describeError } from "./engine.js";
 import { requestWorldReasons } from "./live-results.js";
 import { message } from "./messages.js";
 import { isModelAvailable, showStatus } from "./model.js";
 import { findView, state } from "./state.js";
+
+/** @import { StoryLine } from "./types.js" */
 
 /** Return whether the page's model gives the runs on display. A study from another model has no stored reasons. */
 export function canRepeatRuns() {
@@ -34,7 +36,20 @@ function loadingControls() {
   ];
 }
 
-/** Show the story of the followed run. Events after the map's year are muted. */
+/**
+ * Create a dated list. Events after the map's year are muted.
+ * @param {StoryLine[]} lines
+ */
+function eventList(lines) {
+  const items = lines.map(([year, text, reason, differs], index) => {
+    const date = element("time", year === lines[index - 1]?.[0] ? { class: "repeated" } : {}, new Text(year));
+    const sentence = element("p", {}, element(differs ? "b" : "span", {}, text), element("small", {}, reason));
+    return element("li", Number(year) > Number(data.years[state.year]) ? { class: "later" } : {}, date, sentence);
+  });
+  return element("ol", {}, ...items);
+}
+
+/** Show the story of the followed run. */
 export function renderStory() {
   const section = byId("run-story");
   const story = findStory();
@@ -44,21 +59,15 @@ export function renderStory() {
   }
   if (!story) return section.replaceChildren(...loadingControls());
 
-  const items = story.lines.map(([year, text, reason], index) => {
-    const date = element("b", year === story.lines[index - 1]?.[0] ? { class: "repeated" } : {}, new Text(year));
-    const sentence = element("span", {}, text, ...(reason ? [new Text(" "), element("small", {}, reason)] : []));
-    return element(
-      "li",
-      Number(year) > Number(data.years[state.year]) ? { class: "later" } : {},
-      date,
-      new Text(" "),
-      sentence,
-    );
-  });
+  const baseline = { scenario: data.scenarios[BASELINE].label };
   const values = { number: state.world + 1, scenario: data.scenarios[state.scenario].label };
   section.replaceChildren(
     element("h3", {}, message("The story of run {number}: {scenario}", values)),
-    element("ol", {}, ...items),
+    element("p", { class: "note" }, message("Bold: not in the same run of “{scenario}”.", baseline)),
+    eventList(story.lines),
+    ...(story.onlyInBaseline.length
+      ? [element("h3", {}, message("Only under “{scenario}”", baseline)), eventList(story.onlyInBaseline)]
+      : []),
     element("p", { class: "note" }, story.note),
   );
 }

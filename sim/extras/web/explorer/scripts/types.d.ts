@@ -143,9 +143,13 @@ export interface Overview {
   conclusions: Phrase[];
 }
 
+/** `differs` says that the same run of the baseline lacks the event. */
+export type StoryLine = [year: string, text: Phrase, reason: Phrase, differs: boolean];
+
 /** The events of one run. See `sim/extras/web/run_story.py`. */
 export interface Story {
-  lines: [year: string, text: Phrase, reason: Phrase][];
+  lines: StoryLine[];
+  onlyInBaseline: StoryLine[];
   note: Phrase;
 }
 
