@@ -83,7 +83,7 @@ def answer(request: AnswerRequest, seeds: Path | None = None) -> dict[str, Any]:
         request: A mapping with these optional keys. `scenario`: the name of a bundled scenario, or the content of a
             scenario file as a mapping or as YAML text. `against`: the baseline, in the same form; by default the status
             quo. `assume`: parameter values by path, which apply to both scenarios as with `--set`. `worlds`: the number
-            of worlds, or a list of their numbers, starting at 1. `world`: the number of a single world, with its `story`.
+            of worlds, or a list of their numbers, starting at 1. `world`: one such number, to get its `story` too.
             `explain`: false to leave out the overview, the reasons for postures and the domestic obstacles.
         seeds: Folder of the evidence; by default the bundled one.
 

@@ -67,7 +67,13 @@ def find_headline_mark(results: StudyResults, scenario: str) -> dict[str, Any] |
     for (year, code), war in group_war_rows_by_year_and_target(results, scenario).items():
         title = capitalize_first(Message("{country} holds out", country=format_country_name(results, code)))
         series = name_country_series("conquered.end", code)
-        return {"series": series, "title": title, "isComplement": True, "year": year, "value": war[ALL]["holds"]}
+        return {
+            "series": series,
+            "title": title,
+            "isComplement": True,
+            "year": float(year),
+            "value": float(war[ALL]["holds"]),
+        }
 
     outcome, deadline = get_pact_formation_outcome(results, scenario)
     scope = ALL
@@ -82,7 +88,7 @@ def find_headline_mark(results: StudyResults, scenario: str) -> dict[str, Any] |
 
     quantity, _, period = outcome.rpartition(".")
     years = {"mean": None, "ten_years": int(deadline)}
-    mark = {"year": years.get(period, results.years[-1]), "value": float(level["mean"])}
+    mark = {"year": years.get(period, float(results.years[-1])), "value": float(level["mean"])}
     if scope != ALL:
         return {**mark, "series": name_country_series(outcome, scope), "title": _name_event(results, outcome, scope)}
     names = [name for name, source in REGIONAL_SERIES.items() if source.startswith(f"{quantity}.")]

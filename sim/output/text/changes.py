@@ -258,6 +258,8 @@ def _describe_values(override: ManifestOverrideEntry, unit: str) -> str:
     after = _format_value(override.after, unit)
     if isinstance(override.after, int | float):
         after = _attach(after, unit)
+    if override.before == override.after and isinstance(override.after, int | float):
+        return f"already {after}"
     if override.before is not None:
         # The remark on the effect says what has become of the old range.
         old_value = override.before["value"] if override.effect and is_range_entry(override.before) else override.before

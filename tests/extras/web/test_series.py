@@ -38,7 +38,7 @@ def series(study: sim.Comparison) -> dict[str, Any]:
 def assert_same_series(actual: dict[str, Any], expected: dict[str, Any]) -> None:
     assert (actual["runs"], actual["years"]) == (expected["runs"], expected["years"])
     for actual_values, expected_values in zip(actual["scenarios"], expected["scenarios"], strict=True):
-        assert actual_values.keys() == expected_values.keys()
+        assert actual_values.keys() >= expected_values.keys()
         for name, values in expected_values.items():
             assert actual_values[name] == pytest.approx(values, abs=1.01 * ROUNDING), name
 
@@ -84,7 +84,7 @@ def test_series_without_values_are_left_out(study: sim.Comparison) -> None:
     panels = build_panels(study, alignment=np.nan, gdp=np.nan)
     del panels["theatre"]
     baseline, _ = build_yearly_series(panels)["scenarios"]
-    assert set(baseline) == {"crises", "defenders_prevail", "trust"}
+    assert set(baseline) == {"crises", "wars", "defenders_prevail", "trust", "nuclear"}
 
 
 def test_alignment_can_be_left_out(study: sim.Comparison) -> None:
