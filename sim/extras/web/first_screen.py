@@ -182,5 +182,5 @@ def _list_conclusions(results: StudyResults, chart: OverviewChart) -> list[str]:
         if conclusion.row["candidates"]
         if conclusion.verdict == "reverses" or (scope if outcome == "alignment.end" else outcome) in significant
     ]
-    shown.sort(key=lambda conclusion: _VERDICTS.index(conclusion.verdict))
+    shown.sort(key=lambda conclusion: (_VERDICTS.index(conclusion.verdict), conclusion.row["outcome"]))
     return [make_sentence(conclusion.phrase) for conclusion in shown]

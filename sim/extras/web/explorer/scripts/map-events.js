@@ -4,8 +4,10 @@ import { renderCountryPanel } from "./country-panel.js";
 import { data } from "./data.js";
 import { byId } from "./dom.js";
 import { selectCountry } from "./editor.js";
+import { describeError } from "./engine.js";
 import { requestWorldReasons } from "./live-results.js";
 import { arrangeDots, clusterLayer, findWorldAtPointer, highlightWorld, map, paintDots } from "./map.js";
+import { showStatus } from "./model.js";
 import { renderMap, renderSwitches } from "./render.js";
 import { renderStory } from "./run-story.js";
 import { state } from "./state.js";
@@ -76,6 +78,16 @@ function handleKey(event) {
   clusterLayer.querySelectorAll("g")[state.country].focus();
 }
 
+/** Load the model to tell the story of the followed run. */
+async function loadStory() {
+  try {
+    await requestWorldReasons(true);
+    showStatus("");
+  } catch (error) {
+    showStatus(describeError(error));
+  }
+}
+
 /** Lay out the map again when its width changes, and for printing. */
 function watchMapWidth() {
   let width = map.clientWidth;
@@ -92,6 +104,9 @@ function watchMapWidth() {
 /** Set up the map's event listeners. */
 export function initMapEvents() {
   byId("follow").addEventListener("click", followNextWorld);
+  byId("run-story").addEventListener("click", ({ target }) => {
+    if (/** @type {Element} */ (target).id === "tell") loadStory();
+  });
   byId("all").addEventListener("click", () => {
     followWorld(-1);
     byId("follow").focus();

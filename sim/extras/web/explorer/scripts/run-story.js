@@ -1,11 +1,9 @@
 /** The dated events of the run that the reader follows, as `pactsim story` tells them. */
 
 import { BASELINE, data } from "./data.js";
-import { button, byId, element, setText } from "./dom.js";
-import { describeError } from "./engine.js";
-import { requestWorldReasons } from "./live-results.js";
+import { byId, element } from "./dom.js";
 import { message } from "./messages.js";
-import { isModelAvailable, showStatus } from "./model.js";
+import { isModelAvailable } from "./model.js";
 import { findView, state } from "./state.js";
 
 /** @import { StoryLine } from "./types.js" */
@@ -21,18 +19,11 @@ function findStory() {
   return known.find((one) => one?.world === state.world)?.story;
 }
 
-/** Create the button that loads the model for a story, and the line that reports on the download. */
+/** Create the button that loads the model, and the line that reports on the download. See `map-events.js`. */
 function loadingControls() {
-  const status = element("p", { class: "status", role: "status" });
-  const load = () =>
-    requestWorldReasons(true).then(
-      () => showStatus(""),
-      (error) => setText(status, describeError(error)),
-    );
   return [
-    button("Tell its story", load),
-    element("p", { class: "note" }, "To answer, the page loads 14 MB, once."),
-    status,
+    element("button", { type: "button", id: "tell" }, "Tell its story"),
+    element("p", { class: "status", role: "status" }, "To answer, the page loads 14 MB, once."),
   ];
 }
 
