@@ -178,7 +178,7 @@ def test_only_the_latest_change_is_shown_and_compared(explorer: Any, live_study:
     evaluate(explorer, edits, "countries.JPN.hub_trust")
     wait_until_refined(explorer)
     assert {display["trust"] for display in explorer.evaluate("displays")[1:]} == {0.2}
-    assert explorer.locator("#charts [data-line=previous]").count() == 3
+    assert explorer.locator(".chart [data-line=previous]").count() == 3
 
     levels = live_study.table("levels").query("scenario == 'asian_nato' and outcome == 'pact_in_force.ten_years'")
     assert f"{levels['mean'].item():.0%} without your changes" in explorer.locator("#comparison").text_content()

@@ -35,6 +35,7 @@ from sim.extras.web.explorer.reasons import (
 from sim.extras.web.explorer.scenario_pairs import pair_with_baseline
 from sim.extras.web.explorer.translations import describe_unused_translations
 from sim.extras.web.first_screen import find_headline_mark, serialize_overview
+from sim.extras.web.run_story import serialize_story
 from sim.extras.web.series import SERIES_TABLES, build_yearly_series, list_country_events
 from sim.output.text.belief_answers import (
     MIN_VIEW_WORLDS,
@@ -56,6 +57,7 @@ from sim.output.text.phrases import get_great_power_names
 from sim.scenario.description import get_or_generate_scenario_texts
 from sim.studies.analysis.loader import load_stored_study_results
 from sim.studies.analysis.results import StudyResults
+from sim.studies.analysis.run_selection import select_run
 from sim.studies.analysis.stored_worlds import StoredWorldTrajectories
 
 SCENARIO_COUNT_RANGE = 2, 5
@@ -150,7 +152,7 @@ def write_explorer_page(
             event_series={mark["series"] for mark in marks if mark},
         ),
         "marks": [None, *marks],
-        "stories": [],
+        "stories": [None, *(_tell_typical_run(study, name, world_ids) for name in results.scenarios[1:])],
         "overviews": [None, *overviews],
         "fullWorlds": len(world_ids),
         "isPreview": False,
@@ -195,6 +197,17 @@ def _render_preview_image(results: StudyResults) -> bytes:
     question = get_or_generate_scenario_texts(results.manifest.scenarios[scenario]).question
     headline = compose_scenario_headlines(results, scenario)[0]
     return render_link_preview_image(results, scenario, question, headline, find_headline_number_span(headline))
+
+
+def _tell_typical_run(study: StoredStudy, scenario: str, world_ids: Ints) -> dict[str, Any] | None:
+    """Return the run that `pactsim story` tells by default, with its story. None if the study or the page lacks it."""
+    if not study.has_table("events"):
+        return None
+    run = select_run(study, scenario=scenario)
+    if run.baseline is None or run.replicate not in world_ids:
+        return None
+    story = serialize_story(study.manifest, scenario, run.history.events, run.baseline.events)
+    return {"world": world_ids.tolist().index(run.replicate), "story": story}
 
 
 def _serialize_belief_questions(
