@@ -418,3 +418,9 @@ def test_public_names_match_all() -> None:
         assert getattr(sim, name).__name__ == name
     with pytest.raises(AttributeError, match="no attribute 'comapre'"):
         sim.comapre  # type: ignore[attr-defined]  # noqa: B018
+
+
+def test_second_sheet_of_votes_is_accepted_before_and_after_a_change(caplog: pytest.LogCaptureFixture) -> None:
+    study = sim.compare("asian_nato", sets={"Japan.trust_in_us": 0.3}, replicates=4, until=2028, workers=1)
+    assert study.figure("votes", 1).axes
+    assert "sheet 1 of 'votes' is obsolete" in caplog.text

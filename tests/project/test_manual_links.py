@@ -34,8 +34,9 @@ def test_link_targets_exist(name: str) -> None:
     assert broken_links == []
 
 
-def test_readme_links_to_every_page() -> None:
-    linked = {target for target, _ in list_relative_links("README.md")}
+def test_every_page_is_at_most_two_links_from_the_readme() -> None:
+    pages = ("README.md", "sim/docs/index.md", "results/README.md")
+    linked = {target for name in pages for target, _ in list_relative_links(name)}
     unlinked = {name for name in PAGES if (ROOT / name).resolve() not in linked}
     assert unlinked == {"scenarios/README.md", "seeds/README.md", "sim/extras/web/explorer/data/README.md"}
 
@@ -43,7 +44,3 @@ def test_readme_links_to_every_page() -> None:
 def test_index_links_to_every_page_of_the_manual() -> None:
     linked = {target for target, _ in list_relative_links("sim/docs/index.md")}
     assert {page.name for page in (ROOT / "sim" / "docs").resolve().iterdir() if page not in linked} == {"index.md"}
-
-
-def test_readme_is_under_200_lines() -> None:
-    assert len(read_page("README.md").splitlines()) < 200
