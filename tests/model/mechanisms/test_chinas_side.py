@@ -45,3 +45,13 @@ def test_us_help_depends_on_the_military_balance(evidence, elasticity):
     model = run_model(powers=quadrupled, parameters={"military_balance": elasticity, "punish": 0.8})
     forces = (4 * model.state.growth[0]) ** -elasticity
     assert model.conditions.help_success == pytest.approx(1 - 0.2**forces)
+
+
+@pytest.mark.parametrize("exempt", [{}, {"hedge": 0.5}])
+def test_recorded_utility_counts_the_tariff_loss_once_so_the_wedge_is_no_net_gain(exempt):
+    taxed, plain = run_model({"type": "tariff", "start": 2027, "change": 20, "exempt": exempt}), run_model()
+    assert get_column(taxed, "side", "VNM")[-1, 0] == 0
+    assert get_column(taxed, "utility_market", "VNM")[-1] == pytest.approx(
+        -get_column(taxed, "tariff_loss", "VNM")[-1], abs=1e-5
+    )
+    assert get_column(taxed, "utility", "VNM")[-1, 0] < get_column(plain, "utility", "VNM")[-1, 0] - 0.3

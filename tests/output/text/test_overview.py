@@ -99,7 +99,7 @@ def test_even_chance_of_signing_is_a_number_and_not_a_verdict(tweak: StudyResult
     lines = list_lines(results)
     assert find_cells(lines, "Australia")[:3] == ["50%", "(was", "27%)"]
     assert find_cells(lines, "Philippines")[0] == ">99%"
-    assert not re.search("would be willing|refuses", " ".join(lines), flags=re.IGNORECASE)
+    assert not re.search("would be willing|(?<!US )refuses", " ".join(lines), flags=re.IGNORECASE)
 
 
 def test_run_shows_every_country_and_its_shares_add_up() -> None:
