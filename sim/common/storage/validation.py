@@ -148,11 +148,11 @@ def _find_invalid_column_values(column: ColumnSpec, values: pa.ChunkedArray) -> 
     missing_count = values.null_count
     numbers = np.empty(0)
     if column.kind in ("integer", "number"):
-        numbers = values.to_numpy()  # nulls become NaN
+        numbers = (values.drop_null() if missing_count else values).to_numpy()
     is_finite = np.isfinite(numbers)
     has_infinite_values = False
     if not is_finite.all():
-        missing_count = int(np.isnan(numbers).sum())
+        missing_count += int(np.isnan(numbers).sum())
         has_infinite_values = bool(np.isinf(numbers).any())
         numbers = numbers[is_finite]
 

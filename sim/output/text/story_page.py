@@ -112,7 +112,7 @@ class RunStory:
         """Say who ends in another posture than at the start. Other clauses tell of conquests and the pact."""
         postures = self.run.history.postures
         first, last = postures.iloc[0], postures.iloc[-1]
-        movers = [str(code) for code in postures if last[code] not in (first[code], CONQUERED, "pact")]
+        movers = [code for code in map(str, postures) if last[code] not in (first[code], CONQUERED, "pact")]
         if not movers:
             others = "every country" if (first == last).all() else "every other country"
             return f"{others} ends where it began"
@@ -202,9 +202,13 @@ class RunStory:
 
     # --- Output ---
 
+    def wrap_title(self) -> list[str]:
+        """Return the first lines of `format_text`."""
+        return wrap_lines(self.title)
+
     def format_text(self, *, details: bool = False) -> list[str]:
         """Return the lines for a terminal, starting with the title. With `details`, include the minor events."""
-        output = wrap_lines(self.title)
+        output = self.wrap_title()
         for paragraph in self._list_introduction():
             output += wrap_lines(paragraph)
         for heading, lines in self._list_parts(details=details):

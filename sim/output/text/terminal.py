@@ -70,8 +70,8 @@ def list_terminal_parts(results: StudyResults, *, details: bool = False) -> list
 
 def render_story(story: RunStory, *, details: bool = False) -> RenderableType:
     """Render the story of a run, with its title in bold. With `details`, include the minor events."""
-    title, *lines = story.format_text(details=details)
-    return Group(Text(title, "bold"), *map(Text, lines))
+    lines = story.format_text(details=details)
+    return Group(*(Text(line, "bold" * (index < len(story.wrap_title()))) for index, line in enumerate(lines)))
 
 
 def _render_details(results: StudyResults) -> RenderableType:

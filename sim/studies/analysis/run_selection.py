@@ -15,6 +15,7 @@ from sim.common.schema.outcomes import ALL, YEAR_SEPARATOR
 from sim.common.utils.formatting import format_count
 from sim.common.utils.quoting import format_shell_command
 from sim.errors import InputError, suggest_similar_name
+from sim.scenario.catalogue import list_scenarios
 from sim.studies.analysis.conditions import ExpressionNameResolver
 from sim.studies.analysis.run_conditions import WHERE_OPTION, OutcomeThresholdTerm, parse_run_condition
 from sim.studies.analysis.run_history import RunHistory, read_run_history
@@ -162,7 +163,8 @@ def _check_has_stories(study: StoredStudy) -> None:
     manifest = study.manifest
     if manifest.kind in KINDS_WITH_STORIES and study.has_table("countries"):
         return
-    scenario = manifest.names[-1] if manifest.names else "asian_nato"
+    built_in = {entry.name for entry in list_scenarios()}
+    scenario = next((name for name in reversed(manifest.names) if name in built_in), "SCENARIO")
     command = format_shell_command(["pactsim", "run", scenario, "--runs", "1"])
     message = f"only studies of run and compare keep the events of single runs; to follow one, use '{command}'"
     raise InputError.at(manifest.study, message)

@@ -234,7 +234,9 @@ def _get_posture_sides(story: RunStory) -> dict[str, float]:
 def _draw_countries(axes: Axes, story: RunStory, step: float) -> None:
     history = story.run.history
     sides = _get_posture_sides(story)
-    codes = sorted(map(str, history.postures), key=lambda code: -history.postures[code].map(sides).mean())
+    codes = sorted(
+        map(str, history.postures), key=lambda code: -sum(sides[posture] for posture in history.postures[code])
+    )
     marked = [
         (mark, event.year, codes.index(event.country))
         for event in history.events
@@ -270,7 +272,8 @@ def _draw_legends(axes: Axes, story: RunStory, marks: set[str]) -> None:
         if mark in marks
     ]
     axes.set_axis_off()
-    for handles, location in ((fills, "upper left"), (symbols, "lower left")):
+    legends: Any = ((fills, "upper left"), (symbols, "lower left"))
+    for handles, location in legends:
         if handles:
             axes.add_artist(axes.legend(handles=handles, loc=location, ncols=len(handles), handletextpad=0.4))
 
