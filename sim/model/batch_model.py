@@ -7,7 +7,7 @@ from copy import copy
 
 from sim.model.base_year import initialise_state
 from sim.model.batch import WorldBatch
-from sim.model.events import EventLog
+from sim.model.event_log import EventLog
 from sim.model.inputs import ScenarioArrays, ValuesByName
 from sim.model.mechanisms.parameter_changes import apply_parameter_changes
 from sim.model.parameters import ParameterValues, sample_scenario_overrides

@@ -150,6 +150,7 @@ CALLS = {
     ],
     "results": [RUN, "results --json", "results --results gone", "results --results wrong.yaml"],
     "plot": [RUN, "plot results/run-* --workers 1", "plot gone", "plot ."],
+    "story": [RUN, "story --no-figures", "story latest --run 2 --details", "story --run 9", "story us_retreat"],
     "export": [
         RUN,
         "export results/run-* --table countries --table levels --json",
@@ -256,7 +257,7 @@ CALLS = {
 
 SLOW_COMMANDS = {
     "advise", "brief", "calibrate", "claims", "coalitions", "discover", "evidence", "explain", "explore", "export",
-    "landscape", "plot", "report", "schema", "sensitivity", "tipping", "validate",
+    "landscape", "plot", "report", "schema", "sensitivity", "story", "tipping", "validate",
 }  # fmt: skip
 """Commands whose calls take seconds, and which other tests of the default run exercise."""
 

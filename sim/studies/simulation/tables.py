@@ -17,7 +17,8 @@ from sim.common.schema.columns import ColumnSpec
 from sim.common.schema.events import GAIN_COLUMNS
 from sim.common.schema.outcomes import ALL, DISPUTED_PARAMETERS, UNIT_COLUMNS
 from sim.common.schema.tables import RUN_TABLES, list_custom_country_columns
-from sim.model.events import TEXT_FIELDS, get_event_labels
+from sim.model.event_log import TEXT_FIELDS
+from sim.model.events import get_event_labels
 from sim.model.inputs import get_category_labels
 from sim.model.recorder import recorded_columns
 from sim.policy.levers import TimeGrid

@@ -77,7 +77,7 @@ def test_comparison_has_all_tables_and_they_match_the_schema(small, tmp_path) ->
     small.set_where(frames["countries"], "member", True, scenario="flood")
     result = build_study_analysis_tables(study)
     expected = set(ANALYSIS_TABLES) - {"assumptions", "links", "wars", "choice_postures", "choice_terms", "choice_gaps"}
-    expected -= {"drift_causes", "drift_indicators", "hub_consent", "pact_runs"}
+    expected -= {"drift_causes", "drift_indicators", "hub_consent", "pact_runs", "ranking"}
     assert set(result) - {"links", "pact_postures"} == expected - {"pact_postures", "pact_ties", "reversals"}
     for name, frame in result.items():
         assert conform_to_schema(name, pa.Table.from_pandas(frame, preserve_index=False)).num_rows == len(frame)
