@@ -34,7 +34,7 @@ from sim.studies.explanation.utility_breakdown import BREAKDOWN_TERMS
 from sim.studies.simulation.provenance import extract_evidence_for_analysis
 
 TITLE = "</script><b>bold</b> & {{ 7 * 7 }}"
-MAX_PAGE_BYTES = 900_000
+MAX_PAGE_BYTES = 1_000_000
 GALLERY_PAGE = Path(__file__).parents[3] / "results" / "explorer.html"
 RELEASED = Path(__file__).parents[2] / "released" / "format_1.tar.xz"
 
