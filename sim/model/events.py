@@ -1,4 +1,4 @@
-"""Recording and reading events. A phase calls `log_events` where something happens; only models that store events keep a log."""
+"""Record and read events. A phase calls `log_events` where something happens; without a log it does nothing."""
 
 from __future__ import annotations
 
