@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated
 
@@ -105,6 +106,9 @@ def _compare_default_scenarios(results_dir: Path, *, as_json: bool) -> Path:
     class Reporter(ProgressReporter):
         def progress_bar(self, total: int, description: str) -> TerminalProgressBar:
             return TerminalProgressBar(total, description, silent=as_json)
+
+        def warn(self, lines: Iterable[str]) -> None:
+            print_warnings(lines)
 
     command = ("pactsim", "compare", *DEFAULT_SCENARIOS, "--runs", str(DEFAULT_RUNS))
     print_warnings([f"no run or comparison has been saved yet, so this is run first: {' '.join(command)}"])

@@ -235,7 +235,7 @@ def _draw_countries(axes: Axes, story: RunStory, step: float) -> None:
     history = story.run.history
     sides = _get_posture_sides(story)
     codes = sorted(
-        map(str, history.postures), key=lambda code: -sum(sides[posture] for posture in history.postures[code])
+        map(str, history.postures), key=lambda code: -sum(sides[name] for name in map(str, history.postures[code]))
     )
     marked = [
         (mark, event.year, codes.index(event.country))
