@@ -17,7 +17,6 @@ from numpy.typing import NDArray
 
 from sim.common.schema.manifest import MODEL_VERSION
 from sim.common.schema.tables import RUN_TABLES
-from sim.common.storage.studies import StoredStudy
 from sim.errors import InputError
 from sim.evidence.custom_actors import resolve_country_overrides
 from sim.evidence.loader import Evidence, load_evidence
@@ -36,6 +35,8 @@ from sim.studies.simulation.factory import ModelFactory
 
 if TYPE_CHECKING:
     import pandas as pd
+
+    from sim.common.storage.studies import StoredStudy
 
 TABLE_NAME = "numbers"
 RANGE_COLUMNS = ("low", "value", "high")

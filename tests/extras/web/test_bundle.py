@@ -76,7 +76,8 @@ def test_archive_runs_without_the_installed_package(
 import json, sys
 class BlockImports:
     def find_spec(self, name, path=None, target=None):
-        if name.split(".")[0] in "mesa pandas pyarrow scipy matplotlib networkx typer rich jinja2 tqdm".split():
+        blocked = "mesa pandas pyarrow scipy matplotlib networkx typer rich jinja2 markupsafe tqdm".split()
+        if name.split(".")[0] in blocked:
             raise ImportError(name)
 sys.meta_path.insert(0, BlockImports())
 sys.path.insert(0, ".")
