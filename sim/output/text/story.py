@@ -213,7 +213,7 @@ def _is_minor(event: RunEvent, step: Sequence[RunEvent], previous: Sequence[RunE
     """Return whether an event is routine, or only continues the previous step's."""
     match event.event:
         case "government" | "sanction":
-            decides = any(other.country == event.country and other.gains for other in step)
+            decides = any(other.country == event.country and other.cause in ("utility", "offer") for other in step)
             is_large = event.change is None or abs(event.change) >= LARGE_SWING
             return event.cause != "script" and not (decides and is_large)
         case "election":
