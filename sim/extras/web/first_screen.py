@@ -10,7 +10,6 @@ from collections.abc import Mapping
 from typing import Any
 
 from sim.common.schema.outcomes import ALL
-from sim.common.schema.tables import ALL_RUNS, WHERE_FORMED
 from sim.common.utils.formatting import format_percent
 from sim.common.utils.messages import Message, capitalize_first, join_sentences, make_sentence, translatable
 from sim.extras.web.series import REGIONAL_SERIES, name_country_series
@@ -23,7 +22,7 @@ from sim.output.text.phrases import (
     format_run_share,
     get_great_power_names,
 )
-from sim.output.text.reversals import find_conclusions, format_assumption_name
+from sim.output.text.reversals import find_conclusions, find_conclusions_where_pact_forms, format_assumption_name
 from sim.output.text.wars import group_war_rows_by_year_and_target
 from sim.studies.analysis.results import StudyResults
 
@@ -174,7 +173,8 @@ def _describe_key_assumption(results: StudyResults, chart: OverviewChart) -> str
 
 def _list_conclusions(results: StudyResults, chart: OverviewChart) -> list[str]:
     """Say what each of the overview's significant changes rests on, starting with those that can reverse."""
-    conclusions = find_conclusions(results, results.scenarios[1], WHERE_FORMED if chart.runs_with_pact else ALL_RUNS)
+    find = find_conclusions_where_pact_forms if chart.runs_with_pact else find_conclusions
+    conclusions = find(results, results.scenarios[1])
     significant = {row.key for row in (*chart.countries.rows, *chart.outcomes.rows) if row.is_significant}
     shown = [
         conclusion
@@ -183,4 +183,4 @@ def _list_conclusions(results: StudyResults, chart: OverviewChart) -> list[str]:
         if conclusion.verdict == "reverses" or (scope if outcome == "alignment.end" else outcome) in significant
     ]
     shown.sort(key=lambda conclusion: (_VERDICTS.index(conclusion.verdict), conclusion.row["outcome"]))
-    return [make_sentence(conclusion.phrase) for conclusion in shown]
+    return [make_sentence(conclusion.qualified_phrase) for conclusion in shown]

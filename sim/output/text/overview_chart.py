@@ -12,7 +12,7 @@ from dataclasses import dataclass, replace
 import numpy as np
 
 from sim.common.schema.outcomes import ALL, Outcome
-from sim.common.schema.tables import ALL_RUNS, REFUSAL_THRESHOLD, WHERE_FORMED
+from sim.common.schema.tables import REFUSAL_THRESHOLD
 from sim.common.utils.formatting import (
     format_count,
     format_fixed_decimals,
@@ -46,7 +46,7 @@ from sim.output.text.phrases import (
     format_run_share,
     is_significant_row,
 )
-from sim.output.text.reversals import find_conclusions
+from sim.output.text.reversals import find_conclusions, find_conclusions_where_pact_forms
 from sim.output.text.war_chart import WarChart, list_war_charts
 from sim.studies.analysis.pact_runs import compare_runs_with_pact
 from sim.studies.analysis.results import OutcomeAndScope, Row, StudyResults
@@ -186,8 +186,8 @@ def build_overview_chart(results: StudyResults) -> OverviewChart | None:
         effects = results
         leading_effect = _find_leading_finding(results)
 
-    conclusions = find_conclusions(results, scenario, WHERE_FORMED if pact_rows else ALL_RUNS)
-    reversals = {key: conclusion.phrase for key, conclusion in conclusions.items() if conclusion.verdict == "reverses"}
+    conclusions = (find_conclusions_where_pact_forms if pact_rows else find_conclusions)(results, scenario)
+    reversals = {key: found.qualified_phrase for key, found in conclusions.items() if found.verdict == "reverses"}
     alignments = get_alignment_changes(effects, scenario) or effects.comparison_rows("side.end", scenario, "country")
     moves = describe_alignment_changes(results, scenario, alignments)
     outcomes = _select_outcomes(results, effects, leading_effect)

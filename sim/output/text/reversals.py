@@ -9,7 +9,7 @@ from dataclasses import dataclass
 
 from sim.common.schema.outcomes import ALL
 from sim.common.schema.parameter_names import to_display_path
-from sim.common.schema.tables import ALL_RUNS, IF_IMPOSED
+from sim.common.schema.tables import ALL_RUNS, IF_IMPOSED, WHERE_FORMED
 from sim.common.utils.formatting import attach_unit, format_number, format_unit
 from sim.common.utils.messages import Message, translatable
 from sim.output.text.phrases import format_country_name, format_posture_as_verb_phrase, get_great_power_names
@@ -117,6 +117,13 @@ class Conclusion:
         return Message("{direction} {condition}" if self._is_split else "{direction}, {condition}", **parts)
 
     @property
+    def qualified_phrase(self) -> str:
+        """The `phrase`, which also says if it is about an imposed pact."""
+        if self.row["basis"] != IF_IMPOSED:
+            return self.phrase
+        return Message("if the pact is imposed: {conclusion}", conclusion=self.phrase)
+
+    @property
     def _is_split(self) -> bool:
         is_significant = self.row["ci_low"] > 0 or self.row["ci_high"] < 0
         return not is_significant or self.row["reversed_share"] > _MAX_EXCEPTIONAL_SHARE
@@ -138,6 +145,17 @@ def find_conclusions(results: StudyResults, scenario: str, basis: str = ALL_RUNS
     """
     rows = find_effect_rows(results, scenario, basis)
     return {key: Conclusion(results, row) for key, row in rows.items() if row["sign"]}
+
+
+def find_conclusions_where_pact_forms(results: StudyResults, scenario: str) -> dict[OutcomeAndScope, Conclusion]:
+    """Return the conclusions in the runs with a pact. A reversal if it is imposed replaces an undecided one."""
+    conclusions = find_conclusions(results, scenario, WHERE_FORMED)
+    for key, imposed in find_conclusions(results, scenario, IF_IMPOSED).items():
+        formed = conclusions.get(key)
+        is_open = formed is not None and formed.verdict == "undecided" and formed.row["sign"] == imposed.row["sign"]
+        if is_open and imposed.verdict == "reverses":
+            conclusions[key] = imposed
+    return conclusions
 
 
 def format_assumption_name(path: str) -> str:

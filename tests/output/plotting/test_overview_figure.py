@@ -11,6 +11,7 @@ import pytest
 from legible import RenderedFigure
 
 import sim
+from sim.common.schema.tables import IF_IMPOSED
 from sim.common.utils.formatting import format_percent
 from sim.common.utils.statistics import paired_difference
 from sim.output.plotting.renderer import draw_figure_by_name
@@ -80,6 +81,12 @@ def test_reversal_is_marked_on_its_row_and_explained(pact) -> None:
     assert [row.key for row in build_overview_chart(results).outcomes.rows if row.reversal] == ["crises.sum"]
     (figure,) = draw_figure_by_name("overview", results).values()
     assert any("* More crises, unless provocation is below 0.5." in text.get_text() for text in figure.texts)
+
+    # Where the runs with a pact are too few to tell, the reversal of the imposed pact is shown as such.
+    rows = {"reversals": [row | {"verdict": "undecided"}], "pact_reversals": [row | {"basis": IF_IMPOSED}]}
+    chart = build_overview_chart(replace(pact.material, tables={**pact.material.tables, **rows}))
+    phrases = [row.reversal for row in chart.outcomes.rows if row.reversal]
+    assert phrases == ["if the pact is imposed: more crises, unless provocation is below 0.5"]
 
 
 def test_votes_name_the_hub_if_it_refuses(pact) -> None:

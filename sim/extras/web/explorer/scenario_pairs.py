@@ -9,7 +9,7 @@ from sim.common.schema.measurement import OutcomeValues
 from sim.common.schema.outcomes import Outcome
 from sim.studies.analysis.results import PerWorldOutcomeProvider, StudyResults
 
-_SCENARIO_TABLES = ("wars", "pact_votes", "assumptions", "reversals")
+_SCENARIO_TABLES = ("wars", "pact_votes", "assumptions", "reversals", "pact_reversals")
 """The tables that the overview reads."""
 
 
