@@ -7,7 +7,7 @@ sentence: >-
   for Asia shrink by two fifths; from 2029 America First presidents stay in office.
 events:
   2027: Ukraine is abandoned
-  2028: half of the troops leave Japan and South Korea
+  2028: half of the troops leave Japan and South Korea; forces for Asia fall 40%
   2029: another America First president takes office
 group: Washington
 description: >-
