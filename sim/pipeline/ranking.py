@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any
 
+from sim.common.parsing.country_names import to_country_code
 from sim.common.schema.outcome_catalogue import build_outcome_catalogue
 from sim.common.schema.outcomes import ALL, Array
 from sim.common.utils.formatting import format_count
@@ -24,12 +25,18 @@ if TYPE_CHECKING:
 
 
 def resolve_ranked_outcome(text: str, baseline: Scenario) -> str:
-    """Return the full name of the outcome that a user means, such as `crises.sum` or `alignment.end.JPN`."""
+    """Return the full name of the outcome that a user means, such as `crises.sum` or `alignment.end.JPN`.
+
+    A country alone means its utility.
+    """
     location = SourceLocation(f"--rank {text}")
     catalogue = build_outcome_catalogue(baseline.evidence.postures)
     try:
         name, scope = resolve_swept_outcome_name(text, catalogue, baseline.include, location)
     except InputError as error:
+        for code in (text.upper(), to_country_code(text.replace("_", " "))):
+            if code in baseline.include:
+                return f"utility.mean.{code}"
         message = "is not an outcome of the region or of a simulated country, such as crises, wars or alignment.Japan"
         raise InputError.at(f"--rank {text}", message, error.problems[0].nearest) from None
     return name if scope == ALL else f"{name}.{scope}"

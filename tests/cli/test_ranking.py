@@ -11,6 +11,7 @@ import pandas as pd
 import pytest
 
 import sim
+from sim.output.text.ranking import Ranking
 from sim.pipeline import long_lists
 from sim.studies.sweeps.checkpoint import SweepCheckpoint
 
@@ -230,3 +231,15 @@ def test_an_interrupted_long_list_keeps_its_finished_scenarios(inside: Any, monk
     output = inside("compare", *LONG_LIST, *QUICK)
     assert (output.code, "after 3 of 7 scenarios" in output.err) == (130, True), output.err
     assert set(sim.open_study("latest").table("countries")["scenario"]) == {"status_quo", "asian_nato", "china_presses"}
+
+
+def test_a_country_alone_ranks_by_its_utility() -> None:
+    study = sim.compare("status_quo", "us_retreat", rank="Philippines", **SMALL)
+    assert set(study.ranking()["ranked_by"]) == {"utility.mean.PHL"}
+    assert Ranking.from_study(study.material).order == "Utility of the posture held (Philippines), highest first"
+
+
+def test_a_count_of_countries_is_a_share_of_runs_for_one_country() -> None:
+    study = sim.compare("status_quo", "us_retreat", rank="nuclear.India", **SMALL)
+    column = Ranking.from_study(study.material).outcomes[0]
+    assert (column.name, column.unit, column.level) == ("Nuclear-armed at the end (India)", "% of runs", "100")

@@ -105,8 +105,15 @@ def list_ranking_outcomes(results: StudyResults) -> list[RankingOutcome]:
     ranked = get_ranked_column(results.manifest, results.outcomes)
     if ranked not in outcomes:
         swept = SweptOutcome.create(results, *ranked)
+        counted = swept.outcome
+        if swept.country and (counted.unit, counted.when, counted.across) == ("countries", "end", "sum"):
+            # For one country, a count of countries is 0 or 1 in each run.
+            label = counted.label.replace(" countries", "")
+            share = replace(counted, label=label, unit="share of runs", display="percent", decimals=0)
+            swept = replace(swept, outcome=share)
+        decimals = swept.outcome.decimals + (swept.outcome is counted)
         label = ", ".join(filter(None, [swept.label.replace(", end", " at the end").replace(", ", " "), swept.unit]))
-        outcomes[ranked] = replace(swept.outcome, label=label, decimals=swept.outcome.decimals + 1)
+        outcomes[ranked] = replace(swept.outcome, label=label, decimals=decimals)
 
     listed = []
     for column in dict.fromkeys([ranked, *outcomes]):
