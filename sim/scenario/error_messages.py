@@ -47,9 +47,13 @@ _POLICY_FIELD_SYNONYMS = {
     **dict.fromkeys(("members", "countries", "invite", "invitees"), "invited"),
     **dict.fromkeys(("begin", "from", "year"), "start"),
     **dict.fromkeys(("until", "stop"), "end"),
+    **dict.fromkeys(("obligation", "obligations", "commitment"), "duty"),
 }
 """Fields that authors expect in a policy, and the actual fields."""
 
+_LAST_YEAR_KEYS = ("end", "end_year", "last_year", "final_year", "until")
+
+_EXCESSIVE_THRESHOLD = re.compile(r"(quorum|minimum) \d+ is above the (?:quorum )?(\d+)(?: countries invited)?")
 _UNKNOWN_COUNTRY = re.compile(r"unknown country '(.+)'")
 
 RELIABILITY_ADVICE = (
@@ -200,6 +204,12 @@ class ScenarioErrorConverter(ValidationErrorConverter):
             problem = replace(problem, sentence=reason, nearest=None)
         if describe_deprecated_parameter(problem.nearest or ""):
             problem = replace(problem, nearest=None)
+        if path[:1] == ("policies",) and (excess := _EXCESSIVE_THRESHOLD.fullmatch(problem.sentence)):
+            policy = self.get_node(path)
+            field, limit = excess.groups()
+            value = "null" if (field, limit) == ("quorum", "1") else limit  # a quorum cannot be 1
+            setting = f"{policy.get_text('id') or policy.get_text('type')}.{field}={value}"
+            problem = replace(problem, sentence=f"{problem.sentence}; lower it, as with --set {setting}")
         written_path = problem.path.replace(f".{WHAT_IF}.", ".")
         if not missing_key and (alias := self.get_node(path).alias):
             written_path = f"{written_path.rpartition('.')[0]}.{alias}"
@@ -242,6 +252,8 @@ class ScenarioErrorConverter(ValidationErrorConverter):
             return advice
 
         nested_keys = _map_misplaced_keys_to_paths(self.model) if self.model and not parent else {}
+        if is_override and not parent and key in _LAST_YEAR_KEYS and "horizon" in fields:
+            return ErrorWithSuggestion("unknown key; --until YEAR also sets the last year", "horizon.end")
         if key in nested_keys:
             return ErrorWithSuggestion("unknown key", nested_keys[key])
         if parent == ("countries",):
@@ -249,18 +261,22 @@ class ScenarioErrorConverter(ValidationErrorConverter):
         if parent == ("postures",) and not suggest_similar_name(key, known):
             return ErrorWithSuggestion("unknown posture; to add it, say which one it comes 'after'")
 
-        if parent[:1] == ("policies",) and _POLICY_FIELD_SYNONYMS.get(key) in known:
-            return ErrorWithSuggestion("unknown key", _POLICY_FIELD_SYNONYMS[key])
+        message = "unknown key"
+        if parent[:1] == ("policies",) and known:
+            current = [name for name in known if name not in ("id", "type") and not fields[name].deprecated]
+            message += f"; the fields of {self.get_node(parent).get_text('type')} are {', '.join(current)}"
+            if _POLICY_FIELD_SYNONYMS.get(key) in known:
+                return ErrorWithSuggestion(message, _POLICY_FIELD_SYNONYMS[key])
 
         words = [name for name in nested_keys if not name.isupper()]  # `rules` is not a misspelling of `RUS`
         suggestion = suggest_similar_name(key, [*known, *words]) or self.find_only_missing_key(parent)
         if suggestion in known:
-            return ErrorWithSuggestion("unknown key", suggestion)
+            return ErrorWithSuggestion(message, suggestion)
         if suggestion is not None:
             return ErrorWithSuggestion("unknown key", nested_keys.get(suggestion))
         if deprecated_key := suggest_similar_name(key, [name for name in fields if name not in known]):
             return ErrorWithSuggestion(f"unknown key; {deprecated_key} {fields[deprecated_key].deprecated}")
-        return ErrorWithSuggestion("unknown key")
+        return ErrorWithSuggestion(message)
 
     def advise_on_type(self, path: KeyPath, expected: str) -> str:
         """Say how to write a value so that it has the expected type."""

@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Collection
 from difflib import get_close_matches
 
-from sim.common.parsing.country_names import find_unique_country_code, get_country_name
+from sim.common.parsing.country_names import find_unique_country_code, get_country_name, to_country_code
 from sim.common.parsing.validation_errors import ErrorWithSuggestion
 from sim.common.schema.parameter_names import (
     PARAMETER_ALIASES,
@@ -25,6 +26,9 @@ from sim.scenario.short_paths import TARIFF, expand_short_path, is_short_path
 PARAMETER_LIST_HINT = "`pactsim countries --all` lists the parameters"
 
 _MISSPELLING_SIMILARITY = 0.8
+_THREAT_KEY = re.compile(r"(perceived_|china_)?threats?(_perception|_level)?|risk_(tolerance|aversion|appetite)")
+_THREAT_ADVICE = "a country's threat comes from dispute (its quarrel with China) and other_threat (from other states)"
+_QUARREL_KEY = re.compile(r"(?:dispute|mistrust|distrust|rivalry|tension)s?_(?:(?:with|of|towards?)_)?(.+)")
 _TARIFF_ADVICE = "a tariff is a policy, such as policies: [{type: tariff, rate: 25}]"
 
 
@@ -67,13 +71,27 @@ def advise_on_parameter_name(
     if resembles_tariff and (is_country_key or parent in ((), ("parameters",))):
         return ErrorWithSuggestion("unknown key", TARIFF) if is_override else _add_advice(_TARIFF_ADVICE)
     if is_country_key:
-        return _advise_on_country_parameter(key, known, evidence)
+        advice = _advise_on_threat(str(parent[1]), key.casefold(), evidence, is_override=is_override)
+        return advice or _advise_on_country_parameter(key, known, evidence)
     if parent == ("countries",) and key in evidence.powers:
         return ErrorWithSuggestion("is a great power", f"powers.{key}")
     if not parent and "." in key:
         return _advise_on_dotted_key(key, evidence)
     if parent in ((), ("parameters",)):
         return _advise_on_missing_country(key, evidence, is_override=is_override)
+    return None
+
+
+def _advise_on_threat(owner: str, key: str, evidence: Evidence, *, is_override: bool) -> ErrorWithSuggestion | None:
+    """Describe a key such as `threat_perception` or `dispute_with_korea`; None for any other."""
+    if _THREAT_KEY.fullmatch(key):
+        return ErrorWithSuggestion(f"unknown key; {_THREAT_ADVICE}", "dispute")
+    quarrel = _QUARREL_KEY.fullmatch(key)
+    other = to_country_code(quarrel[1].replace("_", " ")) if quarrel else None
+    if other == evidence.challenger.iso3:
+        return ErrorWithSuggestion("unknown key", "dispute")
+    if other in evidence.countries and owner not in (other, ALL_COUNTRIES):
+        return ErrorWithSuggestion("unknown key", f"{'' if is_override else 'countries.'}{owner}.mistrust.{other}")
     return None
 
 

@@ -16,6 +16,7 @@ from sim.evidence.loader import Evidence
 from sim.evidence.records import ALL_COUNTRIES, COUNTRY_GROUPS
 from sim.evidence.what_if import DEFINING_KEYS, WHAT_IF
 from sim.policy.base import find_policy_index
+from sim.policy.builtin import FormalPact
 from sim.scenario.defaults import complete_scenario_tree
 from sim.scenario.effective import is_range_entry
 from sim.scenario.groups import list_group_members, remove_country_value
@@ -27,7 +28,7 @@ from sim.scenario.inheritance import (
 from sim.scenario.models import DESCRIPTIVE_KEYS, MEMBERSHIP_KEYS, NARRATIVE_KEYS
 from sim.scenario.relative_changes import RELATIVE_OPERATORS, SettingPath, resolve_relative_change
 from sim.scenario.short_paths import build_implied_policy, expand_short_path, is_short_path
-from sim.scenario.tree_paths import convert_override_path_to_keys, list_ids_and_types
+from sim.scenario.tree_paths import convert_override_path_to_keys, find_node_at_override_path, list_ids_and_types
 
 _SYNTAX_MESSAGE = "must have the form path=value, such as Japan.trust_in_us=0.4"
 _DEPENDS_ON_COUNTRIES = re.compile(rf"\s*(countries\.)?({'|'.join(COUNTRY_GROUPS)})\b|[^=]*\.claims\.", re.IGNORECASE)
@@ -62,6 +63,8 @@ def apply_overrides(
     problems: list[InputProblem] = []
     changes: dict[SettingPath, Any] = {}
     precedence: dict[SettingPath, int] = {}
+    original = tree
+    shortened: dict[str, SourceLocation] = {}
     for text in _put_countries_before_groups(sets):
         with collect_input_errors(problems):
             path, operator, value = parse_override(text, tree, evidence)
@@ -79,7 +82,39 @@ def apply_overrides(
                 changes[entry_path] = entry.data["value"] if operator and is_range_entry(entry.data) else entry.data
                 for value_path in _list_country_value_paths(entry_path, entry):
                     precedence[value_path] = max(precedence.get(value_path, 0), _rank_owner(path))
+            if operator == "-" and path[0] == "policies" and path[2:] == ["invited"]:
+                shortened[path[1]] = value.value_location
+    # Only the final list counts, because a later override may invite another country instead.
+    for name, location in shortened.items():
+        for field, number in _lower_pact_thresholds(original, tree, name).items():
+            tree = set_scenario_entry(tree, ("policies", name, field), yaml_node_from_data(number, location))
+            changes["policies", name, field] = number
     return _remove_outdated_narrative(tree, changes), changes, problems
+
+
+def _lower_pact_thresholds(before: YamlNode, after: YamlNode, name: str) -> dict[str, int | None]:
+    """Return the quorum and minimum that must fall so that a pact which needed all its invitees needs all who remain.
+
+    A value that an override has set is left to validation.
+    """
+    old, new = (find_node_at_override_path(tree, ("policies", name)) for tree in (before, after))
+    if old is None or new is None or not (old.is_mapping and new.is_mapping):
+        return {}
+    old_invited, invited = old.data.get("invited"), new.data.get("invited")
+    if new.get_text("type") != "formal_pact" or not (isinstance(old_invited, list) and isinstance(invited, list)):
+        return {}
+    if not invited or old.data.get("quorum") not in (None, len(old_invited)):
+        return {}
+
+    lowered: dict[str, int | None] = {}
+    for field in ("quorum", "minimum"):
+        node = new.child(field)
+        number = node.value if node else FormalPact.model_fields[field].default
+        is_overridden = node is not None and node.value_location.file.startswith("--set")
+        if isinstance(number, int) and number > len(invited) and not is_overridden:
+            # A quorum cannot be 1. Without one, the pact needs all who are invited.
+            lowered[field] = None if field == "quorum" and len(invited) == 1 else len(invited)
+    return lowered
 
 
 def selects_countries(text: str) -> bool:

@@ -76,3 +76,48 @@ def test_evidence_suggests_no_unrelated_or_retired_name(name: str, evidence: Evi
     with pytest.raises(InputError) as caught:
         look_up_evidence(evidence, name)
     assert caught.value.problems[0].nearest is None
+
+
+@pytest.mark.parametrize(
+    ("sets", "quorum", "minimum"),
+    [
+        (["pact.invited-=Japan"], 2, 2),
+        (["pact.invited-=[Japan, Australia]"], None, 1),
+        (["pact.invited-=Japan", "pact.invited+=India"], 3, 2),
+    ],
+)
+def test_a_pact_that_needed_all_invitees_needs_all_who_remain(
+    sets: list[str], quorum: int | None, minimum: int
+) -> None:
+    scenario = sim.load_scenario("asian_nato", sets)
+    pact = scenario.policies[0]
+    assert (pact.quorum, pact.minimum) == (quorum, minimum)
+    assert ("policies.pact.quorum" in [override.path for override in scenario.overrides]) == (quorum != 3)
+
+
+@pytest.mark.parametrize(
+    ("sets", "advice"),
+    [
+        (["pact.invited=[AUS, JPN]"], "--set pact.quorum=2"),
+        (["pact.quorum=3", "pact.invited-=Japan"], "--set pact.quorum=2"),
+        (["pact.minimum=4"], "--set pact.minimum=3"),
+        (["pact.obligation=consult"], "the fields of formal_pact are .*quorum.*did you mean 'duty'"),
+        (["pact.colour=red"], "the fields of formal_pact are .*quorum"),
+        (["Japan.threat_perception=0.9"], "did you mean 'dispute'"),
+        (["Japan.threat=0.9"], "did you mean 'dispute'"),
+        (["Japan.risk_tolerance=0.9"], "did you mean 'dispute'"),
+        (["Japan.dispute_with_china=0"], "did you mean 'dispute'"),
+        (["Japan.dispute_with_korea=0"], "did you mean 'JPN.mistrust.KOR'"),
+        (["end_year=2035"], "--until.*did you mean 'horizon.end'"),
+    ],
+)
+def test_advice_on_overrides(sets: list[str], advice: str) -> None:
+    with pytest.raises(InputError, match=advice):
+        sim.load_scenario("asian_nato", sets)
+
+
+@pytest.mark.parametrize("name", ["us_retreat", "taiwan_attacked_us_retreat"])
+def test_the_timeline_of_a_retreat_states_the_cut_in_forces(name: str) -> None:
+    scenario = sim.load_scenario(name)
+    cut = scenario.find_policy("commitment")
+    assert f"fall {-cut.change:.0%}" in scenario.events[int(cut.span[0])]

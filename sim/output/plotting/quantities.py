@@ -111,6 +111,8 @@ def find_yearly_quantity(results: StudyResults, name: str) -> YearlyQuantity:
 
     names = list(dict.fromkeys(quantity.name for quantity in quantities))
     message = f"'{name}' is not a yearly quantity"
+    if re.fullmatch(r"(?=.*(war|invasion))(?=.*(risk|chance|probability)).*", name.casefold()):
+        raise InputError.at("outcome", f"{message}; 'wars' counts the wars that break out", "attack_risk")
     if suggestion := suggest_similar_name(name, names):
         raise InputError.at("outcome", message, suggestion)
     raise InputError.at("outcome", f"{message}; choose from {', '.join(names)}")

@@ -43,3 +43,8 @@ def test_risk_has_a_line_for_the_imposed_pact(study) -> None:
     risks = axes.lines[-1].get_ydata()
     assert risks.mean() == pytest.approx(100 * imposed)
     assert risks[0] == pytest.approx(axes.lines[0].get_ydata()[0])
+
+
+def test_the_risk_of_war_leads_to_the_risk_of_attack(study) -> None:
+    with pytest.raises(sim.InputError, match=r"'wars'.*did you mean 'attack_risk'"):
+        find_yearly_quantity(study.material, "war_risk")
