@@ -17,4 +17,4 @@ def add_reversals_table(results: StudyResults, evidence: Evidence, ids: WorldIds
     assert results.source is not None
     numbers = tabulate_parameters_from_scenarios(results.manifest.scenarios.values(), evidence, ())
     rows = assess_differences(results.source, results.manifest, ids, choose_main_differences(results), numbers)
-    return replace(results, tables={**results.tables, "reversals": rows})
+    return replace(results, tables={**results.tables, "reversals": rows, "numbers": numbers})

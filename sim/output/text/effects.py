@@ -493,15 +493,16 @@ def describe_regional_outcome_change(results: StudyResults, row: Row, *, hypothe
 
 
 def _choose_crisis_change_format(before: float, after: float, after_text: str) -> tuple[str, str, dict[str, str]]:
-    """Choose how to report a change in crises: as a count, or as a percentage if the count rounds to zero.
+    """Choose how to report a change in crises: as a count, or as a percentage if the count is well below one.
 
     Returns:
         The key in `_REGIONAL_TEMPLATES`, the words to highlight, and the template arguments that describe the change.
     """
     direction, comparative = ("up", "more") if after > before else ("down", "fewer")
-    count = round(abs(after - before))
+    size = abs(after - before)
+    count = round(size) if size >= 2 else round(2 * size) / 2  # whole numbers are too coarse for small changes
     if count > 1:
-        return f"crises {direction}", f"about {count} {comparative} crises", {"number": str(count)}
+        return f"crises {direction}", f"about {count:g} {comparative} crises", {"number": f"{count:g}"}
     if count == 1:
         return f"crises {direction} by one", f"about one {comparative} crisis", {}
     if not before:

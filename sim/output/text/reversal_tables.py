@@ -14,7 +14,7 @@ from sim.common.utils.text_table import RowStyle, TextTable
 from sim.output.text.overview.outcomes import list_main_outcomes, select_overview_outcomes
 from sim.output.text.overview.pact import is_pact_the_only_change
 from sim.output.text.phrases import format_country_name
-from sim.output.text.reversals import Conclusion, find_conclusions, find_effect_rows, format_assumption_name
+from sim.output.text.reversals import Conclusion, find_conclusions, find_effect_rows
 from sim.output.text.summary_tables import OutcomeDifference, is_formatted_number_zero
 from sim.studies.analysis.results import Row, StudyResults
 
@@ -66,7 +66,7 @@ def describe_main_conclusions(results: StudyResults, scenario: str) -> list[str]
         lead_in = "Over all runs, across the sampled assumptions:"
 
     sentences = _describe_reversals(conclusions)
-    for verdict, label in (("holds", "Holds"), ("undecided", "Too few runs to tell")):
+    for verdict, label in (("holds", "Holds"), ("undecided", "Too few runs to tell if it always holds")):
         if directions := [_name_with_doubt(found) for found in conclusions if found.verdict == verdict]:
             is_all = len(directions) == len(conclusions) > 1 and not any(
                 found.row["parameter"] for found in conclusions
@@ -101,13 +101,13 @@ def _name_with_doubt(conclusion: Conclusion) -> str:
     if not row["parameter"]:
         return conclusion.direction
     end = "low" if row["side"] == "below" else "high"
-    return f"{conclusion.direction} (at {end} {format_assumption_name(row['parameter'])})"
+    return f"{conclusion.direction} (at {end} {conclusion.name_assumption(row['parameter'])})"
 
 
 def _describe_all(verdict: str) -> str:
     if verdict == "holds":
         return "Every significant effect keeps its sign."
-    return "Too few runs to tell whether the effects keep their signs."
+    return "Too few runs to tell whether the effects always keep their signs."
 
 
 def tabulate_conclusions(results: StudyResults, scenario: str) -> TextTable:
@@ -155,7 +155,7 @@ def _format_row(results: StudyResults, row: Row, outcome: Outcome) -> tuple[str,
     elif _is_negligible(row, outcome):
         text = "negligible"
     elif conclusion.verdict == "reverses":
-        others = [format_assumption_name(path) for path in row["other_parameters"].split()]
+        others = [conclusion.name_assumption(path) for path in row["other_parameters"].split()]
         text = conclusion.phrase + (f"; also reversed by {join_words(others)}" if others else "")
     else:
         text = "sign holds" if conclusion.verdict == "holds" else conclusion.condition

@@ -101,7 +101,7 @@ class Conclusion:
             return Message("no assumption is sampled")
         if not row["parameter"]:
             return Message("too few runs to tell if it holds")
-        parameter = format_assumption_name(row["parameter"])
+        parameter = self.name_assumption(row["parameter"])
         if self.verdict == "undecided":
             return Message(_CONDITIONS["doubt", row["side"]], parameter=parameter)
         case = "split" if self._is_split else "exception"
@@ -123,10 +123,30 @@ class Conclusion:
             return self.phrase
         return Message("if the pact is imposed: {conclusion}", conclusion=self.phrase)
 
+    def name_assumption(self, path: str) -> str:
+        """Name a parameter. If it differs between the two scenarios, say whose sampled value is meant."""
+        name = format_assumption_name(path)
+        if self.row["basis"] == IF_IMPOSED:  # both sides are the same scenario
+            return name
+        before, after = (
+            _find_range(self.results, scenario, path) for scenario in (self.results.scenarios[0], self.row["scenario"])
+        )
+        if not before or not after or before == after:
+            return name
+        if after[0] < after[-1]:
+            return Message("{parameter} after the change", parameter=name)
+        return Message("{parameter} before the change", parameter=name)
+
     @property
     def _is_split(self) -> bool:
         is_significant = self.row["ci_low"] > 0 or self.row["ci_high"] < 0
         return not is_significant or self.row["reversed_share"] > _MAX_EXCEPTIONAL_SHARE
+
+
+def _find_range(results: StudyResults, scenario: str, path: str) -> tuple[float, ...]:
+    """Return the low, central and high value of a parameter in a scenario, or nothing if they are not known."""
+    rows = (row for row in results.scenario_rows("numbers", scenario) if row["path"] == path)
+    return next(((row["low"], row["value"], row["high"]) for row in rows), ())
 
 
 def find_effect_rows(results: StudyResults, scenario: str, basis: str = ALL_RUNS) -> dict[OutcomeAndScope, Row]:

@@ -96,6 +96,7 @@ def _raw_table_names(manifest: Manifest) -> tuple[str, ...]:
         "choice_shifts",
         "assumptions",
         "reversals",
+        *(("numbers",) if manifest.kind == "compare" else ()),  # shows which parameters differ between scenarios
         "ranking",
         *(("levels", "comparison", "contributions") if manifest.kind == "ranking" else ()),
         *select_question_tables(manifest.tables),

@@ -97,12 +97,13 @@ def test_study_without_the_tables_has_no_conclusions(pact: sim.Comparison) -> No
     results = replace(pact.material, tables=tables)
     assert not find_conclusions(results, "asian_nato")
     assert not tabulate_conclusions(results, "asian_nato").rows
-    assert "If pact is" in "\n".join(format_overview_outcomes(results))
+    assert "Mean, pact" in "\n".join(format_overview_outcomes(results))
 
 
 def test_few_runs_support_no_verdict(targeted: StudyResults) -> None:
     assert {row["verdict"] for row in targeted.rows("reversals")} == {"undecided", "no_effect"}
     assert describe_main_conclusions(targeted, "grand_bargain")[1].startswith("Too few runs to tell")
+    assert "always" in describe_main_conclusions(targeted, "grand_bargain")[1]
 
 
 def test_planted_reversal_is_found_in_a_simulation() -> None:
@@ -112,6 +113,7 @@ def test_planted_reversal_is_found_in_a_simulation() -> None:
     row = find_effect_rows(study.material, study.scenarios[1])["flashpoint_deterrence.mean", "all"]
     assert (row["verdict"], row["parameter"], row["side"]) == ("reverses", "parameters.readiness", "below")
     assert math.isclose(row["turning_point"], 0.65, abs_tol=0.02)
+    assert "readiness before the change is" in Conclusion(study.material, row).phrase
 
 
 def test_targeted_countries_are_named_and_suggested(targeted: StudyResults) -> None:
