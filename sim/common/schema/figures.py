@@ -89,6 +89,7 @@ CORE_FIGURES = (
         "pact",
         "sim.output.plotting.figures.pact:plot_pact_probability_over_time",
         "the share of runs with a pact in force, over time",
+        worthwhile="sim.output.plotting.figures.pact:is_pact_in_question",
     ),
     FigureSpec(
         "sides",

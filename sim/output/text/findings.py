@@ -7,7 +7,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from sim.common.utils.formatting import join_words
 from sim.common.utils.statistics import CONFIDENCE_LEVEL, student_t_quantile
 from sim.output.text.changes import describe_changes, is_before_after
-from sim.output.text.phrases import format_country_name, is_significant_row
+from sim.output.text.phrases import MIN_HEADLINE_EFFECT, format_country_name, is_significant_row
 from sim.studies.analysis.results import Row, StudyResults
 
 FALSE_FINDING_RATE = 0.05
@@ -104,20 +104,26 @@ def describe_alignment_changes(
         leaders = [code for code in same_way if rows[code]["difference"] / largest >= _MIN_SHARE_OF_LARGEST]
         direction, opposite = ("towards {hub}", "away") if largest > 0 else ("away from {hub}", "closer")
         direction = results.insert_power_names(direction)
+        degree = _qualify_moves(rows, same_way)
         if conquered and len(same_way) > 1:
-            clauses.append(f"others move {direction}")
+            clauses.append(f"{len(same_way)} others move {degree}{direction}")
         elif len(same_way) <= _MAX_NAMED_COUNTRIES and leaders == same_way:
-            clauses.append(
-                f"{_list_countries(results, leaders)} {'moves' if len(leaders) == 1 else 'move'} {direction}"
-            )
+            verb = "moves" if len(leaders) == 1 else "move"
+            clauses.append(f"{_list_countries(results, leaders)} {verb} {degree}{direction}")
         else:
             named = leaders if len(leaders) <= _MAX_NAMED_COUNTRIES else leaders[:2]
-            clauses.append(
-                f"{_list_countries(results, named)} {'moves' if len(named) == 1 else 'move'} furthest {direction}"
-            )
-        if len(moving) - len(same_way) > 1:
-            clauses.append(f"others move {opposite}")
+            verb = "moves" if len(named) == 1 else "move"
+            caveat = ", but only slightly" if degree else ""
+            clauses.append(f"{_list_countries(results, named)} {verb} furthest {direction}{caveat}")
+        other_way = [code for code in moving if code not in same_way]
+        if len(other_way) > 1:
+            clauses.append(f"{len(other_way)} others move {_qualify_moves(rows, other_way)}{opposite}")
     return "; ".join(clauses[:2])
+
+
+def _qualify_moves(rows: Mapping[str, Row], codes: Sequence[str]) -> str:
+    """Return "slightly " if all of some moves are of the size that the headline calls small."""
+    return "slightly " if all(abs(rows[code]["difference"]) < MIN_HEADLINE_EFFECT for code in codes) else ""
 
 
 def _list_countries(results: StudyResults, codes: Sequence[str]) -> str:

@@ -244,7 +244,7 @@ def _describe_basis(results: StudyResults, pact_rows: Sequence[Row], *, has_pact
         changes = truncate_text("; ".join(describe_changes(results, with_ranges=False)), _MAX_CHANGES_LENGTH)
         compared = f"{results.scenario_title(baseline)}, before and after ({changes.replace('->', _ARROW)})."
     else:
-        compared = f"{results.scenario_title(scenario)} compared with {results.scenario_title(baseline)}."
+        compared = f"“{results.scenario_title(scenario)}” compared with “{results.scenario_title(baseline)}”."
     runs = format_count(results.world_count, "run")
     if pact_rows:
         selection = f"{pact_rows[0]['worlds']:,} of {runs} where the pact forms and is in force in {results.last_year}"
@@ -414,6 +414,13 @@ def _relate_to_baseline(value: float, baseline: float) -> float:
     return value / abs(baseline)
 
 
+def _name_difference_unit(outcome: Outcome) -> str:
+    """Return what follows an absolute difference, so that it is not read as a relative one."""
+    if outcome.unit.startswith("% of GDP"):
+        return " points of GDP"
+    return " points" if outcome.display == "percent" else ""
+
+
 def _build_outcome_row(outcome: Outcome, row: Row, reversals: _Reversals) -> DifferenceRow:
     """Express a difference relative to the baseline. Its text is absolute if a percentage would be hard to read."""
     value, low, high = (_relate_to_baseline(row[key], row["level_a"]) for key in ("difference", "ci_low", "ci_high"))
@@ -426,9 +433,7 @@ def _build_outcome_row(outcome: Outcome, row: Row, reversals: _Reversals) -> Dif
     elif not is_significant:
         text = "unclear"
     elif abs(value) > 1 or row["level_a"] < 0:
-        text = format_outcome_difference(outcome, row["difference"]) + (
-            " points" if outcome.display == "percent" else ""
-        )
+        text = format_outcome_difference(outcome, row["difference"]) + _name_difference_unit(outcome)
     else:
         text = f"{format_signed(100 * value, 1 if abs(value) < 0.01 else 0)}%"
     before, after = (format_outcome_value(outcome, row[level]) for level in ("level_a", "level_b"))

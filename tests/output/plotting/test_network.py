@@ -12,6 +12,7 @@ from matplotlib.colors import to_hex
 import sim
 from sim.output.plotting.colours import POSTURE_COLOURS
 from sim.output.plotting.figures.network import EDGE_COLOURS
+from sim.output.plotting.figures.network_panels import NetworkPanel
 from sim.output.plotting.options import FigureOptions
 from sim.output.plotting.renderer import draw_figure_by_name, render_figure_to_folder
 from sim.output.plotting.style import use_figure_style
@@ -123,3 +124,20 @@ def test_matching_panels_are_drawn_only_on_request(deepened, tmp_path) -> None:
     assert render_figure_to_folder(tmp_path, "network", same, replace(options, is_requested=True))
     assert render_figure_to_folder(tmp_path, "network", deepened.material, options)
     assert "no clear difference" in read_title(draw_figure_by_name("network", same)["network"])
+
+
+@pytest.mark.parametrize(("conquered", "drawn"), [(0.48, "conquered"), (0.3, "network")])
+def test_colour_changes_only_with_a_large_shift(conquered: float, drawn: str) -> None:
+    before, after = (
+        NetworkPanel("war", "all runs", {"TWN": {"conquered": share, "network": 1 - share}}, {}, {}, {})
+        for share in (0.51, conquered)
+    )
+    assert after.choose_drawn_posture("TWN", before) == drawn
+
+
+def test_subtitle_names_only_the_colours_that_are_drawn(deepened) -> None:
+    figure = deepened.figure("network")
+    subtitle = figure.texts[1].get_text().lower()
+    labels = {text.get_text() for legend in figure.legends for text in legend.get_texts()}
+    assert "green" in subtitle
+    assert ("orange" in subtitle) == ("Below the baseline" in labels)

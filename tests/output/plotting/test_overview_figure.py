@@ -14,9 +14,9 @@ import sim
 from sim.common.schema.tables import IF_IMPOSED
 from sim.common.utils.formatting import format_percent
 from sim.common.utils.statistics import paired_difference
-from sim.output.plotting.renderer import draw_figure_by_name
+from sim.output.plotting.renderer import draw_figure_by_name, get_figure_spec
 from sim.output.plotting.style import use_figure_style
-from sim.output.text.findings import FALSE_FINDING_RATE, is_finding
+from sim.output.text.findings import FALSE_FINDING_RATE, describe_alignment_changes, is_finding
 from sim.output.text.overview_chart import build_overview_chart
 from sim.studies.analysis.loader import load_and_analyse_study
 
@@ -157,3 +157,31 @@ def test_only_two_scenarios_have_an_overview(worlds, tmp_path) -> None:
 def test_content_needs_no_library_that_the_browser_lacks() -> None:
     code = "import sys, sim.output.text.overview_chart; print({'matplotlib', 'pandas', 'pyarrow'} & set(sys.modules))"
     assert subprocess.check_output([sys.executable, "-c", code], text=True).strip() == "set()"
+
+
+def test_imposed_pact_is_not_drawn_as_a_result(pact: sim.Comparison) -> None:
+    imposed = sim.compare("taiwan_attacked", "taiwan_attacked_asian_nato", replicates=4, until=2030, workers=1)
+    assert not get_figure_spec("pact").is_worthwhile(imposed.material)
+    assert get_figure_spec("pact").is_worthwhile(pact.material)
+
+
+def test_change_beyond_the_axis_has_its_unit_and_a_note() -> None:
+    study = sim.compare("status_quo", "tariffs_rise", replicates=10, until=2030, workers=1)
+    figure = study.figure("overview")
+    assert any(text.get_text().endswith("points of GDP") for text in figure.axes[-1].texts)
+    assert any("Arrowhead: off the scale" in text.get_text() for text in figure.texts)
+
+
+@pytest.mark.parametrize(
+    ("moves", "clause"),
+    [
+        ({"VNM": 0.02}, "Vietnam moves slightly towards the US"),
+        ({"JPN": 0.2, "IND": -0.04, "SGP": -0.04}, "Japan moves towards the US; 2 others move slightly away"),
+    ],
+)
+def test_small_moves_are_called_slight(pact: sim.Comparison, moves: dict[str, float], clause: str) -> None:
+    rows = {
+        code: {"difference": move, "ci_low": move - 0.001, "ci_high": move + 0.001, "worlds": 200}
+        for code, move in moves.items()
+    }
+    assert describe_alignment_changes(pact.material, pact.scenarios[1], rows) == clause

@@ -41,6 +41,10 @@ from sim.studies.analysis.results import StudyResults
 MAX_ROWS = 24
 """Beyond this, only the countries whose utility changes most are drawn, unless the user selects them."""
 
+_DOTS_NOTE = (
+    "Dots: mean change with its 90% CI. Grey: negligible, or not significant after correcting for multiple tests."
+)
+
 _MAX_NAME_LENGTH = 16
 _MIN_UTILITY_SPAN = 0.05
 _MIN_PERCENT_SPAN = 10
@@ -82,7 +86,7 @@ def _draw_gains(gains: ScenarioGains, countries: Sequence[str]) -> Figure:
     caveat = explain_incomparable_utilities(results, gains.scenario)
     finding = "change in utility" if caveat or countries else gains.describe_winners_and_losers()
     cause = ", ".join(filter(None, (name_cause(results, gains.scenario), gains.basis)))
-    sentences = [caveat, "Dots: mean change with its 90% CI; grey if it is not clear."]
+    sentences = [caveat, _DOTS_NOTE]
     if gains.runs == WHERE_FORMED:
         sentences.append(f"The {format_count(gains.world_count, 'run')} with a pact, against the same runs without.")
     elif gains.world_count < results.world_count:

@@ -24,6 +24,7 @@ from sim.output.plotting.charts import FigureLayout, add_text_annotation, draw_l
 from sim.output.plotting.colours import POSTURE_COLOURS
 from sim.output.plotting.figures.comparison import get_study_posture_colour, is_pact_led_by_hub
 from sim.output.plotting.figures.network_panels import (
+    MAX_NEAR_TIE,
     MIN_DRAWN_SHARE,
     PACT,
     LinkDepth,
@@ -39,6 +40,7 @@ from sim.output.plotting.style import (
     MUTED_COLOUR,
     TEXT_COLOUR,
     count_wrapped_text_lines,
+    pick_contrasting_text_colour,
     wrap_to_width,
 )
 from sim.output.plotting.tooltips import add_area_tooltip, add_point_tooltip
@@ -50,6 +52,9 @@ Array = NDArray[np.float64]
 
 MIN_DRAWN_TIE = 0.3
 """Ties between countries are drawn from this depth, or if they change. Almost every pair has a shallower one."""
+
+_MIN_UNLABELLED_SHARE = 2 / 3
+"""A circle gives the share of runs with its posture if that is lower."""
 
 _TREATY = "treaty"
 _PARTNERSHIP = "partnership"
@@ -115,7 +120,7 @@ def plot_alliance_network(results: StudyResults, *, countries: Sequence[str] = (
     notes_height = _NOTE_LINE_HEIGHT * count_wrapped_text_lines(notes)
     layout = FigureLayout(
         title=format_network_title(results, panels, codes),
-        subtitle=_format_subtitle(results, panels),
+        subtitle=_format_subtitle(results, panels, codes),
         source=results.format_source_note(),
         height=n_rows * row_height + notes_height + 0.1,
         legend=_build_legend(results, panels, codes),
@@ -128,7 +133,7 @@ def plot_alliance_network(results: StudyResults, *, countries: Sequence[str] = (
         axes = layout.add_axes(row * row_height + _PANEL_HEADER, height, column * width, width)
         axes.set(xlim=(-width / 2, width / 2), ylim=(-height / 2, height / 2))
         axes.set_axis_off()
-        _draw_panel(axes, results, panel, positions, pairs)
+        _draw_panel(axes, results, panel, panels[0], positions, pairs)
         title = name_scenario(results, panel.scenario, int(width / _TITLE_CHAR_WIDTH))
         add_text_annotation(axes, title, (0, height / 2), (0, 19), size=10, weight="bold", ha="center")
         add_text_annotation(axes, panel.runs, (0, height / 2), (0, 6), size=8.5, color=MUTED_COLOUR, ha="center")
@@ -201,14 +206,16 @@ def _name_change(change: float) -> str:
 # --- Text ---
 
 
-def _format_subtitle(results: StudyResults, panels: Sequence[NetworkPanel]) -> str:
+def _format_subtitle(results: StudyResults, panels: Sequence[NetworkPanel], codes: Sequence[str]) -> str:
     """Give the year, and explain the marks of differences."""
     text = f"The network in {results.last_year}."
     if len(results.scenarios) == 1:
         text += " The title counts each country's most common posture over all runs."
-    if any(panel.total_change for panel in panels):
+    kinds = _list_link_kinds(results, panels, codes)
+    if colours := [colour for kind, colour in ((_DEEPER, "green"), (_WEAKER, "orange")) if kind in kinds]:
+        subject = f"{capitalize_first(' and '.join(colours))} {'marks' if len(colours) == 1 else 'mark'}"
         text += results.insert_power_names(
-            " Green and orange mark clear differences from the baseline: lines for ties between countries,"
+            f" {subject} clear differences from the baseline: lines for ties between countries,"
             " rings for cooperation with {hub}."
         )
     return text
@@ -216,7 +223,14 @@ def _format_subtitle(results: StudyResults, panels: Sequence[NetworkPanel]) -> s
 
 def _iter_notes(results: StudyResults, panels: Sequence[NetworkPanel], codes: Sequence[str]) -> Iterator[str]:
     """Yield the notes below the panels, which explain line widths and codes."""
-    note = "Circles: most common posture. Widths (legend: 1): "
+    note = "Circles: most common posture, with its share of runs if under two thirds"
+    if any(
+        panel.choose_drawn_posture(code, panels[0]) != panel.find_modal_posture(code)
+        for panel in panels
+        for code in codes
+    ):
+        note += f"; the baseline's posture if that is within {100 * MAX_NEAR_TIE:.0f} points"
+    note += ". Widths (legend: 1): "
     if panels[0].cooperation:
         note += results.insert_power_names("cooperation with {hub} for spokes, share of runs between pact members")
     else:
@@ -240,8 +254,8 @@ def _format_depth(link: LinkDepth) -> str:
     return f"{depth} ({format_signed(link.change)})" if link.change else depth
 
 
-def _build_legend(results: StudyResults, panels: Sequence[NetworkPanel], codes: Sequence[str]) -> list[Artist]:
-    """Return an entry for each kind of link and each posture that is drawn."""
+def _list_link_kinds(results: StudyResults, panels: Sequence[NetworkPanel], codes: Sequence[str]) -> set[str]:
+    """Return the kinds of lines and rings that are drawn."""
     kinds: set[str] = set()
     pairs = _select_ties(panels, codes)
     for panel in panels:
@@ -251,6 +265,12 @@ def _build_legend(results: StudyResults, panels: Sequence[NetworkPanel], codes: 
         kinds.update(map(_name_change, filter(None, changes)))
         if _select_pact_pairs(panel, codes):
             kinds.add(PACT)
+    return kinds
+
+
+def _build_legend(results: StudyResults, panels: Sequence[NetworkPanel], codes: Sequence[str]) -> list[Artist]:
+    """Return an entry for each kind of link and each posture that is drawn."""
+    kinds = _list_link_kinds(results, panels, codes)
     handles: list[Artist] = []
     for kind, colour in EDGE_COLOURS.items():
         if kind in kinds:
@@ -258,7 +278,7 @@ def _build_legend(results: StudyResults, panels: Sequence[NetworkPanel], codes: 
             label = capitalize_first(results.insert_power_names(_EDGE_LABELS[kind]))
             handles.append(Line2D([], [], color=colour, linewidth=width, solid_capstyle="butt", label=label))
 
-    drawn_postures = {panel.find_modal_posture(code) for panel in panels for code in codes}
+    drawn_postures = {panel.choose_drawn_posture(code, panels[0]) for panel in panels for code in codes}
     marker: Any = {"marker": "o", "markersize": 9, "linestyle": "none"}
     for posture in reversed(results.postures):
         if posture in drawn_postures:
@@ -271,7 +291,12 @@ def _build_legend(results: StudyResults, panels: Sequence[NetworkPanel], codes: 
 
 
 def _draw_panel(
-    axes: Axes, results: StudyResults, panel: NetworkPanel, positions: Mapping[str, Array], pairs: Sequence[Pair]
+    axes: Axes,
+    results: StudyResults,
+    panel: NetworkPanel,
+    baseline: NetworkPanel,
+    positions: Mapping[str, Array],
+    pairs: Sequence[Pair],
 ) -> None:
     """Draw the ties, the pact, the spokes and the nodes of one panel, in that order."""
     codes = list(positions)
@@ -311,8 +336,8 @@ def _draw_panel(
         cooperation = panel.cooperation.get(code)
         if cooperation is not None and cooperation.change:
             draw_labelled_circle(axes, (x, y), _RING_RADIUS, EDGE_COLOURS[_name_change(cooperation.change)])
-        colour = get_study_posture_colour(results, panel.find_modal_posture(code))
-        draw_labelled_circle(axes, (x, y), _NODE_RADIUS, colour, code)
+        drawn = panel.choose_drawn_posture(code, baseline)
+        _draw_node(axes, (x, y), code, get_study_posture_colour(results, drawn), panel.postures[code][drawn])
         shares = [
             f"{results.posture_label(posture)} {format_percent(share)}"
             for posture, share in panel.postures[code].items()
@@ -322,6 +347,17 @@ def _draw_panel(
             shares.append(f"cooperation {_format_depth(cooperation)}")
         tooltip = f"{name}, {results.manifest.country(code)}: {', '.join(shares)}"
         add_area_tooltip(axes, (x - _NODE_RADIUS, x + _NODE_RADIUS), (y - _NODE_RADIUS, y + _NODE_RADIUS), tooltip)
+
+
+def _draw_node(axes: Axes, centre: tuple[float, float], code: str, colour: str, share: float) -> None:
+    """Draw a country's circle, with the share of runs in its posture if many runs end in another."""
+    if share >= _MIN_UNLABELLED_SHARE:
+        draw_labelled_circle(axes, centre, _NODE_RADIUS, colour, code)
+        return
+    draw_labelled_circle(axes, centre, _NODE_RADIUS, colour)
+    style: Any = {"color": pick_contrasting_text_colour(colour), "ha": "center", "zorder": 6}
+    add_text_annotation(axes, code, centre, (0, 3), size=7, weight="bold", **style)
+    add_text_annotation(axes, format_percent(share), centre, (0, -5.5), size=7, **style)
 
 
 def _trace_spoke(end: Array, shares: Mapping[str, float]) -> Iterator[tuple[Array, str, float]]:

@@ -21,6 +21,9 @@ MIN_DRAWN_SHARE = 0.05
 MIN_MARKED_CHANGE = 0.03
 """Smallest difference from the baseline, in the depth of a tie or in cooperation, that is marked."""
 
+MAX_NEAR_TIE = 0.1
+"""A country keeps the baseline's colour unless another posture leads by this share of runs."""
+
 _MAX_SHARE_FOR_PACT_PANEL = 0.95
 """A pact that is in force more often than this needs no panel of its own."""
 
@@ -68,6 +71,12 @@ class NetworkPanel:
         """Return a country's most common posture."""
         shares = self.postures[code]
         return max(shares, key=lambda posture: shares[posture])
+
+    def choose_drawn_posture(self, code: str, baseline: NetworkPanel) -> str:
+        """Return the most common posture, or the baseline's if it is nearly as common, so that a near tie stays put."""
+        modal, usual = self.find_modal_posture(code), baseline.find_modal_posture(code)
+        shares = self.postures[code]
+        return usual if modal != PACT and shares[modal] - shares.get(usual, 0.0) < MAX_NEAR_TIE else modal
 
 
 def list_network_panels(results: StudyResults) -> list[NetworkPanel]:

@@ -111,6 +111,8 @@ def _list_notes(chart: OverviewChart, shows_pact: bool) -> list[str]:
         notes.append(f"The pact forms by {chart.pact.deadline} in {share} of runs. {chart.pact.obstacle}")
     if chart.pact and chart.pact.ends and shows_pact:
         notes.append("Low and high: the fifth of runs with the lowest and the highest values of the key assumption.")
+    if any(abs(100 * row.value) > _MAX_PERCENT for row in chart.outcomes.rows):
+        notes.append(f"Arrowhead: off the scale, because the change exceeds {_MAX_PERCENT}% of the baseline's level.")
     return [*notes, INTERVAL_NOTE]
 
 
@@ -193,7 +195,10 @@ def _draw_outcomes(axes: Axes, rows: Sequence[DifferenceRow]) -> None:
         x = draw_difference(axes, y, 100 * row.value, interval, colour, f"{row.label}: {row.levels}")
         text = row.text + REVERSAL_MARK * bool(row.reversal)
         alignment = "center"
-        if x in (low, high):
+        background = None
+        if x in (low, high) or "points of" in text:
+            background = {"facecolor": "white", "edgecolor": "none", "pad": 0.5}  # it may cross the line at zero
+            x = high if x > 0 else low
             alignment = "right" if x > 0 else "left"
         elif abs(x) < 0.13 * (high - low):  # keep the text off the line at zero
             room = 0.28 * (high - low)
@@ -201,7 +206,7 @@ def _draw_outcomes(axes: Axes, rows: Sequence[DifferenceRow]) -> None:
             alignment = "left" if on_right else "right"
             x = max(x, 0) if on_right else min(x, 0)
         shift = {"left": 2, "center": 0, "right": -2}[alignment]
-        add_text_annotation(axes, text, (x, y), (shift, 9), ha=alignment, color=colour)
+        add_text_annotation(axes, text, (x, y), (shift, 9), ha=alignment, color=colour, bbox=background)
         style: Any = {"xycoords": EDGE_COORDS, "ha": "right"}
         add_text_annotation(axes, truncate_text(row.label, 33), (0, y), (-6, 6), size=9.5, **style)
         add_text_annotation(axes, row.levels, (0, y), (-6, -6), size=8.5, color=MUTED_COLOUR, **style)

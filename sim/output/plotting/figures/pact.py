@@ -40,8 +40,9 @@ from sim.output.plotting.colours import TERM_COLOURS
 from sim.output.plotting.differences import find_limits_around_zero, format_signed_tick
 from sim.output.plotting.style import MUTED_COLOUR, TEXT_COLOUR, ScenarioStyle, scenario_style
 from sim.output.text.changes import is_before_after
+from sim.output.text.effects import get_scenario_policies_from_manifest
 from sim.output.text.findings import is_finding, name_cause, name_scenario
-from sim.output.text.pacts import describe_refusal_reason, read_hub_share
+from sim.output.text.pacts import NEAR_CERTAIN, describe_refusal_reason, read_hub_share
 from sim.output.text.phrases import format_country_name, format_first_decade_end, format_run_share
 from sim.output.text.summary_tables import list_relevant_pact_vote_terms
 from sim.studies.analysis.results import Row, StudyResults, dataframe_to_dicts
@@ -316,6 +317,18 @@ def plot_pact_probability_over_time(results: StudyResults) -> dict[str, Figure]:
         axes = layout.add_axes(0.25 + _CURVE_HEIGHT + _PANEL_GAP, _DIFFERENCE_HEIGHT, 0.5, layout.inner_width - 0.7)
         _draw_pact_difference(axes, results, difference, styles[scenarios[1]].colour)
     return {"pact": layout.figure}
+
+
+def is_pact_in_question(results: StudyResults) -> bool:
+    """Return whether the figure shows a result. A pact that is imposed and lasts is only the scenario's premise."""
+    if "paths" not in results.tables:
+        return False
+    for scenario in results.scenarios:
+        shares = results.path_frame(scenario, _IN_FORCE_PATH).sort_values("year")["mean"]
+        is_imposed = any(policy.get("in_force") for policy in get_scenario_policies_from_manifest(results, scenario))
+        if shares.max() > 0 and not (is_imposed and shares.iloc[-1] >= NEAR_CERTAIN):
+            return True
+    return False
 
 
 def _read_pact_difference(results: StudyResults) -> pd.DataFrame | None:
