@@ -35,7 +35,7 @@ pactsim balance --scenario status_quo --year 2030 --no-figures --json:
     actors:
       rows: 14
       columns: [actor, name, order, strength, side, camp]
-      content: 73a7397d
+      content: 5fd6cc16
     pairs:
       rows: 50
       columns: [first, second, kind, value, against]

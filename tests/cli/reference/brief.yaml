@@ -21,11 +21,13 @@ pactsim brief results/compare-*:
     # billion dollars a year (#% of its GDP) would reverse half of these refusals.'
   - 'Japan is willing to sign at first in #% of runs.'
   - 'The Philippines would be willing to sign in #% of runs.'
-  - No other change is statistically significant.
+  - Other effects are small.
   - 'If the pact were in force, defenders would prevail in #% of clashes at the flashpoints, instead of #%.'
   - 'Monte Carlo runs: #. Each run is one possible course of events, with its own random draws. Intervals show Monte
     Carlo error only.'
   - '## What would change the answer'
+  - 'If the pact is imposed, across the sampled assumptions: Too few runs to tell whether the effects keep their
+    signs.'
   - 'The chance of a pact by # (#%): none of # sampled assumptions has a significant effect in # runs. More runs
     may reveal one.'
   - '## Limitations'

@@ -55,43 +55,44 @@ pactsim explain asian_nato JPN --year 2030 --against status_quo --worlds 4 --no-
     choice_gaps:
       rows: 56
       columns: [scenario, year, country, leading, other, term, mean, low, high, flip, worlds]
-      content: 1ef069fa
+      content: 2be2e693
     choice_postures:
       rows: 9
       columns: [scenario, year, country, posture, available, best, chosen, mean, low, high, margin]
-      content: 9c6be576
+      content: d20f6aa1
     choice_terms:
       rows: 72
       columns: [scenario, year, country, posture, term, mean, low, high]
-      content: 9c3836a3
+      content: c133c8a8
     choices:
       rows: 36
       columns: [scenario, replicate, year, country, posture, utility, probability, held, refused]
-      content: 8c2243f0
+      content: cf6882cf
     countries:
       rows: 1920
       columns: [scenario, replicate, year, country, posture, signed, member, side, trust, effort, capability, gdp,
         deterrence, coercion_loss, tariff_loss, trade_loss, government, nuclear, changed, minilaterals, margin,
         fallen, attack_risk, conquest_risk, war, war_loss, alignment, cooperation, reputation, reliability, sanction,
-        export_share, median_age]
-      content: 538a89d5
+        export_share, median_age, accepts_ties, utility, utility_security, utility_yielding, utility_trade, utility_market,
+        utility_demands, utility_home, utility_unexplained]
+      content: d7373797
     draws:
-      rows: 1408
+      rows: 1424
       columns: [replicate, parameter, value]
-      content: 52d5adf4
+      content: 50fc96c5
     drift:
-      rows: 72
+      rows: 104
       columns: [scenario, replicate, year, country, cause, value]
-      content: 8b6bbae3
+      content: 2fa64a28
     drift_causes:
-      rows: 20
+      rows: 28
       columns: [scenario, year, country, cause, mean, low, high]
-      content: 4e87f992
+      content: 0b33c7a1
     drift_indicators:
       rows: 4
       columns: [scenario, year, country, alignment, side, cooperation, trust, reputation, export_share, sanction,
         median_age]
-      content: 848a043e
+      content: '64319610'
     failures:
       rows: 0
       columns: [scenario, replicate, error, traceback]
@@ -99,16 +100,20 @@ pactsim explain asian_nato JPN --year 2030 --against status_quo --worlds 4 --no-
     flashpoints:
       rows: 640
       columns: [scenario, replicate, year, flashpoint, deterrence, provocation, hazard, severity]
-      content: 7c636364
+      content: 7fff2664
     flips:
       rows: 28
       columns: [scenario, knob, meaning, unit, now, posture, needed, rival, country, year, offered, towards, level_a,
         level_b, difference, ci_low, ci_high, worlds, sets]
       content: 58cb54b8
+    hub_consent:
+      rows: 2
+      columns: [scenario, year, hub_blocks]
+      content: 86501d6d
     numbers:
-      rows: 704
+      rows: 712
       columns: [scenario, path, low, value, high, first, set_for, set_to, unit, meaning]
-      content: 940f0a63
+      content: d57974af
     politics:
       rows: 0
       columns: [scenario, country, part, meaning, value, worlds, year]
@@ -116,13 +121,13 @@ pactsim explain asian_nato JPN --year 2030 --against status_quo --worlds 4 --no-
     terms:
       rows: 252
       columns: [scenario, replicate, year, country, posture, available, term, value]
-      content: 7e260c67
+      content: 1735c3b6
     theatre:
       rows: 160
       columns: [scenario, replicate, year, administration, pact_offered, pact_in_force, signatories, members, hub_side_share,
         challenger_side_share, unaligned_share, polarisation, mean_trust, hub_capability, challenger_capability,
-        assertiveness, mean_tie, hub_fights]
-      content: 4aabc95d
+        assertiveness, mean_tie, hub_fights, hub_blocks, tie_strength, hub_wars, allied_forces, usable_bases]
+      content: dfda4d2b
 pactsim explain asian_nato all --year 2028 --worlds 2 --no-figures --json:
   exit: 0
   json:
@@ -157,43 +162,44 @@ pactsim explain asian_nato all --year 2028 --worlds 2 --no-figures --json:
     choice_gaps:
       rows: 256
       columns: [scenario, year, country, leading, other, term, mean, low, high, flip, worlds]
-      content: 159d2d5d
+      content: 9ebc8c69
     choice_postures:
       rows: 44
       columns: [scenario, year, country, posture, available, best, chosen, mean, low, high, margin]
-      content: d18be2d2
+      content: 69ec9565
     choice_terms:
       rows: 352
       columns: [scenario, year, country, posture, term, mean, low, high]
-      content: 7e3b5588
+      content: 883b1b0b
     choices:
       rows: 88
       columns: [scenario, replicate, year, country, posture, utility, probability, held, refused]
-      content: 8d5d7269
+      content: 0c1f9569
     countries:
       rows: 480
       columns: [scenario, replicate, year, country, posture, signed, member, side, trust, effort, capability, gdp,
         deterrence, coercion_loss, tariff_loss, trade_loss, government, nuclear, changed, minilaterals, margin,
         fallen, attack_risk, conquest_risk, war, war_loss, alignment, cooperation, reputation, reliability, sanction,
-        export_share, median_age]
-      content: 3dd1f82f
+        export_share, median_age, accepts_ties, utility, utility_security, utility_yielding, utility_trade, utility_market,
+        utility_demands, utility_home, utility_unexplained]
+      content: 2cd8bab6
     draws:
-      rows: 704
+      rows: 712
       columns: [replicate, parameter, value]
-      content: 6ceb11df
+      content: f0ce4053
     drift:
-      rows: 216
+      rows: 312
       columns: [scenario, replicate, year, country, cause, value]
-      content: af40920f
+      content: b5b66480
     drift_causes:
-      rows: 120
+      rows: 168
       columns: [scenario, year, country, cause, mean, low, high]
-      content: 442aba2e
+      content: 2b5ed792
     drift_indicators:
       rows: 24
       columns: [scenario, year, country, alignment, side, cooperation, trust, reputation, export_share, sanction,
         median_age]
-      content: 651d1db4
+      content: 46fb7557
     failures:
       rows: 0
       columns: [scenario, replicate, error, traceback]
@@ -201,16 +207,20 @@ pactsim explain asian_nato all --year 2028 --worlds 2 --no-figures --json:
     flashpoints:
       rows: 160
       columns: [scenario, replicate, year, flashpoint, deterrence, provocation, hazard, severity]
-      content: f0b18814
+      content: '90014461'
     flips:
       rows: 146
       columns: [scenario, knob, meaning, unit, now, posture, needed, rival, country, year, offered, towards, level_a,
         level_b, difference, ci_low, ci_high, worlds, sets]
       content: e963df5f
+    hub_consent:
+      rows: 1
+      columns: [scenario, year, hub_blocks]
+      content: b01f57cc
     numbers:
-      rows: 352
+      rows: 356
       columns: [scenario, path, low, value, high, first, set_for, set_to, unit, meaning]
-      content: 5018e563
+      content: 6b49b6c7
     politics:
       rows: 4
       columns: [scenario, country, part, meaning, value, worlds, year]
@@ -218,13 +228,13 @@ pactsim explain asian_nato all --year 2028 --worlds 2 --no-figures --json:
     terms:
       rows: 616
       columns: [scenario, replicate, year, country, posture, available, term, value]
-      content: d8a53769
+      content: ab4ff89b
     theatre:
       rows: 40
       columns: [scenario, replicate, year, administration, pact_offered, pact_in_force, signatories, members, hub_side_share,
         challenger_side_share, unaligned_share, polarisation, mean_trust, hub_capability, challenger_capability,
-        assertiveness, mean_tie, hub_fights]
-      content: 6ff0a0d7
+        assertiveness, mean_tie, hub_fights, hub_blocks, tie_strength, hub_wars, allied_forces, usable_bases]
+      content: 8b50bc38
 pactsim explain asian_nato JPN --year 2030 --against status_quo --worlds 4 --no-figures --results plain:
   exit: 0
   text:
@@ -250,9 +260,10 @@ pactsim explain asian_nato JPN --year 2030 --against status_quo --worlds 4 --no-
   - 'baseline residual # # # # #'
   - 'total # # # # #'
   - 'Asian NATO: The mean alignment of Japan rises from # in # to # in #;'
-  - 'that is # above the usual value for its posture. Pushing it above that value:'
-  - China's pressure and forces (#); trust in the US (#). Holding it below
-  - 'that value: demographics and own forces (#).'
+  - 'that is # below the usual value for its posture. Holding it below that value:'
+  - a recent change of posture (#); demographics and own forces (#). Pushing
+  - 'it above that value: China''s pressure and forces (#); trust in the US'
+  - (#).
   - 'Only # runs: too few to trust these results; use at least #.'
   - Shares and means have Monte Carlo error. This is not a forecast.
   - 'Saved: plain/explain-asian_nato-status_quo-JPN-* (summary.md, tables)'

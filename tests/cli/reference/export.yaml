@@ -18,20 +18,21 @@ pactsim export results/run-* --table countries --table levels --json:
   files: [run-us_retreat-*-csv/codebook.md]
   tables:
     codebook:
-      rows: 41
+      rows: 50
       columns: [table, variable, name, label, unit, definition, type, low, high, missing, key]
-      content: e31a2ded
+      content: 01d074b8
     countries:
       rows: 240
       columns: [scenario, replicate, year, country, posture, signed, member, side, trust, effort, capability, gdp,
         deterrence, coercion_loss, tariff_loss, trade_loss, government, nuclear, changed, minilaterals, margin,
         fallen, attack_risk, conquest_risk, war, war_loss, alignment, cooperation, reputation, reliability, sanction,
-        export_share, median_age]
-      content: fb45ce21
+        export_share, median_age, accepts_ties, utility, utility_security, utility_yielding, utility_trade, utility_market,
+        utility_demands, utility_home, utility_unexplained]
+      content: 2cc30d32
     levels:
-      rows: 628
+      rows: 644
       columns: [scenario, outcome, kind, scope, mean, low, high, worlds]
-      content: fe9683dc
+      content: '29767174'
 pactsim export results/run-* --format stata --table levels -o stata --json:
   exit: 0
   json: as in a call above

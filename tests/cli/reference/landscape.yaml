@@ -33,19 +33,19 @@ pactsim landscape --scenario asian_nato --year 2030 --no-figures --json:
     actors:
       rows: 14
       columns: [actor, name, order, strength, side, camp]
-      content: 73a7397d
+      content: 1ed480f1
     landscape:
       rows: 8192
       columns: [configuration, camps, energy, minimum, ends, frustration.*]
-      content: cf272e97
+      content: 4370ea90
     minima:
       rows: 1
       columns: [minimum, energy, basin, camp_1, camp_2, agreement]
-      content: 6aaefc6c
+      content: fc1b0190
     pairs:
       rows: 91
       columns: [first, second, kind, value, against]
-      content: 600511f7
+      content: c23ca225
 pactsim landscape actors.csv propensities.csv --neutral 3 --no-figures:
   exit: 0
   text:

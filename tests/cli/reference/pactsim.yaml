@@ -21,6 +21,7 @@ pactsim:
   - sweep Vary parameters and show how the outcomes respond
   - plot Draw the figures of a study, as PNG, SVG or PDF
   - explain Explain a country's choice and what would change it
+  - 'story Follow one run year by year: who moves, when and why'
   - scenarios List the available scenarios and sweeps
   - 'Scenario files:'
   - new Create a scenario file from a template or another scenario

@@ -32,11 +32,11 @@ pactsim stability --scenario asian_nato --year 2030 --no-figures --json:
     actors:
       rows: 14
       columns: [actor, name, order, strength, side, camp]
-      content: 4c56a51a
+      content: 6abf05b5
     attacks:
       rows: 182
       columns: [target, leader, coalition, ratio, allied, succeeds]
-      content: a28c78f6
+      content: 589d644d
     changes:
       rows: 7
       columns: [change, first, second, victims, gainers]

@@ -24,20 +24,20 @@ pactsim validate --replicates 2 --workers 1 --no-figures --json:
     by_year:
       rows: 40
       columns: [test, forecaster, ahead, measure, value]
-      content: 46fa4b62
+      content: 3fbf0217
     development_checks:
       rows: 136
       columns: [number, measure, model, least, most, verdict, note, alignment, alignment_verdict]
-      content: 17bcfb72
+      content: e759b601
     rivals:
-      rows: 36
+      rows: 43
       columns: [number, rival, value]
-      content: 09f45fd0
+      content: 0ac49b0f
     scorecard:
-      rows: 74
+      rows: 78
       columns: [number, test, measure, unit, model, seen, least, most, rival, rival_value, lead, lead_low, lead_high,
         verdict, note, targets]
-      content: fd2e34a6
+      content: '65587730'
 pactsim validate --replicates 1:
   exit: 2
   names: [--replicates, --runs, --worlds]
