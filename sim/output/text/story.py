@@ -55,7 +55,7 @@ _SENTENCES: Mapping[str, str | tuple[str, str]] = translatable(
         "treaty_offer declined": "{hub} offers {country} a treaty, which it declines.",
         "treaty_end": ("{country} loses its treaty with {hub}.", "{countries} lose their treaties with {hub}."),
         "pact_offer": "The pact is offered to {countries}.",
-        "pact_offer unnamed": "The pact is offered.",
+        "pact_offer unnamed": "A pact is offered.",
         "refusal": "{country} refuses to sign the pact.",
         "signature": ("{country} signs the pact.", "{countries} sign the pact."),
         "withdrawal": ("The signature of {country} lapses.", "The signatures of {countries} lapse."),

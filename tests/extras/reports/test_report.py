@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from collections import Counter
 from html.parser import HTMLParser
 from itertools import pairwise
 from pathlib import Path
@@ -124,6 +125,8 @@ def test_every_figure_has_a_label_a_data_table_and_one_tab_stop(reported: Simple
         (table,) = re.findall(r"<table>.*?</table>", figure, re.DOTALL)
         assert tooltips
         assert tooltips[0].rpartition(": ")[2] in table
+        subjects = Counter(tooltip.rpartition(": ")[0] for tooltip in set(tooltips))
+        assert max(subjects.values()) == 1, subjects.most_common(1)  # the table has one cell for each subject
         assert figure.count('tabindex="0"') == 2  # the first mark, and the table
 
 

@@ -230,7 +230,7 @@ def test_share_phrases_match_the_headlines(page: explored.ExplorerPageData) -> N
 
 def test_highlight_span_covers_the_main_number(page: explored.ExplorerPageData) -> None:
     quantity = (
-        r"[<>]?[\d.]+% of runs|about \w+ (more|fewer) cris[ei]s"
+        r"[<>]?[\d.]+% of runs|about [\w.]+ (more|fewer) cris[ei]s"
         r"|[\d.]+%( (more|fewer) crises| (more|less) often)?|[\d.]+( times as often)?"
     )
     for view in page.data["views"].values():

@@ -113,7 +113,8 @@ def _draw_differences(results: StudyResults, flashpoints: Sequence[str]) -> Figu
         for index, by_scope in enumerate(rows):
             offset = 0.5 + (index - (len(scenarios) - 1) / 2) * _LINE_HEIGHT * len(scopes) / height
             for position, (scope, name) in enumerate(zip(scopes, names, strict=True)):
-                _draw_change(axes, results, index + 1, by_scope[scope], position + offset, name, decimals)
+                subject = f"{heading}, {name}"
+                _draw_change(axes, results, index + 1, by_scope[scope], position + offset, subject, decimals)
     return layout.figure
 
 
