@@ -360,6 +360,11 @@ class CustomRegionBuilder(Generic[RegionT]):
         own_names = tuple(name for name in stated if name in parameters)
         if note := _describe_custom_country_source(country, own_names, like, near):
             self._country_notes[code] = note
+        if like and not own_names:
+            self._warnings.append(
+                f"{name} has no values of its own, so its results rest on those of {like.name}; "
+                "`pactsim check` lists what is copied"
+            )
 
     def _find_referenced_country(self, entry: YamlNode, path: str, key: str) -> CountryRecord | None:
         """Return the country that an entry names under `like` or `near`, and report an unknown one."""

@@ -14,6 +14,7 @@ if TYPE_CHECKING:
     from sim.common.schema.manifest import Manifest
     from sim.common.schema.outcomes import Outcome
     from sim.common.storage.studies import StoredStudy
+    from sim.output.plotting.options import FigureOptions
     from sim.studies.analysis.results import StudyResults
 
 
@@ -72,6 +73,15 @@ def add_missing_figure_tables(study: StoredStudy, results: StudyResults) -> Stud
     if "pact_postures" not in tables and any(row["kind"] == "pact" for row in results.rows("links")):
         tables["pact_postures"] = trajectories.build_pact_posture_shares_table(worlds)
     return replace(results, tables=tables)
+
+
+def move_country_out_of_outcome(results: StudyResults, options: FigureOptions) -> FigureOptions:
+    """Read a yearly outcome such as `alignment.Japan` as an outcome and a selected country."""
+    outcome, _, name = (options.outcome or "").rpartition(".")
+    code = _find_country(results.manifest, name.replace("_", " ")) if outcome and "paths" in results.tables else None
+    if code is None:
+        return options
+    return replace(options, outcome=outcome, countries=tuple(dict.fromkeys((code, *options.countries))))
 
 
 def load_selected_outcome(study: StoredStudy, results: StudyResults, outcome: str) -> tuple[StudyResults, str]:

@@ -238,7 +238,11 @@ def redraw_study_figures(
         variants: Each figure is drawn once with each of these options.
         folder: Where to save the files. By default, the study's own folder of figures.
     """
-    from sim.pipeline.figure_selection import add_missing_figure_tables, load_selected_outcome
+    from sim.pipeline.figure_selection import (
+        add_missing_figure_tables,
+        load_selected_outcome,
+        move_country_out_of_outcome,
+    )
 
     study = open_study(study_dir)
     names = names or all_figure_names(study.manifest.kind, study.manifest.tables)
@@ -250,7 +254,8 @@ def redraw_study_figures(
         results = load_stored_study_results(study) if is_current else analyse_stored_worlds(study)
         results = add_missing_figure_tables(study, results)
         resolved_variants = []
-        for options in variants:
+        for variant in variants:
+            options = move_country_out_of_outcome(results, variant)
             outcome = options.outcome
             if outcome is not None:
                 results, outcome = load_selected_outcome(study, results, outcome)

@@ -102,3 +102,10 @@ def test_bad_selection_writes_nothing(plot: Call, figures: Path, options: str, m
     assert (said.code, said.out) == (2, "")
     assert message in said.err
     assert not list(figures.glob("*"))
+
+
+def test_latest_passes_over_an_explanation_to_draw_an_outcome(plot: Call, figures: Path) -> None:
+    sim.explain("status_quo", "JPN", replicates=4, workers=1).to_folder(figures.parents[1], figures=False)
+    said = plot("latest --outcome trust.Japan --format svg")
+    assert "has no outcomes to draw" in said.err
+    assert [path.name for path in figures.iterdir()] == ["trust-JPN.svg"]

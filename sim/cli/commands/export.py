@@ -109,6 +109,8 @@ def export_study_tables(
             print(display_path(path))
         if not table_names:
             print_warnings(_describe_main_tables(stored_study.table_names))
+        elif TIDY_TABLE in table_names:
+            print_warnings(["codebook.csv defines every column; an outcome's name has a suffix, as in crises.sum"])
     return EXIT_OK
 
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from contextlib import suppress
 from dataclasses import replace
 from enum import StrEnum
 from pathlib import Path
@@ -103,11 +104,10 @@ def replot_study(
     """
     from sim.common.parsing.files import display_path
     from sim.common.storage.output_files import check_output_folder
-    from sim.common.storage.studies import find_study_folder, open_study
     from sim.pipeline.figure_selection import resolve_study_countries
     from sim.pipeline.save import FIGURE_FOLDER, redraw_study_figures
 
-    stored = open_study(find_study_folder(study, results or DEFAULT_RESULTS_DIR))
+    stored = _open_study_to_plot(study, results or DEFAULT_RESULTS_DIR, needs_outcomes=bool(outcomes))
     standard_folder = stored.path / FIGURE_FOLDER
     folder = check_output_folder(output or standard_folder, "figures")
     options = FigureOptions(
@@ -141,6 +141,19 @@ def replot_study(
         for path in files[name]:
             print(display_path(path))
     return EXIT_OK
+
+
+def _open_study_to_plot(study: Path, results_dir: Path, *, needs_outcomes: bool) -> StoredStudy:
+    """Open a study. If outcomes are to be drawn, `latest` passes over an explanation, which has no such figure."""
+    from sim.common.storage.studies import find_study_folder, open_study
+
+    stored = open_study(find_study_folder(study, results_dir))
+    if study == DEFAULT_STUDY and needs_outcomes and stored.manifest.kind == "explain":
+        with suppress(InputError):  # there is no other study
+            folder = find_study_folder(study, results_dir, "compare", "run", "sweep")
+            print_warnings([f"{stored.path.name} has no outcomes to draw, so {folder.name} is used"])
+            return open_study(folder)
+    return stored
 
 
 def _split_lists(values: Sequence[str] | None) -> list[str]:

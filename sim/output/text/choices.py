@@ -137,7 +137,10 @@ def _describe_lead_over_next_posture(results: StudyResults, choice: ChoiceKey, *
     if math.isnan(margin) or not next_best:
         return []
     if margin >= 0:
-        comparison = f"above the next best posture ({results.posture_label(next_best)})"
+        rows = _read_choice_rows(results, "choice_postures", choice)
+        has_pact = any(row["posture"] == results.postures[-1] != modal["posture"] and row["available"] for row in rows)
+        aside = " outside the pact" if has_pact else ""
+        comparison = f"above the next best posture{aside} ({results.posture_label(next_best)})"
     else:
         comparison = "below the best alternative"
     verdict = "" if is_imposed else f", so this posture is {describe_posture_margin(margin)}"

@@ -32,6 +32,9 @@ MIN_ALIGNMENT_DRIFT = 0.1
 MAX_NAMED_COSTS = 2
 """Number of countries named for the highest trade costs. As many again may be named if they are invited to a pact."""
 
+_MIN_NAMED_COST_CHANGE = 0.005
+"""In % of GDP a year. A country is named with its whole cost, most of which it may bear in the baseline too."""
+
 
 @dataclass(frozen=True)
 class ScenarioEffect:
@@ -421,8 +424,8 @@ _REGIONAL_TEMPLATES = translatable(
             "governments would think it {share}% likely that {hub} would come to their aid, instead of {before}%",
         ),
         "effort.mean": (
-            "countries spend {share}% of GDP on defence, instead of {before}%",
-            "countries would spend {share}% of GDP on defence, instead of {before}%",
+            "countries spend {share}% of GDP on defence on average, instead of {before}%",
+            "countries would spend {share}% of GDP on defence on average, instead of {before}%",
         ),
         "trade_loss.mean": (
             "tariffs and pressure cost the region {share}% of GDP a year, instead of {before}%",
@@ -500,10 +503,10 @@ def _choose_crisis_change_format(before: float, after: float, after_text: str) -
     """
     direction, comparative = ("up", "more") if after > before else ("down", "fewer")
     size = abs(after - before)
-    count = round(size) if size >= 2 else round(2 * size) / 2  # whole numbers are too coarse for small changes
-    if count > 1:
+    count = round(size, 0 if size >= 2 else 1)  # whole numbers are too coarse for small changes
+    if count > 1.2:
         return f"crises {direction}", f"about {count:g} {comparative} crises", {"number": f"{count:g}"}
-    if count == 1:
+    if count >= 0.8:
         return f"crises {direction} by one", f"about one {comparative} crisis", {}
     if not before:
         return "crises.sum", after_text, {}
@@ -553,7 +556,8 @@ def _choose_decimals_for_interval(row: Row, *, per_hundred: bool) -> int:
 
 def _describe_trade_costs(results: StudyResults, scenario: str, *, as_gains: bool) -> list[str]:
     """Return clauses on the trade costs of the countries most affected and of those invited to a pact."""
-    rows = results.comparison_rows("trade_loss.mean", scenario, "country").values()
+    rows = list(results.comparison_rows("trade_loss.mean", scenario, "country").values())
+    rows = [row for row in rows if abs(row["difference"]) >= _MIN_NAMED_COST_CHANGE]
     ranked = sorted(filter(is_significant_row, rows), key=lambda row: -abs(row["difference"]))
     invited = {vote["country"] for vote in results.scenario_rows("pact_votes", scenario)}
     named = [row for rank, row in enumerate(ranked) if rank < MAX_NAMED_COSTS or row["scope"] in invited]

@@ -106,7 +106,7 @@ def describe_alignment_changes(
         direction = results.insert_power_names(direction)
         degree = _qualify_moves(rows, same_way)
         if conquered and len(same_way) > 1:
-            clauses.append(f"{len(same_way)} others move {degree}{direction}")
+            clauses.append(f"{_count_others(rows, same_way, conquered)} move {degree}{direction}")
         elif len(same_way) <= _MAX_NAMED_COUNTRIES and leaders == same_way:
             verb = "moves" if len(leaders) == 1 else "move"
             clauses.append(f"{_list_countries(results, leaders)} {verb} {degree}{direction}")
@@ -117,8 +117,15 @@ def describe_alignment_changes(
             clauses.append(f"{_list_countries(results, named)} {verb} furthest {direction}{caveat}")
         other_way = [code for code in moving if code not in same_way]
         if len(other_way) > 1:
-            clauses.append(f"{len(other_way)} others move {_qualify_moves(rows, other_way)}{opposite}")
+            clauses.append(f"{_count_others(rows, other_way)} move {_qualify_moves(rows, other_way)}{opposite}")
     return "; ".join(clauses[:2])
+
+
+def _count_others(rows: Mapping[str, Row], codes: Sequence[str], excluded: Sequence[str] = ()) -> str:
+    """Count countries that move the same way. A figure also colours moves that are too weak to be findings."""
+    sign = rows[codes[0]]["difference"]
+    coloured = [code for code, row in rows.items() if row["difference"] * sign > 0 and is_significant_row(row)]
+    return f"{'at least ' if set(coloured) - {*codes, *excluded} else ''}{len(codes)} others"
 
 
 def _qualify_moves(rows: Mapping[str, Row], codes: Sequence[str]) -> str:

@@ -186,7 +186,24 @@ def explain_incomparable_utilities(results: StudyResults, scenario: str) -> str:
         )
     if differ("parameters") or differ("postures") or any(path.startswith(COEFFICIENT_PATH_PREFIX) for path in paths):
         return "The scenarios differ in coefficients of the model, so these changes do not say who is better off."
+    sets_spending = any(path.startswith("countries.") and path.endswith(".defence_effort") for path in paths)
+    if (
+        sets_spending
+        or _select_defence_efforts(baseline) != _select_defence_efforts(other)
+        or any(policy["type"] == "decision" and policy.get("effort") for policy in changed)
+    ):
+        return (
+            "The scenarios set defence spending differently. Utility counts the security that it buys but not its cost,"
+            " so these changes do not say who is better off."
+        )
     return ""
+
+
+def _select_defence_efforts(settings: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the defence spending that a resolved scenario sets, by country."""
+    entries = (settings.get("countries") or {}).items()
+    values = {code: {**entry, **(entry.get("what_if") or {})}.get("defence_effort") for code, entry in entries}
+    return {code: value for code, value in values.items() if value is not None}
 
 
 def _is_challengers_policy(policy: Mapping[str, Any]) -> bool:
@@ -239,8 +256,8 @@ def _tabulate_terms(gains: ScenarioGains) -> TextTable:
         margin = format_fixed_decimals(total["ci_high"] - total["difference"], decimals)
         rows.append([results.manifest.country(code), change, margin, *cells])
     note = (
-        f"Mean over the years, {UTILITY_UNIT}, as each government sees it. It excludes the cost of wars that occur,"
-        " and a conquered country keeps its last value."
+        f"Mean over the years, {UTILITY_UNIT}, as each government sees it. It excludes the cost of wars that occur"
+        " and of defence spending that nobody demands. A conquered country keeps its last value."
     )
     if "agent" in results.manifest.options:
         note += " These are the built-in utilities, whatever the custom rule weighs."

@@ -196,7 +196,9 @@ def build_overview_chart(results: StudyResults) -> OverviewChart | None:
     if war and war.is_news:
         finding = war.finding
     elif pact and (formation := _describe_formation(results, pact)):
-        finding = f"{formation.partition('; ')[0]}; where it does, {changes}" if pact_rows and changes else formation
+        finding = (
+            f"{formation.partition('; ')[0]}; where it is in force, {changes}" if pact_rows and changes else formation
+        )
     elif leading_effect:
         finding = leading_effect.sentence.partition("; ")[0]  # the rest lists countries that have no row
         finding += REVERSAL_MARK * ((leading_effect.outcome, leading_effect.scope) in reversals)

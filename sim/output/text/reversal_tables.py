@@ -51,7 +51,16 @@ def list_main_conclusions(results: StudyResults, scenario: str) -> list[Conclusi
     rows = _sort_rows(
         results, [found.row for (name, scope), found in conclusions.items() if name in shown or scope != ALL]
     )
+    rows = [(row, outcome) for row, outcome in rows if not _holds_by_construction(results, row)]
     return [Conclusion(results, row) for row, outcome in rows if not _is_negligible(row, outcome)]
+
+
+def _holds_by_construction(results: StudyResults, row: Row) -> bool:
+    """Return whether an effect is on a pact that one of the scenarios has in all runs or in none."""
+    if not row["outcome"].startswith("pact_in_force"):
+        return False
+    scenarios = (results.scenarios[0], row["scenario"])
+    return any(results.level_rows(scenario, row["outcome"])[ALL]["mean"] in (0, 1) for scenario in scenarios)
 
 
 def describe_main_conclusions(results: StudyResults, scenario: str) -> list[str]:

@@ -161,5 +161,5 @@ def _describe_largest_other_change(results: StudyResults, scenario: str, scope: 
     outcome = results.outcomes[name]
     before, after = rows[name]
     unit = outcome.unit if outcome.unit.startswith("%") and outcome.display != "percent" else ""
-    where = "" if scope == ALL else " there"
+    where = " in the region" if scope == ALL else " there"
     yield f"What moves{where}: {outcome.label[:1].lower()}{outcome.label[1:]}, {before} -> {attach_unit(after, unit)}."

@@ -177,6 +177,10 @@ def test_change_beyond_the_axis_has_its_unit_and_a_note() -> None:
     [
         ({"VNM": 0.02}, "Vietnam moves slightly towards the US"),
         ({"JPN": 0.2, "IND": -0.04, "SGP": -0.04}, "Japan moves towards the US; 2 others move slightly away"),
+        (
+            {"JPN": 0.2, "IND": -0.04, "SGP": -0.04, "THA": -0.005},
+            "Japan moves towards the US; at least 2 others move slightly away",
+        ),
     ],
 )
 def test_small_moves_are_called_slight(pact: sim.Comparison, moves: dict[str, float], clause: str) -> None:

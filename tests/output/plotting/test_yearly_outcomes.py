@@ -48,3 +48,20 @@ def test_risk_has_a_line_for_the_imposed_pact(study) -> None:
 def test_the_risk_of_war_leads_to_the_risk_of_attack(study) -> None:
     with pytest.raises(sim.InputError, match=r"'wars'.*did you mean 'attack_risk'"):
         find_yearly_quantity(study.material, "war_risk")
+
+
+def test_countries_without_any_risk_get_no_panel(study) -> None:
+    figure = study.figure("alignment", outcome="attack_risk")
+    assert len(figure.axes) == 1
+    assert figure.texts[0].get_text().startswith("Risk of invasion for Taiwan")
+    assert "always zero in 11 other countries" in figure.texts[1].get_text()
+
+
+def test_band_of_a_count_is_never_negative(study) -> None:
+    bands = [band for axes in study.figure("alignment", outcome="wars").axes for band in axes.collections]
+    assert min(path.vertices[:, 1].min() for band in bands for path in band.get_paths()) == 0
+
+
+@pytest.mark.parametrize("outcome", ["trust.Korea", "trust.mean.KOR", "trust.south_korea"])
+def test_outcome_can_name_its_country(study, outcome: str) -> None:
+    assert study.figure("alignment", outcome=outcome).texts[0].get_text().startswith("Trust in the US for South Korea")

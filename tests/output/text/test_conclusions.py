@@ -133,3 +133,17 @@ def test_small_change_in_nuclear_weapons_does_not_displace_larger_effects() -> N
     effects = [ScenarioEffect(outcome, "all", size, "") for outcome, size in sizes.items()]
     ranked = sorted(effects, key=lambda effect: -effect.weight)
     assert [effect.outcome for effect in ranked] == ["crises.sum", "alignment.end", "nuclear.end"]
+
+
+def test_imposed_pact_is_no_conclusion() -> None:
+    study = sim.compare("taiwan_attacked", "taiwan_attacked_asian_nato", sets=[SHORT], replicates=100, workers=1)
+    text = " ".join(describe_main_conclusions(study.material, "taiwan_attacked_asian_nato"))
+    assert "defenders prevail more often" in text
+    assert "a pact forms" not in text
+
+
+def test_war_does_not_hide_whether_the_pact_forms() -> None:
+    war = "policies.war={type: war, start: 2030, flashpoints: [taiwan_strait]}"
+    results = sim.compare("asian_nato", sets=[SHORT, war], replicates=30, workers=1).material
+    lines = [*format_overview_answer(results), *format_overview_outcomes(results)]
+    assert any(line.startswith("The pact forms by") for line in lines)

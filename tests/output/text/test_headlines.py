@@ -178,7 +178,7 @@ def test_countries_with_the_same_change_share_a_sentence() -> None:
         ("posture.ally.end", "AAA", 0.9, 0.28, "28% of runs"),
         ("pact_in_force.ten_years", "all", 0.0, 0.2, "20% of runs"),
         ("crises.sum", "all", 10, 12, "about 2 more crises"),
-        ("crises.sum", "all", 10, 11.45, "about 1.5 more crises"),
+        ("crises.sum", "all", 10, 11.28, "about 1.3 more crises"),
         ("crises.sum", "all", 10, 10.56, "6% more crises"),
         ("trade_loss.mean", "all", 0.04, -0.2, "0.20%"),
         ("posture.ally.end", "AAA", 0.93, 0.9, ""),

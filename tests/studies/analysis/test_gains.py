@@ -175,6 +175,9 @@ def test_noise_is_rarely_a_finding(study) -> None:
         ({"policies": [{"type": "set_parameter", "parameter": "powers.CHN.defence_effort"}]}, "what China does"),
         ({"parameters": {"stake": 2}}, "coefficients"),
         ({"policies": [{"type": "set_parameter", "parameter": "parameters.stake"}]}, "coefficients"),
+        ({"countries": {"JPN": {"defence_effort": 3.5}}}, "not its cost"),
+        ({"policies": [{"type": "decision", "country": "JPN", "effort": 3.5}]}, "not its cost"),
+        ({"policies": [{"type": "set_parameter", "parameter": "countries.JPN.defence_effort"}]}, "not its cost"),
     ],
 )
 def test_no_winners_are_named_if_utilities_are_not_comparable(study, change, reason: str) -> None:

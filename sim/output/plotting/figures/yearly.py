@@ -57,15 +57,19 @@ def plot_yearly_levels(results: StudyResults, quantity: YearlyQuantity, countrie
     all_paths = read_yearly_paths(results, quantity)
     if not all_paths:
         return {}
+    imposed = _read_paths_of_imposed_pact(results, quantity)
+    empty = _list_empty_scopes(all_paths, imposed) if quantity.table == "countries" and not countries else []
+    all_paths = {scope: by_scenario for scope, by_scenario in all_paths.items() if scope not in empty}
     paths = {scope: all_paths[scope] for scope in countries or choose_most_changed_scopes(all_paths)}
     scopes = list(paths)
-    imposed = _read_paths_of_imposed_pact(results, quantity)
 
     n_columns = count_grid_columns(len(paths))
     sentences = [f"Labels: means in {results.last_year}." if _has_end_labels(results) else ""]
     sentences.append("Scales differ by row." if n_columns < len(paths) else "")
     if not countries and len(paths) < len(all_paths):
         sentences.append(f"The {len(paths)} of {len(all_paths)} that change most are shown.")
+    if empty:
+        sentences.append(f"It is always zero in {format_count(len(empty), 'other country', 'other countries')}.")
     grid = YearlyPanelGrid(
         results,
         _format_title(results, quantity, scopes),
@@ -115,6 +119,8 @@ def read_yearly_paths(results: StudyResults, quantity: YearlyQuantity) -> Paths:
             n_worlds = int(frame["worlds"].iloc[0])
             low, high = wilson_interval(frame["mean"].to_numpy() * n_worlds, n_worlds)
             frame = frame.assign(low=low, high=high)
+        elif quantity.is_count:
+            frame = frame.assign(low=frame["low"].clip(lower=0))
         frame = frame.assign(**{column: quantity.factor * frame[column] for column in ("mean", "low", "high")})
         for scope, rows in frame.groupby("scope", observed=True):
             paths.setdefault(str(scope), {})[scenario] = rows
@@ -130,6 +136,13 @@ def _read_paths_of_imposed_pact(results: StudyResults, quantity: YearlyQuantity)
     frame = table[(table["scenario"] == results.scenarios[-1]) & (table["quantity"] == quantity.path)]
     frame = frame.assign(**dict.fromkeys(("mean", "low", "high"), quantity.factor * frame["mean"]))
     return {str(scope): rows for scope, rows in frame.sort_values("year").groupby("scope", observed=True)}
+
+
+def _list_empty_scopes(paths: Paths, imposed: Mapping[str, pd.DataFrame]) -> list[str]:
+    """List the scopes in which every line is always zero, unless that holds for all of them."""
+    nonzero = {scope for scope, path in imposed.items() if path["mean"].any()}
+    nonzero |= {scope for scope in paths if any(path["mean"].any() for path in paths[scope].values())}
+    return [scope for scope in paths if nonzero and scope not in nonzero]
 
 
 def choose_most_changed_scopes(paths: Paths, limit: int = MAX_PANELS) -> list[str]:
@@ -153,7 +166,9 @@ def find_value_limits(quantity: YearlyQuantity, paths: Sequence[pd.DataFrame]) -
     high = float(values.max())
     min_span = 10.0 ** (1 - quantity.decimals)
     padding = max(0.05 * (high - low), (min_span - (high - low)) / 2)
-    return low - padding, high + padding
+    span = high - low + 2 * padding
+    bottom = max(low - padding, -0.05 * span) if low >= 0 else low - padding  # no negative ticks without such values
+    return bottom, bottom + span
 
 
 # --- Text ---

@@ -33,7 +33,7 @@ def list_headline_sentences(results: StudyResults, scenario: str) -> list[str]:
         leading_effect = find_leading_effect(results, scenario)
         has_large_effect = leading_effect is not None and leading_effect.size >= MIN_HEADLINE_EFFECT
         effects = effects[:1] if has_large_effect else []
-    sentences = [*war[:_SENTENCES_PER_WAR], *formation, *effects[:_MAX_EFFECTS]]
+    sentences = [*war[:1], *formation, *war[1:_SENTENCES_PER_WAR], *effects[:_MAX_EFFECTS]]
     return sentences[:_MAX_SENTENCES] or [_count_countries_by_posture(results, scenario)]
 
 
@@ -55,8 +55,10 @@ def _count_countries_by_posture(results: StudyResults, scenario: str) -> str:
 
 def build_headline_section(results: StudyResults) -> OverviewSection:
     """Answer a run or a comparison of two scenarios."""
-    sentences = list_headline_sentences(results, results.scenarios[-1])
-    return OverviewSection(list_leading_parts([wrap_lines(text) for text in sentences]), SectionPriority.ESSENTIAL)
+    scenario = results.scenarios[-1]
+    parts = [wrap_lines(text) for text in list_headline_sentences(results, scenario)]
+    has_war_and_pact = bool(results.scenario_rows("wars", scenario) and describe_pact_formation(results, scenario))
+    return OverviewSection(list_leading_parts(parts, 2 if has_war_and_pact else 1), SectionPriority.ESSENTIAL)
 
 
 def build_small_effect_section(results: StudyResults) -> OverviewSection:
