@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import re
 import shlex
 import shutil
 import subprocess
@@ -74,7 +75,7 @@ def test_long_study_name_is_printed_in_full(inside: Call) -> None:
 def test_arrows_and_minus_signs_survive_an_ascii_terminal(pactsim: Call, compared: Any) -> None:
     said = pactsim("results", str(compared.folder), PYTHONIOENCODING="ascii", PYTHONUTF8="0")
     assert "Status quo -> Asian NATO" in said.out
-    assert "?" not in said.out
+    assert "?" not in re.sub(r"(?<=\d)\?|\(\? not", "", said.out)  # apart from the mark for "not significant"
 
 
 def test_headline_does_not_wait_for_pandas() -> None:

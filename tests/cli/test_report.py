@@ -93,7 +93,7 @@ def test_a_run_in_another_format_and_an_explanation_become_chapters(
     chapters = re.findall(r"<h2[^>]*>(.*?)</h2>", html)
     assert chapters[1].startswith("Why Japan chooses as it does in 2030")
     assert chapters[2:] == ["Inputs and sources", "How to reproduce it"]
-    assert html.count('<figure class="overview">') == 1  # the first chapter opens with it; an explanation has none
+    assert html.count('<figure class="alignment">') == 1  # the first chapter opens with it; an explanation has none
 
 
 def test_a_kind_without_sections_of_its_own_shows_its_page_and_its_figures(inside: Any, tmp_path: Path) -> None:

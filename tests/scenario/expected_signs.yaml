@@ -228,7 +228,7 @@ taiwan_clarity:
   effects:
     deterrence.mean TWN: up, because a public promise is costly to break
     effort.mean TWN: down, because a protected state relies on its patron
-    hazard.mean taiwan_strait: unclear, because clarity deters China and provokes it, and specialists disagree on the balance
+    hazard.mean taiwan_strait: unclear, because clarity deters China and provokes it, and either may prevail
 taiwan_ambiguity:
   baseline: status_quo
   effects:

@@ -37,8 +37,9 @@ class RenderedFigure:
                 texts += [axes.xaxis.label, axes.yaxis.label]
                 for axis in (axes.xaxis, axes.yaxis):
                     low, high = sorted(axis.get_view_interval())
-                    ticks = zip(axis.get_majorticklocs(), axis.get_majorticklabels(), strict=True)
-                    texts += [label for position, label in ticks if low - 1e-9 <= position <= high + 1e-9]
+                    axis.get_majorticklabels()  # sets the texts
+                    ticks = [tick for tick in axis.get_major_ticks() if low - 1e-9 <= tick.get_loc() <= high + 1e-9]
+                    texts += [label for tick in ticks for label in (tick.label1, tick.label2)]
         unique = {id(text): text for text in texts if text.get_text().strip() and text.get_visible()}
         renderer = self._canvas.get_renderer()
         return [(text.get_text(), text.get_window_extent(renderer)) for text in unique.values()]

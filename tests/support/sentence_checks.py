@@ -340,13 +340,13 @@ def check_relative_change_in_crises(tables: StudyTables, match: re.Match[str]) -
 
 
 @register_clause_check(
-    r"[Tt]here (is|are|would be) about (one|\d+) (more|fewer) cris[ie]s by (NUM) \((NUM) instead of (NUM)\)"
+    r"[Tt]here (is|are|would be) about (one|[\d.]+) (more|fewer) cris[ie]s by (NUM) \((NUM) instead of (NUM)\)"
 )
 def check_change_in_crises(tables: StudyTables, match: re.Match[str]) -> bool:
     row = tables.get_difference("crises.sum", in_force=match[1] == "would be")
-    stated = (1 if match[2] == "one" else int(match[2])) * (1 if match[3] == "more" else -1)
-    adds_up = abs(float(match[5]) - float(match[6]) - stated) <= 0.61
-    correct = rounds_to(str(stated), row["difference"]) and matches_levels(row, match[5], match[6])
+    stated = ("" if match[3] == "more" else "-") + match[2].replace("one", "1")
+    adds_up = abs(float(match[5]) - float(match[6]) - float(stated)) <= (0.11 if "." in stated else 0.61)
+    correct = rounds_to(stated, row["difference"]) and matches_levels(row, match[5], match[6])
     return correct and adds_up and match[4] == str(tables.end)
 
 

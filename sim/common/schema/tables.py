@@ -972,7 +972,7 @@ PACT_TABLES = _index_by_name(
         ),
         define_fraction_column(
             "hub_blocks",
-            "share of runs in which only the hub's refusal prevents the pact in the period of `joins`",
+            "share of runs in which only the hub prevents the pact, in the period of `joins`",
             added_later=True,
         ),
         WORLDS,

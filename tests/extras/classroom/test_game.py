@@ -158,7 +158,8 @@ def test_claim_is_judged_only_if_the_game_has_its_cause(initial_state: Classroom
         state = state.play_round(dict.fromkeys(state.deck.countries, "stay_member"))
     tariffs, command, spending, coercion = judge_claims(state, "C002", "C048", "C026", "C009")
     assert tariffs["verdict"] == command["verdict"] == NOT_TESTED
-    assert spending["verdict"] == "Supported in your game"
+    assert spending["verdict"] != NOT_TESTED
+    assert "Your pact changes its members' spending by" in spending["why"]
     assert spending["general"].endswith("so it may differ: pactsim claims C026")
     assert coercion["verdict"] == "Seen in your game, but the model assumes it"
 

@@ -82,6 +82,7 @@ def iter_pact_values(study: sim.Comparison, scenario: str, sentence: str) -> Ite
             gdp = results.manifest.facts.countries[row["country"]].gdp or 0
             yield 100 * row["signs"]
             yield from (100 * (1 - row["signs"]), row["payment"], gdp * row["payment"] / 100, gdp * row["payment"] * 10)
+        yield 100 * row["hub_blocks"]
     terms = changes[(changes["scenario"] == scenario) & (changes["country"] == "all")]
     yield from 100 * terms["joins"]
     share = results.level_rows(scenario, "pact_in_force.ten_years")["all"]["mean"]
@@ -94,7 +95,7 @@ def iter_pact_values(study: sim.Comparison, scenario: str, sentence: str) -> Ite
 
 
 PACT_SENTENCE = re.compile(
-    r"the pact comes|pact would form|refuses at first|is willing to sign at first|would be willing"
+    r"the pact comes|pact would form|refuses at first|is willing to sign at first|would be willing|the US refuses"
 )
 
 
