@@ -63,6 +63,9 @@ def _tune_interpreter_for_cli() -> None:
     # Loading evidence and schemas creates many objects and hardly any garbage.
     gc.set_threshold(100_000, 20, 20)
 
+    # Once it has freed a large block, glibc keeps freed memory instead of asking the system again for every array.
+    bytes(30 << 20)
+
     # The matrices are small, so further BLAS threads would only spin while they wait for work.
     if "OMP_NUM_THREADS" not in os.environ:
         os.environ.setdefault("OPENBLAS_NUM_THREADS", "1")

@@ -25,12 +25,12 @@ class DeferredTableStep:
     Attributes:
         names: Names of the tables that the study lacks without this step.
         compute: The function that computes them.
-        is_started: Whether another process is already at work on them, so that `compute` only waits.
+        must_wait: Returns whether `compute` would have to wait for another process.
     """
 
     names: tuple[str, ...]
     compute: Callable[[], Mapping[str, TableData]]
-    is_started: bool = False
+    must_wait: Callable[[], bool] = lambda: False
 
     def __call__(self) -> Mapping[str, TableData]:
         """Compute the tables."""

@@ -22,6 +22,7 @@ from sim.pipeline.save import FIGURE_FOLDER, save_answer_as_study
 
 if TYPE_CHECKING:
     from sim.common.schema.manifest import TableFormat
+    from sim.common.utils.parallel import WorkerPool
 
 EARLY_RENDERER_MAX_WORLDS = 100_000
 """Largest study for which drawing processes start during the simulation. In larger ones they would waste memory."""
@@ -179,10 +180,12 @@ class _FigureRendererProvider:
                 ParallelFigureRenderer(self._expected_names, self._workers)
             )
 
-    def start_on_idle_core(self) -> None:
-        """Start a renderer with one process of its own, which draws while this one computes the remaining tables."""
+    def start_on_idle_core(self, worker: WorkerPool | None) -> None:
+        """Start a renderer that also draws in another process: a new one, or `worker` once its job is done."""
         with suppress(OSError, NotImplementedError):  # some systems allow no processes or semaphores
-            self._early_renderer = self._resources.enter_context(ParallelFigureRenderer(self._expected_names, 2))
+            self._early_renderer = self._resources.enter_context(
+                ParallelFigureRenderer(self._expected_names, 2, worker)
+            )
 
     def get_renderer(self, names: tuple[str, ...]) -> ParallelFigureRenderer:
         """Return a renderer for the given figures."""

@@ -35,6 +35,7 @@ from sim.pipeline.reporter import ProgressDisplay, ProgressReporter
 
 if TYPE_CHECKING:
     from sim.agents.country import Country
+    from sim.common.utils.parallel import WorkerPool
     from sim.evidence.loader import Evidence
     from sim.scenario.loader import ScenarioSource
     from sim.scenario.models import Scenario
@@ -80,7 +81,8 @@ class QuestionSession:
         scratch_dir: Temporary folder for tables that are too large for memory. Set by the pipeline.
         resources: Context managers that must stay open until the study is saved. Set by the pipeline.
         on_work_started: Called with the number of worlds whenever a progress bar is created. Set by the pipeline.
-        on_core_idle: Called if the work that follows leaves a core free for drawing. Set by the pipeline.
+        on_core_idle: Called if the work that follows leaves a core free for drawing, with the worker that uses
+            that core first, if any. Set by the pipeline.
     """
 
     reporter: ProgressReporter
@@ -98,7 +100,7 @@ class QuestionSession:
     scratch_dir: Path | None = None
     resources: ExitStack = field(default_factory=ExitStack)
     on_work_started: Callable[[int], None] | None = None
-    on_core_idle: Callable[[], None] | None = None
+    on_core_idle: Callable[[WorkerPool | None], None] | None = None
 
     @cached_property
     def evidence(self) -> Evidence:

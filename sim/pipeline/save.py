@@ -145,7 +145,7 @@ def analyse_and_report_simulation(
             reporter.on_analysis_saved()
         n_deferred = len(deferred_tables)
         _send_results_to_reporter(study, reporter, parts_left=n_deferred)
-        draws_first = any(step.is_started for step in deferred_tables)  # instead of waiting for them
+        draws_first = any(step.must_wait() for step in deferred_tables)
         if draws_first:
             figure_files = renderer.finish(progress)
         for step, compute_tables in enumerate(deferred_tables, start=1):

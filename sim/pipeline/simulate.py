@@ -37,7 +37,7 @@ from sim.studies.analysis.results import StudyResults
 from sim.studies.analysis.wars import ScriptedWarStatistics
 from sim.studies.explanation.choice_shifts import iter_choice_shift_rows
 from sim.studies.explanation.counterfactuals import iter_pact_refusal_tables, simulate_and_tabulate_explanation
-from sim.studies.explanation.pact_terms import iter_pact_tables, scenario_offers_pact
+from sim.studies.explanation.pact_terms import PactReruns, iter_pact_tables, rerun_pacts_on_offer, scenario_offers_pact
 from sim.studies.explanation.reruns import RecordedWorlds, make_rerun_factory
 from sim.studies.explanation.utility_breakdown import validate_and_fill_explain_request
 from sim.studies.simulation.background import BackgroundJob, leaves_a_core_idle
@@ -59,7 +59,8 @@ if TYPE_CHECKING:
 ENGINE_NAMES = ("ensemble", "mesa")
 """Accepted values of the deprecated `engine` option."""
 
-_DeferredTablesJob: TypeAlias = "BackgroundJob[list[Mapping[str, TableData]]]"
+_PactJobResult: TypeAlias = "tuple[Mapping[int, PactReruns], Mapping[str, TableData]]"
+_PactJob: TypeAlias = "BackgroundJob[_PactJobResult]"
 
 
 @dataclass(frozen=True)
@@ -135,10 +136,8 @@ def simulate_and_build_answer(
     pact_job = _use_idle_cores(session, request, n_requested)
     with session.progress_bar(n_requested, f"simulating {names}") as bar:
         study = simulate_study(
-            request, session.evidence, session.scratch_dir, bar.advance, session.table_format or "parquet"
+            request, session.evidence, session.scratch_dir, bar.advance, session.table_format or "parquet", pact_job
         )
-    if pact_job is not None and study.output.n_finished == n_requested:
-        study = replace(study, deferred_tables=_take_steps_from_job(study.deferred_tables, pact_job))
     # A table counts as missing until it is added to the study.
     missing_tables = tuple(sorted(name for step in study.deferred_tables for name in step.names))
     entries = {"varies": varies, "missing_tables": missing_tables}
@@ -173,37 +172,31 @@ def simulate_and_build_answer(
     )
 
 
-def _use_idle_cores(session: QuestionSession, request: RunRequest, n_worlds: int) -> _DeferredTablesJob | None:
-    """Give an idle core to the deferred tables on a pact, and a further one to the figures. Return the former's job."""
+def _use_idle_cores(session: QuestionSession, request: RunRequest, n_worlds: int) -> _PactJob | None:
+    """Give an idle core to the reruns of a pact and to the figures, or one to each. Return the job of the reruns."""
     if request.kind == "explain" or not leaves_a_core_idle(request, n_worlds):
         return None
     job = None
     if any(map(scenario_offers_pact, request.scenarios)):
         factory = ModelFactory(session.evidence.for_scenarios(*request.scenarios), request.scenarios, None)
         with suppress(OSError, NotImplementedError):  # some systems allow no processes or semaphores
-            job = session.resources.enter_context(BackgroundJob(factory, _build_deferred_tables, n_worlds))
-    if session.on_core_idle is not None and (job is None or count_usable_cores() > 2):
-        session.on_core_idle()
+            job = session.resources.enter_context(BackgroundJob(factory, _rerun_pacts, n_worlds))
+    if session.on_core_idle is not None:
+        session.on_core_idle(job.worker if job and count_usable_cores() <= 2 else None)
     return job
 
 
-def _build_deferred_tables(factory: ModelFactory, n_worlds: int) -> list[Mapping[str, TableData]]:
-    """Return the tables of each deferred step, for a study in which all worlds finish."""
+def _rerun_pacts(factory: ModelFactory, n_worlds: int) -> _PactJobResult:
+    """Do the simulations of the deferred steps, for a study in which all worlds finish."""
     rerun_factory = make_rerun_factory(factory)
     ids = np.arange(n_worlds)
-    _, pact_tables = iter_pact_tables(rerun_factory, ids)
     _, refusal_tables = iter_pact_refusal_tables(rerun_factory, ids)
-    return [pact_tables, refusal_tables]
+    return rerun_pacts_on_offer(rerun_factory, ids), refusal_tables
 
 
-def _take_steps_from_job(steps: DeferredTables, job: _DeferredTablesJob) -> DeferredTables:
-    """Make each step wait for the job's result. If its process was killed, the step computes its tables itself."""
-
-    def wait_for_tables(index: int) -> Mapping[str, TableData]:
-        tables = job.wait_for_result()
-        return steps[index]() if tables is None else tables[index]
-
-    return [replace(step, compute=partial(wait_for_tables, index), is_started=True) for index, step in enumerate(steps)]
+def _wait_for_pact_job(job: _PactJob | None) -> _PactJobResult:
+    """Return the job's result. It is empty if there is no job or its process was killed, so the steps do the work."""
+    return (job and job.wait_for_result()) or ({}, {})
 
 
 def simulate_study(
@@ -212,6 +205,7 @@ def simulate_study(
     scratch_dir: Path | None = None,
     progress: ProgressCallback | None = None,
     table_format: TableFormat = "parquet",
+    pact_job: _PactJob | None = None,
 ) -> UnsavedStudy:
     """Simulate the requested worlds.
 
@@ -221,6 +215,7 @@ def simulate_study(
         scratch_dir: Temporary folder for the large tables of a study that does not keep the yearly rows of all worlds.
         progress: Called with the number of newly finished worlds.
         table_format: File format of the yearly tables in `scratch_dir`.
+        pact_job: The job that is already doing the simulations of the deferred tables, if there is one.
 
     Raises:
         KeyboardInterrupt: The user interrupted before any world had finished.
@@ -240,7 +235,7 @@ def simulate_study(
         _check_any_world_finished(output)
     else:
         output, extra_tables, deferred_tables = _run_scenarios(
-            request, evidence, factory, scratch_dir, progress, table_format
+            request, evidence, factory, scratch_dir, progress, table_format, pact_job
         )
 
     seconds = time.perf_counter() - start_time
@@ -255,6 +250,7 @@ def _run_scenarios(
     scratch_dir: Path | None,
     progress: ProgressCallback | None,
     table_format: TableFormat,
+    pact_job: _PactJob | None,
 ) -> tuple[AccumulatedRunResults, dict[str, TableData], DeferredTables]:
     """Simulate a run or comparison and return its output, its extra tables and its deferred tables."""
     n_worlds = count_requested_worlds(request)
@@ -282,7 +278,8 @@ def _run_scenarios(
         has_pact_offer = any(map(scenario_offers_pact, request.scenarios))
         recorded = RecordedWorlds(factory, output.merge_batches()) if has_pact_offer else None
         # Each generator yields its quick tables first and its slow tables second.
-        pact_stages = iter_pact_tables(rerun_factory, world_ids, recorded)
+        job = pact_job if output.n_finished == n_worlds else None
+        pact_stages = iter_pact_tables(rerun_factory, world_ids, recorded, lambda: _wait_for_pact_job(job)[0])
         refusal_stages = iter_pact_refusal_tables(rerun_factory, world_ids)
         extra_tables |= {**next(pact_stages), **next(refusal_stages)}
         if shift_rows := list(iter_choice_shift_rows(rerun_factory, world_ids)):
@@ -292,8 +289,13 @@ def _run_scenarios(
             DeferredTableStep(
                 ("pact_changes", "pact_effects", "pact_paths", "pact_reversals") if has_votes else (),
                 partial(next, pact_stages),
+                must_wait=lambda: job is not None and job.is_running,
             ),
-            DeferredTableStep(("flips",) if has_votes else (), partial(next, refusal_stages)),
+            DeferredTableStep(
+                ("flips",) if has_votes else (),
+                lambda: _wait_for_pact_job(job)[1] or next(refusal_stages),
+                must_wait=lambda: job is not None and job.is_running,
+            ),
         )
 
         _check_any_world_finished(output)

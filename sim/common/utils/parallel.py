@@ -82,6 +82,31 @@ def start_process_pool(
     return pool
 
 
+class WorkerPool:
+    """A process pool whose workers can be killed in the middle of a job. See `start_process_pool`.
+
+    Attributes:
+        executor: Accepts the jobs.
+        size: The number of workers.
+    """
+
+    def __init__(
+        self, size: int, initializer: Callable[..., object], *initargs: object, may_fork: bool = False
+    ) -> None:
+        from multiprocessing import active_children
+
+        other_children = set(active_children())
+        self.executor = start_process_pool(size, initializer, *initargs, may_fork=may_fork)
+        self.size = size
+        self._processes = set(active_children()) - other_children
+
+    def kill(self) -> None:
+        """Kill the workers and wait until they are gone. Their jobs then raise `BrokenProcessPool`."""
+        for process in self._processes:
+            process.kill()
+            process.join()
+
+
 def _is_safe_to_fork() -> bool:
     """Return whether this is a Linux process with a single thread. Another thread could hold a lock during the fork."""
     threads = Path("/proc/self/task")  # includes the threads of compiled libraries

@@ -118,7 +118,7 @@ def follow_posture_changes(batch: WorldBatch) -> None:
     state = batch.state
     coef = batch.coefficients
     if batch.t > 0:
-        jump = compute_cooperation(batch).alignment - compute_cooperation(batch, state.previous_posture).alignment
-        held_back = state.transition - coef.gradual_moves * jump
+        before, after = compute_cooperation(batch, np.array([state.previous_posture, state.posture])).alignment
+        held_back = state.transition - coef.gradual_moves * (after - before)
         state.transition = held_back * (1 - rate_to_probability(coef.adjustment, batch.dt))
     state.previous_posture = state.posture.copy()

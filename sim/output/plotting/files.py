@@ -48,9 +48,11 @@ def save_figure(
         # Use the canvases directly, because `savefig` lays the figure out twice.
         figure.set_dpi(options.dpi)
         _pin_empty_axis_labels(figure)
-        rgb = rasterise_figure(figure)  # for any format, because it finds the fallback fonts
+        pixels = rasterise_figure(figure)  # for any format, because it finds the fallback fonts
         if "png" in paths:
-            paths["png"].write_bytes(encode_png(rgb, options.dpi, {"Description": description, "Software": software}))
+            paths["png"].write_bytes(
+                encode_png(pixels, options.dpi, {"Description": description, "Software": software})
+            )
         if "svg" in paths:
             svg_canvas: Any = FigureCanvasSVG(figure)
             with paths["svg"].open("w", encoding="utf-8", newline="\n") as file:
@@ -78,7 +80,7 @@ def encode_png(pixels: NDArray[np.uint8], dpi: float, metadata: Mapping[str, str
     """Return the content of a PNG file, written by Pillow.
 
     Args:
-        pixels: RGB values, shape (height, width, 3).
+        pixels: RGB or RGBA values, shape (height, width, 3 or 4). Transparency is ignored.
         dpi: Pixels per inch.
         metadata: Text to embed in the file, by keyword.
     """
@@ -86,5 +88,6 @@ def encode_png(pixels: NDArray[np.uint8], dpi: float, metadata: Mapping[str, str
     for keyword, text in metadata.items():
         info.add_text(keyword, text)
     buffer = BytesIO()
-    Image.fromarray(pixels).save(buffer, "PNG", dpi=(dpi, dpi), pnginfo=info, compress_level=_COMPRESSION_LEVEL)
+    image = Image.fromarray(pixels).convert("RGB")
+    image.save(buffer, "PNG", dpi=(dpi, dpi), pnginfo=info, compress_level=_COMPRESSION_LEVEL)
     return buffer.getvalue()

@@ -25,7 +25,7 @@ _CAN_RENDER_LINES = hasattr(FT2Font, "draw_glyphs_to_bitmap")
 
 
 def rasterise_figure(figure: Figure) -> NDArray[np.uint8]:
-    """Return the RGB pixels of a figure, shape (height, width, 3). Texts that need a fallback font are given one."""
+    """Return the RGBA pixels of a figure, shape (height, width, 4). Texts that need a fallback font are given one."""
     width, height = figure.canvas.get_width_height(physical=True)
     renderer = CachedTextRenderer(width, height, figure.dpi)
     figure.draw(renderer)
@@ -33,7 +33,7 @@ def rasterise_figure(figure: Figure) -> NDArray[np.uint8]:
         add_fallback_fonts(figure)
         renderer = CachedTextRenderer(width, height, figure.dpi)
         figure.draw(renderer)
-    return np.asarray(renderer.buffer_rgba())[:, :, :3]
+    return np.asarray(renderer.buffer_rgba())
 
 
 class _TextBitmap(NamedTuple):

@@ -19,12 +19,11 @@ from typing import TYPE_CHECKING, Self
 
 from sim.common.schema.registry import get_figure_spec
 from sim.common.utils.filenames import make_safe_file_names
-from sim.common.utils.parallel import can_start_processes, start_process_pool
+from sim.common.utils.parallel import WorkerPool, can_start_processes
 from sim.output.plotting.options import DEFAULT_OPTIONS, FigureOptions
 
 if TYPE_CHECKING:
-    from concurrent.futures import Future, ProcessPoolExecutor
-    from multiprocessing.process import BaseProcess
+    from concurrent.futures import Future
 
     from sim.output.plotting.captioned_figure import CaptionedFigure
     from sim.studies.analysis.results import StudyResults
@@ -82,53 +81,57 @@ class ParallelFigureRenderer:
         stopped: Whether `stop` was called.
     """
 
-    def __init__(self, names: Sequence[str], workers: int | None = None) -> None:
-        """Start the worker processes. `workers` includes the current process.
+    def __init__(self, names: Sequence[str], workers: int | None = None, borrowed: WorkerPool | None = None) -> None:
+        """Start the worker processes, unless some are `borrowed`. `workers` includes the current process.
 
         By default there are no others, because starting one takes about as long as drawing all figures of a study.
-        The pipeline asks for one if it can start during a simulation.
+        The pipeline asks for one if it can start during a simulation. A borrowed worker first finishes its own job.
         """
+        from concurrent.futures import ThreadPoolExecutor
+
         self.names = tuple(names)
         self.stopped = False
         self._jobs: dict[str, Future[list[Path]]] = {}
-        self._pool: ProcessPoolExecutor | None = None
-        self._workers: set[BaseProcess] = set()
-
+        self._is_borrowed = borrowed is not None
+        self._pool = borrowed
         n_processes = min(workers or 1, len(self.names))
-        if n_processes > 1 and can_start_processes():
-            from multiprocessing import active_children
+        if borrowed is None and n_processes > 1 and can_start_processes():
+            self._pool = WorkerPool(n_processes - 1, _initialize_worker, self.names)
 
-            other_children = set(active_children())
-            self._pool = start_process_pool(n_processes - 1, _initialize_worker, self.names)
-            self._workers = set(active_children()) - other_children
+        # A process pool commits to jobs ahead of time. Threads pass on one figure at a time, so that `finish` can take
+        # back all that no worker has begun.
+        self._dispatcher = ThreadPoolExecutor(self._pool.size if self._pool else 1)
+        if borrowed is not None:
+            self._dispatcher.submit(borrowed.executor.submit(_initialize_worker, self.names).result)
 
     def __enter__(self) -> Self:
         return self
 
     def __exit__(self, exc_type: type[BaseException] | None, *exc_info: object) -> None:
+        self._dispatcher.shutdown(wait=False, cancel_futures=True)
         if self._pool is None:
             return
         if exc_type is not None:
-            # Report the error without waiting for figures in progress.
-            for worker in self._workers:
-                worker.kill()
-        self._pool.shutdown(wait=True, cancel_futures=True)
+            self._pool.kill()  # report the error without waiting for figures in progress
+        if not self._is_borrowed:
+            self._pool.executor.shutdown(wait=True, cancel_futures=True)
 
     def start(self, results: StudyResults, folder: Path, options: FigureOptions = DEFAULT_OPTIONS) -> None:
         """Submit all figures to the workers and return immediately."""
-        from concurrent.futures.process import BrokenProcessPool
-
         self._results = results
         self._folder = folder
         self._options = options
-        self._jobs = {}
         if self.names:
             folder.mkdir(parents=True, exist_ok=True)
-        if self._pool is not None:
-            uncached = replace(results)  # a copy without cached properties is faster to pickle
-            with suppress(BrokenProcessPool):  # `finish` draws whatever was not submitted
-                for name in self.names:
-                    self._jobs[name] = self._pool.submit(render_figure_to_folder, folder, name, uncached, options)
+        if self._pool is None:
+            return
+        executor = self._pool.executor
+        uncached = replace(results)  # a copy without cached properties is faster to pickle
+
+        def draw_in_worker(name: str) -> list[Path]:
+            return executor.submit(render_figure_to_folder, folder, name, uncached, options).result()
+
+        self._jobs = {name: self._dispatcher.submit(draw_in_worker, name) for name in self.names}
 
     def finish(self, progress: RenderProgress | None = None) -> list[Path]:
         """Draw the figures that no worker has started, wait for the rest, and return the paths of all files."""
@@ -154,9 +157,8 @@ class ParallelFigureRenderer:
     def stop(self) -> None:
         """Kill the workers and delete the figure folder, which may contain incomplete files."""
         self.stopped = True
-        for worker in self._workers:
-            worker.kill()
-            worker.join()
+        if self._pool is not None:
+            self._pool.kill()
         rmtree(self._folder, ignore_errors=True)
 
 

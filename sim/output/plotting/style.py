@@ -65,6 +65,8 @@ _RC_PARAMS: Any = {
     "axes.spines.left": False,
     "axes.spines.bottom": False,
     "axes.axisbelow": True,
+    "lines.color": TEXT_COLOUR,  # the default, "C0", is looked up for every tick
+    "patch.facecolor": TEXT_COLOUR,
     "grid.color": GRID_COLOUR,
     "grid.linewidth": 0.5,
     "legend.frameon": False,

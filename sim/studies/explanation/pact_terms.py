@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import math
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from functools import reduce
@@ -30,7 +30,12 @@ from sim.policy.builtin import FormalPact
 from sim.scenario.loader import override_resolved_scenario
 from sim.scenario.models import Scenario
 from sim.studies.explanation.pact_paths import YearlyMeans
-from sim.studies.explanation.reruns import RERUN_BATCH_SIZE, RecordedWorlds, make_factory_for_same_worlds
+from sim.studies.explanation.reruns import (
+    RERUN_BATCH_SIZE,
+    RecordedWorlds,
+    have_same_results,
+    make_factory_for_same_worlds,
+)
 from sim.studies.simulation.batches import simulate_world_batch, split_into_batches
 from sim.studies.simulation.factory import ModelFactory, WorldIds
 from sim.studies.simulation.output import get_result_tables_of_scenario
@@ -111,6 +116,11 @@ class PactInviteeResponses:
     hub_consents: Flags
     hub_blocked: Flags
 
+    @property
+    def least_willing(self) -> str:
+        """The invited country that would sign least often at the first offer."""
+        return self.invited[int(self.signs.mean(1).argmin())]
+
     def select_worlds(self, worlds: Flags) -> PactInviteeResponses:
         """Return the response in some of the worlds."""
         return PactInviteeResponses(
@@ -141,6 +151,23 @@ class PactInviteeResponses:
         )
 
 
+@dataclass(frozen=True)
+class PactReruns:
+    """The simulations behind the slow tables on one scenario's pact.
+
+    Attributes:
+        responses: the responses to the pact on other terms, by their description.
+        in_force: the outcomes with the pact in force, as offered and on those other terms.
+        imposed: the yearly means with the pact in force as offered.
+        without_pact: the outcomes without the pact; None if that is one of the study's own scenarios.
+    """
+
+    responses: Mapping[str, PactInviteeResponses]
+    in_force: Mapping[str, _MeasuredOutcomes]
+    imposed: YearlyMeans
+    without_pact: _MeasuredOutcomes | None
+
+
 def scenario_offers_pact(scenario: Scenario) -> bool:
     """Return whether a scenario offers a pact that countries may refuse."""
     return any(isinstance(policy, FormalPact) and not policy.in_force for policy in scenario.policies)
@@ -148,7 +175,10 @@ def scenario_offers_pact(scenario: Scenario) -> bool:
 
 # --- Tables -------------------------------------------------------------------------------------------------------
 def iter_pact_tables(
-    factory: ModelFactory, ids: WorldIds, recorded: RecordedWorlds | None = None
+    factory: ModelFactory,
+    ids: WorldIds,
+    recorded: RecordedWorlds | None = None,
+    fetch_reruns: Callable[[], Mapping[int, PactReruns]] | None = None,
 ) -> Iterator[dict[str, list[dict[str, Any]]]]:
     """Yield the rows of `pact_votes`, and then those of the slower tables on the pact's terms and effects.
 
@@ -156,6 +186,7 @@ def iter_pact_tables(
         factory: the factory of the study's scenarios.
         ids: the worlds that the study has finished.
         recorded: the study's own results, which are used instead of simulating the same scenario again.
+        fetch_reruns: returns the result of `rerun_pacts_on_offer`, if another process has computed it.
     """
     ids = ids[:MAX_PACT_WORLDS]
     responses = {}
@@ -168,32 +199,58 @@ def iter_pact_tables(
         votes += [{"scenario": factory.scenarios[index].name, **row} for row in iter_pact_vote_rows(response)]
     yield {"pact_votes": votes}
 
+    prepared = fetch_reruns() if fetch_reruns else {}
     changes: list[dict[str, Any]] = []
     effects = []
     reversals = []
     paths = []
     for index, response in responses.items():
         scenario = factory.scenarios[index]
-        least_willing = response.invited[int(response.signs.mean(1).argmin())]
-        alternatives = make_alternative_pact_scenarios(scenario, least_willing, factory.evidence)
-        rerun_factory = make_factory_for_same_worlds(factory, alternatives.values())
-        alternative_responses = simulate_pact_responses(rerun_factory, ids, range(len(alternatives)), recorded)
-        imposed = YearlyMeans()
-        finished, (outcomes, *alternative_outcomes) = simulate_with_and_without_pact(
-            factory, [scenario, *alternatives.values()], ids, recorded, imposed
+        reruns = prepared.get(index) or _rerun_pact(factory, scenario, response.least_willing, ids, recorded)
+        without_pact = reruns.without_pact or _measure_variant(
+            factory, _remove_pact(scenario), PACT_EFFECT_OUTCOMES, ids, recorded, None
         )
+        finished, pairs = _pair_outcomes(without_pact, list(reruns.in_force.values()))
+        by_terms = dict(zip(reruns.in_force, pairs, strict=True))
 
-        effects += [{"scenario": scenario.name, **row} for row in iter_pact_effect_rows(outcomes)]
-        paths += [{"scenario": scenario.name, **row} for row in imposed.iter_rows()]
-        reversals += _assess_pact_effects(factory, scenario.name, finished, outcomes)
-        changes += _iter_alternative_pact_rows(scenario.name, AS_OFFERED, response, outcomes)
-        descriptions = list(alternatives)
-        for position, other_response in alternative_responses.items():
-            other_outcomes = alternative_outcomes[position]
-            changes += _iter_alternative_pact_rows(
-                scenario.name, descriptions[position], other_response, other_outcomes
-            )
+        effects += [{"scenario": scenario.name, **row} for row in iter_pact_effect_rows(by_terms[AS_OFFERED])]
+        paths += [{"scenario": scenario.name, **row} for row in reruns.imposed.iter_rows()]
+        reversals += _assess_pact_effects(factory, scenario.name, finished, by_terms[AS_OFFERED])
+        for terms, terms_response in {AS_OFFERED: response, **reruns.responses}.items():
+            changes += _iter_alternative_pact_rows(scenario.name, terms, terms_response, by_terms[terms])
     yield {"pact_changes": changes, "pact_effects": effects, "pact_reversals": reversals, "pact_paths": paths}
+
+
+def rerun_pacts_on_offer(factory: ModelFactory, ids: WorldIds) -> dict[int, PactReruns]:
+    """Do the simulations of `iter_pact_tables` that need none of the study's results; by scenario index."""
+    ids = ids[:MAX_PACT_WORLDS]
+    indices = [index for index, scenario in enumerate(factory.scenarios) if scenario_offers_pact(scenario)]
+    responses = simulate_pact_responses(factory, ids, indices, first_offer_only=True)
+    return {
+        index: _rerun_pact(factory, factory.scenarios[index], response.least_willing, ids, None)
+        for index, response in responses.items()
+    }
+
+
+def _rerun_pact(
+    factory: ModelFactory, scenario: Scenario, least_willing: str, ids: WorldIds, recorded: RecordedWorlds | None
+) -> PactReruns:
+    """Simulate a scenario's pact on other terms, in force, and absent."""
+    alternatives = make_alternative_pact_scenarios(scenario, least_willing, factory.evidence)
+    descriptions = list(alternatives)
+    rerun_factory = make_factory_for_same_worlds(factory, alternatives.values())
+    responses = simulate_pact_responses(rerun_factory, ids, range(len(alternatives)), recorded)
+    imposed = YearlyMeans()
+    in_force = _measure_pacts_in_force(factory, [scenario, *alternatives.values()], ids, recorded, imposed)
+
+    no_pact = _remove_pact(scenario)
+    is_in_study = any(have_same_results(no_pact, other) for other in factory.scenarios)
+    return PactReruns(
+        responses={descriptions[position]: response for position, response in responses.items()},
+        in_force=dict(zip((AS_OFFERED, *descriptions), in_force, strict=True)),
+        imposed=imposed,
+        without_pact=None if is_in_study else _measure_variant(factory, no_pact, PACT_EFFECT_OUTCOMES, ids, None, None),
+    )
 
 
 def _assess_pact_effects(
@@ -351,11 +408,17 @@ def make_alternative_pact_scenarios(scenario: Scenario, excluded: str, evidence:
 
 # --- Who signs ----------------------------------------------------------------------------------------------------
 def simulate_pact_responses(
-    factory: ModelFactory, ids: WorldIds, indices: Sequence[int], recorded: RecordedWorlds | None = None
+    factory: ModelFactory,
+    ids: WorldIds,
+    indices: Sequence[int],
+    recorded: RecordedWorlds | None = None,
+    *,
+    first_offer_only: bool = False,
 ) -> dict[int, PactInviteeResponses]:
     """Simulate the responses to the pacts of some scenarios, and return them by scenario index.
 
-    A scenario whose offer begins after the end of the run is left out.
+    A scenario whose offer begins after the end of the run is left out. With `first_offer_only`, what happens in
+    later years is not simulated, and so is missing from the responses.
     """
     if not indices:
         return {}
@@ -364,7 +427,9 @@ def simulate_pact_responses(
         for index, model in zip(indices, factory.build_models(batch_ids, scenario_indices=indices), strict=True):
             scenario = factory.scenarios[index]
             tables = None if recorded is None else recorded.find_tables(scenario, batch_ids)
-            response = _simulate_pact_offer(model, _pact_formation_deadline(scenario), tables)
+            response = _simulate_pact_offer(
+                model, _pact_formation_deadline(scenario), tables, stops_early=first_offer_only
+            )
             model.release()
             if response is not None:
                 by_scenario.setdefault(index, []).append(response)
@@ -372,7 +437,7 @@ def simulate_pact_responses(
 
 
 def _simulate_pact_offer(
-    model: BatchModel, deadline: float, tables: Mapping[str, YearlyTableArrays] | None
+    model: BatchModel, deadline: float, tables: Mapping[str, YearlyTableArrays] | None, *, stops_early: bool
 ) -> PactInviteeResponses | None:
     """Step a model through the first offer of its pact, and follow the pact to the deadline; None without an offer.
 
@@ -380,6 +445,7 @@ def _simulate_pact_offer(
         model: a model that has not been stepped yet.
         deadline: the year before which the pact must enter into force.
         tables: the results of the same worlds, if they are known. The model then stops after the first offer.
+        stops_early: whether it stops there even without them.
     """
     inputs = model.inputs
     while model.t < inputs.steps and model.signing_terms is None:
@@ -397,7 +463,7 @@ def _simulate_pact_offer(
     if tables is None:
         formed = model.state.pact
         hub_blocked = model.state.hub_blocks
-        while model.t < stop:
+        while model.t < stop and not stops_early:
             model.step()
             formed = formed | model.state.pact
             hub_blocked = hub_blocked | model.state.hub_blocks
@@ -436,40 +502,52 @@ def find_would_be_signers(model: BatchModel, signing_terms: Floats, step: int) -
 
 
 # --- Effects of a pact in force -----------------------------------------------------------------------------------
-def simulate_with_and_without_pact(
+def simulate_with_and_without_pact(factory: ModelFactory, scenario: Scenario, ids: WorldIds) -> OutcomePairs:
+    """Return the `PACT_EFFECT_OUTCOMES` without a scenario's pact, and with the pact in force."""
+    without_pact = _measure_variant(factory, _remove_pact(scenario), PACT_EFFECT_OUTCOMES, ids, None, None)
+    _, (outcomes,) = _pair_outcomes(without_pact, _measure_pacts_in_force(factory, [scenario], ids, None, None))
+    return outcomes
+
+
+def _measure_pacts_in_force(
     factory: ModelFactory,
     scenarios: Sequence[Scenario],
     ids: WorldIds,
-    recorded: RecordedWorlds | None = None,
-    imposed: YearlyMeans | None = None,
-) -> tuple[WorldIds, list[OutcomePairs]]:
-    """Compare the outcomes with and without the pact, for scenarios that differ only in the pact's terms.
+    recorded: RecordedWorlds | None,
+    imposed: YearlyMeans | None,
+) -> list[_MeasuredOutcomes]:
+    """Measure outcomes with the pact in force, for scenarios that differ only in the pact's terms.
 
-    The first scenario gets all `PACT_EFFECT_OUTCOMES`, and the others at least the `PACT_CHANGE_OUTCOMES`. A world
-    that fails under any of the terms is left out everywhere; the ids of the others are returned too. `imposed` receives
-    the yearly values of the first scenario with its pact in force.
+    The first scenario gets all `PACT_EFFECT_OUTCOMES`, and the others at least the `PACT_CHANGE_OUTCOMES`. `imposed`
+    receives the yearly values of the first.
     """
-    without_pact = tuple(policy for policy in scenarios[0].policies if not isinstance(policy, FormalPact))
     with_pact = [tuple(map(_put_pact_in_force, scenario.policies)) for scenario in scenarios]
-
-    # Several sets of terms are the same once the pact is in force. Each is simulated once.
-    distinct = []
-    for policies in with_pact:
-        if policies not in distinct:
-            distinct.append(policies)
-    measured = []
-    for policies in (without_pact, *distinct):
-        names = PACT_EFFECT_OUTCOMES if policies in (without_pact, with_pact[0]) else PACT_CHANGE_OUTCOMES
+    measured: list[_MeasuredOutcomes] = []
+    for position, policies in enumerate(with_pact):
+        first = with_pact.index(policies)
+        if first < position:  # several sets of terms are the same once the pact is in force
+            measured.append(measured[first])
+            continue
+        names, yearly = (PACT_CHANGE_OUTCOMES, None) if position else (PACT_EFFECT_OUTCOMES, imposed)
         variant = scenarios[0].model_copy(update={"policies": policies})
-        yearly = imposed if policies == with_pact[0] else None
         measured.append(_measure_variant(factory, variant, names, ids, recorded, yearly))
+    return measured
 
-    finished = reduce(np.intersect1d, [variant_outcomes.replicates for variant_outcomes in measured])
+
+def _pair_outcomes(
+    without_pact: _MeasuredOutcomes, in_force: Sequence[_MeasuredOutcomes]
+) -> tuple[WorldIds, list[OutcomePairs]]:
+    """Pair the outcomes of the worlds that finished on all terms, and return the ids of those worlds too."""
+    finished = reduce(np.intersect1d, [outcomes.replicates for outcomes in (without_pact, *in_force)])
     if not len(finished):
-        return finished, [{}] * len(scenarios)
-    before, *after = (variant_outcomes.select_worlds(finished) for variant_outcomes in measured)
-    pairs = [{key: (before[key], values) for key, values in in_force.items()} for in_force in after]
-    return finished, [pairs[distinct.index(policies)] for policies in with_pact]
+        return finished, [{}] * len(in_force)
+    before, *after = (outcomes.select_worlds(finished) for outcomes in (without_pact, *in_force))
+    return finished, [{key: (before[key], values) for key, values in outcomes.items()} for outcomes in after]
+
+
+def _remove_pact(scenario: Scenario) -> Scenario:
+    policies = tuple(policy for policy in scenario.policies if not isinstance(policy, FormalPact))
+    return scenario.model_copy(update={"policies": policies})
 
 
 def _put_pact_in_force(policy: Policy) -> Policy:

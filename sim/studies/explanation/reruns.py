@@ -67,12 +67,12 @@ class RecordedWorlds:
         if not np.array_equal(worlds.replicates, ids):
             return None
         for index, recorded_scenario in enumerate(self.factory.scenarios):
-            if _have_same_results(scenario, recorded_scenario):
+            if have_same_results(scenario, recorded_scenario):
                 return get_result_tables_of_scenario(self.factory, worlds, index)
         return None
 
 
-def _have_same_results(first: Scenario, second: Scenario) -> bool:
+def have_same_results(first: Scenario, second: Scenario) -> bool:
     """Return whether two scenarios have the same evidence and settings, whatever they are called."""
     renamed = first.model_copy(update={name: getattr(second, name) for name in _FIELDS_WITHOUT_EFFECT})
     return renamed == second and first.evidence is second.evidence

@@ -4,10 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from concurrent.futures import BrokenExecutor, wait
-from multiprocessing import active_children
 from typing import Generic, Self, TypeVar
 
-from sim.common.utils.parallel import has_spare_core, start_process_pool
+from sim.common.utils.parallel import WorkerPool, has_spare_core
 from sim.policy.plugins import get_loaded_plugins
 from sim.studies.simulation.factory import ModelFactory
 from sim.studies.simulation.request import RunRequest
@@ -33,27 +32,32 @@ def leaves_a_core_idle(request: RunRequest, n_worlds: int) -> bool:
 
 
 class BackgroundJob(Generic[JobResult]):
-    """A call of `function(factory, job)` in another process, which ends when this context is left."""
+    """A call of `function(factory, job)` in another process, which ends when this context is left.
+
+    Attributes:
+        worker: That process. It can be given further work.
+    """
 
     def __init__(self, factory: ModelFactory, function: Callable[[ModelFactory, Job], JobResult], job: Job) -> None:
         """Start the process. `function` must be defined at the top level of a module."""
-        other_children = set(active_children())
-        self._pool = start_process_pool(1, initialize_worker, WorkerSetup.from_factory(factory), may_fork=True)
-        self._processes = set(active_children()) - other_children
-        self._future = self._pool.submit(run_job_in_worker, function, job)
+        self.worker = WorkerPool(1, initialize_worker, WorkerSetup.from_factory(factory), may_fork=True)
+        self._future = self.worker.executor.submit(run_job_in_worker, function, job)
 
     def __enter__(self) -> Self:
         return self
 
     def __exit__(self, *exc_info: object) -> None:
-        # The process writes no files, and killing it is quicker than its own clean-up.
-        for process in self._processes:
-            process.kill()
-        self._pool.shutdown(wait=True, cancel_futures=True)
+        self.worker.kill()  # quicker than the process's own clean-up
+        self.worker.executor.shutdown(wait=True, cancel_futures=True)
+
+    @property
+    def is_running(self) -> bool:
+        """Whether `wait_for_result` would have to wait."""
+        return not self._future.done()
 
     def wait_for_result(self) -> JobResult | None:
         """Return the result, or None if the process was killed."""
-        while not self._future.done():
+        while self.is_running:
             wait([self._future], _POLL_SECONDS)
         try:
             reply = self._future.result()

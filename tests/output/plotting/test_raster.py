@@ -17,7 +17,7 @@ def render_both_ways(text: str, dpi: int = 150, **style) -> tuple[np.ndarray, np
     with use_figure_style():
         figure = Figure(figsize=(2, 1), dpi=dpi)
         figure.text(0.313, 0.427, text, **style)
-        actual = rasterise_figure(figure)
+        actual = rasterise_figure(figure)[:, :, :3]
         canvas = FigureCanvasAgg(figure)
         canvas.draw()
     return actual, np.asarray(canvas.buffer_rgba())[:, :, :3]

@@ -115,7 +115,7 @@ class FinalYearChoiceExplainer:
         for index, response in simulate_pact_responses(factory, self.ids, with_offer).items():
             name = self.scenarios[index]
             self._responses[name] = response
-            _, (effects,) = simulate_with_and_without_pact(factory, [factory.scenarios[index]], self.ids)
+            effects = simulate_with_and_without_pact(factory, factory.scenarios[index], self.ids)
             self._pact_effects[name] = {
                 (outcome, kind, scope): pair
                 for (outcome, kind, scope), pair in effects.items()
