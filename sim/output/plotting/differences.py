@@ -11,7 +11,7 @@ from sim.common.utils.formatting import MINUS
 from sim.output.plotting.style import GAIN_COLOUR, GRID_COLOUR, LOSS_COLOUR, TEXT_COLOUR
 from sim.output.plotting.tooltips import add_point_tooltip
 
-UNCLEAR_COLOUR = "#74787e"
+UNCLEAR_COLOUR = "#70747a"
 """For a difference whose interval includes zero."""
 
 INTERVAL_NOTE = "Lines: 90% CI of the mean difference. Grey: not statistically significant, or negligible."

@@ -40,6 +40,8 @@ FIGURE_WIDTH = 8.3
 FIGURE_MARGIN = 0.3
 """Left and right margin, in inches."""
 
+_PAGE_LUMINANCE = 0.95
+
 _CHAR_WIDTH = 0.0755
 """Average width of one character of body text, in inches."""
 
@@ -152,6 +154,12 @@ def relative_luminance(colour: str) -> float:
     channels = [channel / 255 for channel in parse_hex_colour(colour)]
     red, green, blue = (value / 12.92 if value <= 0.04045 else ((value + 0.055) / 1.055) ** 2.4 for value in channels)
     return 0.2126 * red + 0.7152 * green + 0.0722 * blue
+
+
+def darken_for_text(colour: str) -> str:
+    """Return the lightest shade of a hex colour that has the contrast which WCAG 2.2 asks of text on a light page."""
+    shades = (blend_colours(colour, "#000000", step / 20) for step in range(21))
+    return next(shade for shade in shades if (_PAGE_LUMINANCE + 0.05) / (relative_luminance(shade) + 0.05) >= 4.5)
 
 
 def pick_contrasting_text_colour(background: str) -> str:
