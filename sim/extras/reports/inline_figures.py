@@ -12,6 +12,7 @@ from markupsafe import Markup
 from matplotlib import rc_context
 from matplotlib.backends.backend_svg import FigureCanvasSVG
 from matplotlib.figure import Figure
+from matplotlib.text import Text
 
 from sim.common.schema.labels import replace_roles_with_power_names
 from sim.common.schema.registry import get_figure_spec, get_table_schema
@@ -20,7 +21,7 @@ from sim.common.utils.text_table import TextTable
 from sim.extras.reports.markup import render_collapsible_section, render_html_table
 from sim.output.plotting.captioned_figure import SOURCE_ID, SUBTITLE_ID, TITLE_ID
 from sim.output.plotting.renderer import draw_figure_by_name
-from sim.output.plotting.style import FIXED_COLOUR_ID, use_figure_style
+from sim.output.plotting.style import FIXED_COLOUR_ID, SCENARIO_COLOURS, darken_for_text, use_figure_style
 from sim.output.plotting.tooltips import TooltipBox, collect_tooltips
 from sim.studies.analysis.results import StudyResults, dataframe_to_dicts
 
@@ -82,6 +83,9 @@ def _render_captioned_figure(results: StudyResults, name: str, figure: Figure, f
             captions[text.get_gid()] = text.get_text().replace("\n", " ")
             text.set_visible(False)
     figure.patch.set_visible(False)  # let the page's background show through
+    for label in figure.findobj(Text):
+        if isinstance(colour := label.get_color(), str) and colour in SCENARIO_COLOURS:
+            label.set_color(darken_for_text(colour))
 
     tooltips = collect_tooltips(figure)
     if tooltips:

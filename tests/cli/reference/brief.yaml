@@ -26,8 +26,8 @@ pactsim brief results/compare-*:
   - 'Monte Carlo runs: #. Each run is one possible course of events, with its own random draws. Intervals show Monte
     Carlo error only.'
   - '## What would change the answer'
-  - 'If the pact is imposed, across the sampled assumptions: Too few runs to tell whether the effects keep their
-    signs.'
+  - 'If the pact is imposed, across the sampled assumptions: Too few runs to tell whether the effects always keep
+    their signs.'
   - 'The chance of a pact by # (#%): none of # sampled assumptions has a significant effect in # runs. More runs
     may reveal one.'
   - '## Limitations'

@@ -242,7 +242,7 @@ pactsim explain asian_nato JPN --year 2030 --against status_quo --worlds 4 --no-
   - For another year, use --year (year= in Python).
   - 'Japan: US ally in #% of runs, Pact member in #%.'
   - 'In runs with the posture US ally, its mean utility is #% of GDP a year above'
-  - the next best posture (US partner), so this posture is firm.
+  - the next best posture outside the pact (US partner), so this posture is firm.
   - 'Offered the pact, Japan is willing to sign in #% of runs.'
   - 'Under Status quo: US ally in #% of runs.'
   - 'In runs with the posture US ally, its mean utility is #% of GDP a year above'

@@ -25,6 +25,7 @@ from sim.extras.reports.report import (
     strip_title_and_file_lists,
 )
 from sim.extras.reports.settings import build_scenario_settings_table
+from sim.output.plotting.style import SCENARIO_COLOURS, darken_for_text, relative_luminance
 from sim.output.plotting.tooltips import TooltipBox
 from sim.output.text.summary_tables import OutcomeDifference, tabulate_outcome_differences
 from sim.studies.analysis.results import StudyResults
@@ -276,3 +277,8 @@ def test_embedded_pages_lose_title_and_file_lists_and_skip_no_heading_level() ->
     html = render_markdown_as_html(["\n".join(strip_title_and_file_lists(lines))], lambda _: None, 4)
     assert "<h4>More</h4>" in html
     assert "<h5>Deep</h5>" in html
+
+
+def test_labels_in_the_colour_of_a_line_are_dark_enough() -> None:
+    assert darken_for_text("#0072b2") == "#0072b2"
+    assert all(1.05 / (relative_luminance(darken_for_text(colour)) + 0.05) >= 4.5 for colour in SCENARIO_COLOURS)
