@@ -140,7 +140,7 @@ def test_worker_abandons_a_request_of_the_page_when_the_next_arrives(
     open_engine: Callable[..., Any], host: str
 ) -> None:
     obsolete = {"scenario": "asian_nato", "worlds": 1000, "client": "tab"}
-    small = {"scenario": "asian_nato", "worlds": 5}
+    small = {"scenario": "asian_nato", "worlds": 50}  # with few runs, the browser approximates the t quantile
     requests = [obsolete, small, obsolete, {**small, "client": "tab"}]
     _, answers = open_engine(f"http://{host}/intact/").evaluate(RUN_REQUESTS, requests)
     expected = answer_explorer_request(small)

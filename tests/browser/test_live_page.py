@@ -68,7 +68,7 @@ def open_explorer(page: Callable[..., Any], url: str, **options: Any) -> Any:
 def wait_for_refined_results(explorer: Any) -> None:
     """Wait until the dashboard has repeated its run with 1,000 worlds."""
     explorer.wait_for_function(
-        with_exports("!document.documentElement.classList.contains('asking') && data.worlds === 1000"), timeout=60_000
+        with_exports("!document.documentElement.matches('.asking, .refining') && data.worlds === 1000"), timeout=60_000
     )
 
 
