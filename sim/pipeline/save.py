@@ -135,7 +135,8 @@ def analyse_and_report_simulation(
     # The renderer's processes draw in the background while the remaining tables are computed.
     if renderer is None:
         renderer = ParallelFigureRenderer(default_figure_names(results.manifest.kind), workers=1)
-    renderer.start(results, study_dir / FIGURE_FOLDER)
+    is_complete = not any(step.names for step in deferred_tables)
+    renderer.start(results, study_dir / FIGURE_FOLDER, is_complete=is_complete)
     _save_analysis_tables(study_dir, results)
 
     study = open_study(study_dir)
@@ -145,17 +146,17 @@ def analyse_and_report_simulation(
             reporter.on_analysis_saved()
         n_deferred = len(deferred_tables)
         _send_results_to_reporter(study, reporter, parts_left=n_deferred)
-        draws_first = any(step.must_wait() for step in deferred_tables)
-        if draws_first:
-            figure_files = renderer.finish(progress)
+        if any(step.must_wait() for step in deferred_tables):
+            renderer.finish(progress)
         for step, compute_tables in enumerate(deferred_tables, start=1):
             if progress is not None:
                 progress("counterfactuals", step, n_deferred + 2)
             add_tables_to_study(study_dir, compute_tables())
             study = study.reopen()
             _send_results_to_reporter(study, reporter, parts_left=n_deferred - step)
-        if not draws_first:
-            figure_files = renderer.finish(progress)
+        if not is_complete:
+            renderer.draw_held_figures(load_stored_study_results(study))
+        figure_files = renderer.finish(progress)
     except KeyboardInterrupt:
         if reporter is None or not reporter.shows_results:
             raise

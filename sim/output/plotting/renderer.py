@@ -116,8 +116,15 @@ class ParallelFigureRenderer:
         if not self._is_borrowed:
             self._pool.executor.shutdown(wait=True, cancel_futures=True)
 
-    def start(self, results: StudyResults, folder: Path, options: FigureOptions = DEFAULT_OPTIONS) -> None:
-        """Submit all figures to the workers and return immediately."""
+    def start(
+        self, results: StudyResults, folder: Path, options: FigureOptions = DEFAULT_OPTIONS, *, is_complete: bool = True
+    ) -> None:
+        """Submit the figures to the workers and return immediately.
+
+        Unless the results are complete, figures that need deferred tables are held back until `draw_held_figures`.
+        """
+        self._held = [name for name in self.names if not is_complete and get_figure_spec(name).needs_deferred_tables]
+        self._paths: dict[str, list[Path]] = {}
         self._results = results
         self._folder = folder
         self._options = options
@@ -131,7 +138,14 @@ class ParallelFigureRenderer:
         def draw_in_worker(name: str) -> list[Path]:
             return executor.submit(render_figure_to_folder, folder, name, uncached, options).result()
 
-        self._jobs = {name: self._dispatcher.submit(draw_in_worker, name) for name in self.names}
+        self._jobs = {
+            name: self._dispatcher.submit(draw_in_worker, name) for name in self.names if name not in self._held
+        }
+
+    def draw_held_figures(self, results: StudyResults) -> None:
+        """Draw the figures that `start` has held back, from the complete results."""
+        for name in self._held:
+            self._paths[name] = render_figure_to_folder(self._folder, name, results, self._options)
 
     def finish(self, progress: RenderProgress | None = None) -> list[Path]:
         """Draw the figures that no worker has started, wait for the rest, and return the paths of all files."""
@@ -141,9 +155,11 @@ class ParallelFigureRenderer:
         """Finish like `finish`, and return the paths by figure name. A figure that does not apply has none."""
         from concurrent.futures.process import BrokenProcessPool
 
-        paths: dict[str, list[Path]] = {}
+        paths = self._paths
         # The workers take figures from the front of the list, so this process takes them from the back.
         for n_done, name in enumerate(reversed(self.names)):
+            if name in paths or name in self._held:
+                continue
             if progress is not None:
                 progress(f"figure {name}", n_done, len(self.names))
             job = self._jobs.get(name)
@@ -152,7 +168,7 @@ class ParallelFigureRenderer:
                     paths[name] = job.result()
             if name not in paths:
                 paths[name] = render_figure_to_folder(self._folder, name, self._results, self._options)
-        return {name: paths[name] for name in self.names}
+        return {name: paths.get(name, []) for name in self.names}
 
     def stop(self) -> None:
         """Kill the workers and delete the figure folder, which may contain incomplete files."""

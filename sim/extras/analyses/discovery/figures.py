@@ -191,9 +191,9 @@ def _format_box_limits_label(results: StudyResults, box: Row) -> str:
 
 
 def _format_limit_label(results: StudyResults, limit: Row) -> str:
-    """Label a limit with its belief question and the included answers, or else with its range of values."""
-    included, _ = _split_beliefs_by_limit(limit)
-    if included:
+    """Label a limit with its belief question and the included answers or, if it excludes none, with its values."""
+    included, excluded = _split_beliefs_by_limit(limit)
+    if included and excluded:
         question = results.insert_power_names(_get_belief_question_for_limit(limit).text)
         return f"{question} {capitalize_first(join_words(included, 'or'))}"
     is_setting = "." in str(limit["path"])  # as opposed to the choice of scenario
