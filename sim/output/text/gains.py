@@ -207,7 +207,8 @@ def _select_defence_efforts(settings: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def _is_challengers_policy(policy: Mapping[str, Any]) -> bool:
-    return policy["type"] in _CHALLENGERS_POLICIES or policy.get("power") == "challenger"
+    is_restrained_by_deal = policy["type"] == "grand_bargain" and policy["restraint"] > 0
+    return policy["type"] in _CHALLENGERS_POLICIES or policy.get("power") == "challenger" or is_restrained_by_deal
 
 
 # --- The section of the summary and of --details ---

@@ -428,7 +428,7 @@ def _build_outcome_row(outcome: Outcome, row: Row, reversals: _Reversals) -> Dif
     value, low, high = (_relate_to_baseline(row[key], row["level_a"]) for key in ("difference", "ci_low", "ci_high"))
     is_negligible = max(abs(low), abs(high)) < _NEGLIGIBLE_CHANGE
     is_significant = is_significant_row(row) and not is_negligible
-    if row["difference"] == 0:
+    if row["difference"] == 0 and not row["ci_low"] < row["ci_high"]:
         text = "none"
     elif is_negligible:
         text = "<0.1%"

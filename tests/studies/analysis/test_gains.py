@@ -171,6 +171,7 @@ def test_noise_is_rarely_a_finding(study) -> None:
     [
         ({"policies": [{"type": "coercion", "start": 2027}]}, "what China does"),
         ({"policies": [{"type": "growth", "power": "challenger", "start": 2027}]}, "what China does"),
+        ({"policies": [{"type": "grand_bargain", "restraint": 0.2}]}, "what China does"),
         ({"powers": {"CHN": {"defence_effort": 3}}}, "what China does"),
         ({"policies": [{"type": "set_parameter", "parameter": "powers.CHN.defence_effort"}]}, "what China does"),
         ({"parameters": {"stake": 2}}, "coefficients"),
