@@ -57,7 +57,7 @@ def test_custom_outcome_is_compared_and_saved(home: Path, inside: Call) -> None:
     assert study.levels("peak")["mean"]["us_retreat"] == pytest.approx(highest)
     tidy = ("export", study.name, "--table", "tidy", "-o", "out")
     assert "--levers mine.py" in inside(*tidy).err
-    assert inside(*tidy[:-1], "with_levers", *OWN).err == ""
+    assert "--levers" not in inside(*tidy[:-1], "with_levers", *OWN).err
     book = pd.read_csv(home / "with_levers" / "codebook.csv").set_index("variable")
     assert "without trusting the United States" in book["definition"]["strain.mean"]
     assert "--levers mine.py" in inside("run", "--from", str(study.path)).err

@@ -369,6 +369,8 @@ def summarise_unhelpful_interventions(results: StudyResults, choice: ChoiceKey) 
     is_legacy = not isinstance(first["sets"], str)
     if is_legacy or note == _ALWAYS_WILLING_NOTE:
         return note
+    if first["offered"] and first["level_a"] > 1 - MIN_REPORTED_EFFECT:
+        return "It is already willing to sign in nearly every run."
     return f"No intervention tested makes {'signing' if first['offered'] else 'another posture'} clearly more likely."
 
 

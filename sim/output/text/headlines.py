@@ -170,7 +170,7 @@ def _describe_largest_effects(
     if targets:
         names = join_list([format_country_name(results, code) for code in targets])
         remainder = Message("all effects are small, also on {countries}", countries=names)
-    if effects and effects[0] not in on_targets:
+    if effects and effects[0].outcome not in {effect.outcome for effect in on_targets}:
         remainder = join_semicolons([remainder, Message("the largest: {change}", change=describe(effects[0]))])
     elif not has_significant_difference(results, scenario):
         remainder = Message(

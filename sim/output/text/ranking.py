@@ -193,6 +193,12 @@ class Ranking:
         policies = get_scenario_policies_from_manifest(self.results, scenario)
         return any(policy["type"] == policy_type for policy in policies)
 
+    def has_pact(self, scenario: str) -> bool:
+        """Return whether a scenario has a formal pact, or a minilateral with a duty to defend."""
+        policies = get_scenario_policies_from_manifest(self.results, scenario)
+        has_duty = any(policy["type"] == "minilateral" and policy.get("duty") for policy in policies)
+        return has_duty or self.has_policy(scenario, "formal_pact")
+
     def applies(self, outcome: RankingOutcome, row: Row) -> bool:
         """Return False for the risk of attack beside an imposed war, which it does not include."""
         is_misleading = outcome.column.outcome == _ATTACK_RISK and self.has_policy(row["scenario"], "war")

@@ -23,7 +23,7 @@ def build_gains_table(worlds: StoredWorldTrajectories) -> pd.DataFrame:
     key_frame = pd.DataFrame(keys, columns=["country", "term"])
 
     theatre = worlds.panel("theatre")
-    has_pact = (theatre.to_array("pact_in_force") == 1).any(axis=(2, 3))  # shape (scenarios, worlds)
+    has_pact = theatre.to_array("pact_in_force")[:, :, -1, 0] == 1  # at the end; shape (scenarios, worlds)
     frames = []
     for b, name in enumerate(study.scenarios[1:], start=1):
         paired = theatre.present[0] & theatre.present[b]

@@ -104,8 +104,8 @@ def _summarise_depths(
     key: pd.DataFrame, depths: Array, differences: Array | None, selected: NDArray[np.bool_]
 ) -> pd.DataFrame:
     """Return the rows of one scenario and year, over the selected worlds."""
-    columns = {"depth": np.compress(selected, depths, axis=1).mean(axis=1), "worlds": int(selected.sum())}
+    rows = key.assign(depth=np.compress(selected, depths, axis=1).mean(axis=1), worlds=int(selected.sum()))
     if differences is None:
-        return key.assign(**columns, difference=np.nan, ci_low=np.nan, ci_high=np.nan)
+        return rows.assign(difference=np.nan, ci_low=np.nan, ci_high=np.nan)
     difference, low, high = mean_with_confidence_interval(np.compress(selected, differences, axis=1))
-    return key.assign(**columns, difference=difference, ci_low=low, ci_high=high)
+    return rows.assign(difference=difference, ci_low=low, ci_high=high)

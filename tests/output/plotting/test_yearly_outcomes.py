@@ -65,3 +65,8 @@ def test_band_of_a_count_is_never_negative(study) -> None:
 @pytest.mark.parametrize("outcome", ["trust.Korea", "trust.mean.KOR", "trust.south_korea"])
 def test_outcome_can_name_its_country(study, outcome: str) -> None:
     assert study.figure("alignment", outcome=outcome).texts[0].get_text().startswith("Trust in the US for South Korea")
+
+
+def test_alignment_of_a_single_scenario_is_drawn_if_asked_for() -> None:
+    run = sim.run("status_quo", replicates=4, until=2028, workers=1)
+    assert run.figure("alignment", outcome="alignment.Japan").texts[0].get_text().startswith("Alignment for Japan")

@@ -59,7 +59,7 @@ def test_recorded_utility_is_what_countries_choose_by(factory) -> None:
 
 
 def test_runs_with_a_pact_are_paired_with_the_same_runs_of_the_baseline(study) -> None:
-    formed = study.table("theatre").query("pact_in_force")["replicate"].unique()
+    formed = study.table("theatre").query("pact_in_force and year == year.max()")["replicate"].unique()
     rows = study.table("countries").query("country == 'PHL' and replicate in @formed")
     means = rows.groupby("scenario")["utility_security"].mean()
     gains = study.gains(runs="formed")

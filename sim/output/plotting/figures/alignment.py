@@ -57,8 +57,10 @@ def plot_alignment_over_time(
     """
     if not has_yearly_paths(results):
         return {}
-    if outcome is not None and (quantity := find_yearly_quantity(results, outcome)) != ALIGNMENT:
-        return plot_yearly_levels(results, quantity, countries)
+    if outcome is not None:
+        quantity = find_yearly_quantity(results, outcome)
+        if quantity != ALIGNMENT or len(results.scenarios) == 1:
+            return plot_yearly_levels(results, quantity, countries)
     if len(results.scenarios) == 1:
         return {"alignment": _draw_posture_shares(results, countries)}
     # Older studies did not record alignment, and a custom rule may record something else under that name.

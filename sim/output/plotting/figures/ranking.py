@@ -54,7 +54,7 @@ def plot_scenario_ranking(results: StudyResults) -> dict[str, CaptionedFigure]:
     widths = [_PACT_WIDTH if item.is_pact and item is not ranked else _PANEL_WIDTH for item in outcomes]
     name_width = max(2.0, 0.1 + _CHAR_WIDTH * max(len(ranking.titles[row["scenario"]]) for row in rows))
 
-    has_pact = any(ranking.has_policy(row["scenario"], "formal_pact") for row in rows)
+    has_pact = any(ranking.has_pact(row["scenario"]) for row in rows)
     subtitle = (
         f"Differences of {format_count(len(ranking.rows), 'scenario')} from {ranking.baseline_title}, "
         f"{ranking.results.years[0]}\N{EN DASH}{ranking.results.last_year}, ranked by {ranking.order}."
@@ -113,7 +113,7 @@ def _draw_names(axes: Axes, ranking: Ranking, lines: Sequence[Line], name_width:
         if is_shaded:
             axes.axhspan(y - 0.5, y + 0.5, color=BAND_COLOUR, linewidth=0, zorder=0)
         is_shaded = not is_shaded
-        colour = GAIN_COLOUR if ranking.has_policy(line["scenario"], "formal_pact") else TEXT_COLOUR
+        colour = GAIN_COLOUR if ranking.has_pact(line["scenario"]) else TEXT_COLOUR
         add_text_annotation(axes, ranking.titles[line["scenario"]], (name_width, y), ha="right", size=8.5, color=colour)
         rank = format_rank(line).replace("-", "\N{EN DASH}")
         add_text_annotation(axes, rank, (rank_x, y), ha="center", size=8, color=MUTED_COLOUR)
@@ -145,7 +145,7 @@ def _draw_panel(axes: Axes, ranking: Ranking, item: RankingOutcome, lines: Seque
         difference, low, high = item.read(row)
         text = item.format_difference(row)
         is_clear = item.is_significant(row) and not is_formatted_number_zero(text)
-        colour = GAIN_COLOUR if ranking.has_policy(row["scenario"], "formal_pact") else _BAR_COLOUR
+        colour = GAIN_COLOUR if ranking.has_pact(row["scenario"]) else _BAR_COLOUR
         if not has_bars:
             if is_clear:
                 add_text_annotation(axes, text, (0.68, y), xycoords=("axes fraction", "data"), ha="right", size=8)
