@@ -44,7 +44,7 @@ def test_files_do_not_depend_on_the_number_of_processes(worlds, tmp_path) -> Non
 def test_one_worker_starts_no_process(worlds, tmp_path, monkeypatch) -> None:
     results = load_and_analyse_study(worlds.write_random_study(tmp_path, **SMALL).path)
 
-    def fail_to_start(*_: object) -> None:
+    def fail_to_start(*_: object, **__: object) -> None:
         raise AssertionError("a process was started")
 
     monkeypatch.setattr("sim.common.utils.parallel.start_process_pool", fail_to_start)
