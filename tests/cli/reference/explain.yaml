@@ -247,7 +247,7 @@ pactsim explain asian_nato JPN --year 2030 --against status_quo --worlds 4 --no-
   - 'Under Status quo: US ally in #% of runs.'
   - 'In runs with the posture US ally, its mean utility is #% of GDP a year above'
   - the next best posture (US partner), so this posture is firm.
-  - 'Asian NATO: No intervention tested makes signing clearly more likely.'
+  - 'Asian NATO: It is already willing to sign in nearly every run.'
   - 'Asian NATO: Mean utility of each posture; higher is better'
   - Accommodating
   - '% of GDP a year China Hedging US partner US ally Pact member'
