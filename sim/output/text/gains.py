@@ -25,6 +25,7 @@ from sim.common.utils.messages import capitalize_first
 from sim.common.utils.page import Block
 from sim.common.utils.text_table import TextTable
 from sim.output.text.findings import is_finding
+from sim.output.text.overview.pact import is_pact_the_only_change
 from sim.output.text.phrases import format_country_name
 from sim.policy.base import COEFFICIENT_PATH_PREFIX
 from sim.studies.analysis.results import Row, StudyResults
@@ -320,9 +321,14 @@ def _tabulate_pact_bases(gains: ScenarioGains) -> Iterator[TextTable]:
         found = [basis.get((hub_row["country"], name)) for basis in bases.values()]
         cells = [_format_outcome_change(_HUB_OUTCOMES[name], row) if row else MISSING_VALUE for row in found]
         rows.append([f"{results.insert_power_names('{hubs}')} {HUB_LABELS[name]}", *cells])
+    title = f"The same changes {join_words([_BASIS_PHRASES[header] for header in bases])}"
+    if imposed and not is_pact_the_only_change(results, gains.scenario):
+        title = "The effect of the pact alone, if it is imposed"
+        if len(bases) > 1:
+            title = "The same changes over all runs, and the effect of the pact alone if it is imposed"
     yield TextTable(
         ["Total change", *(f"{header} (90% CI)" for header in bases)],
         rows,
-        title=f"The same changes {join_words([_BASIS_PHRASES[header] for header in bases])}",
+        title=title,
         note=_IMPOSED_NOTE if imposed else "",
     )

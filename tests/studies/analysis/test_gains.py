@@ -222,3 +222,9 @@ def test_rule_may_record_its_own_utility() -> None:
 def test_own_outcome_keeps_its_stem() -> None:
     assert match_outcome_names("utility", ["utility.mean", "utility.end"]) == ["utility.end"]
     assert match_outcome_names("utility", ["utility.mean"]) == ["utility.mean"]
+
+
+def test_effect_of_an_imposed_pact_is_not_titled_as_that_of_a_changed_value() -> None:
+    study = sim.compare("asian_nato", sets={"ageing": 0}, replicates=4, until=2028, workers=1)
+    table = build_gains_blocks(study.material, study.scenarios[1])[-1]
+    assert table.title == "The effect of the pact alone, if it is imposed"
