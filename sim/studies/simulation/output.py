@@ -101,13 +101,13 @@ def _unpickle_batch(
 
 def _select_events(events: EventArray, start: int, stop: int) -> EventArray:
     """Return a copy of the events of some consecutive worlds, which are then numbered from 0."""
-    selected = events[slice(*np.searchsorted(events["world"], (start, stop)))].copy()
+    selected = events[slice(*np.searchsorted(events["world"], (start, stop)))]
+    selected = selected.view(np.uint8).copy().view(EVENT_DTYPE)  # NumPy copies plain bytes much faster than records
     selected["world"] -= start
     return selected
 
 
 def _concat_events(batches: Sequence[BatchResult], scenario: int) -> EventArray:
-    # NumPy copies plain bytes much faster than records.
     events = np.concatenate([batch.events[scenario].view(np.uint8) for batch in batches]).view(EVENT_DTYPE)
     first_worlds = np.cumsum([0, *map(len, batches[:-1])], dtype=np.int32)
     events["world"] += np.repeat(first_worlds, [len(batch.events[scenario]) for batch in batches])
