@@ -41,6 +41,7 @@ FIGURE_MARGIN = 0.3
 """Left and right margin, in inches."""
 
 _PAGE_LUMINANCE = 0.95
+"""Relative luminance of a light page, with a margin for backgrounds that are not pure white."""
 
 _CHAR_WIDTH = 0.0755
 """Average width of one character of body text, in inches."""

@@ -138,8 +138,9 @@ def _describe_lead_over_next_posture(results: StudyResults, choice: ChoiceKey, *
         return []
     if margin >= 0:
         rows = _read_choice_rows(results, "choice_postures", choice)
-        has_pact = any(row["posture"] == results.postures[-1] != modal["posture"] and row["available"] for row in rows)
-        aside = " outside the pact" if has_pact else ""
+        pact = results.postures[-1]
+        is_pact_open = any(row["posture"] == pact and row["available"] for row in rows)
+        aside = " outside the pact" if is_pact_open and modal["posture"] != pact else ""
         comparison = f"above the next best posture{aside} ({results.posture_label(next_best)})"
     else:
         comparison = "below the best alternative"

@@ -556,8 +556,8 @@ def _choose_decimals_for_interval(row: Row, *, per_hundred: bool) -> int:
 
 def _describe_trade_costs(results: StudyResults, scenario: str, *, as_gains: bool) -> list[str]:
     """Return clauses on the trade costs of the countries most affected and of those invited to a pact."""
-    rows = list(results.comparison_rows("trade_loss.mean", scenario, "country").values())
-    rows = [row for row in rows if abs(row["difference"]) >= _MIN_NAMED_COST_CHANGE]
+    by_country = results.comparison_rows("trade_loss.mean", scenario, "country")
+    rows = [row for row in by_country.values() if abs(row["difference"]) >= _MIN_NAMED_COST_CHANGE]
     ranked = sorted(filter(is_significant_row, rows), key=lambda row: -abs(row["difference"]))
     invited = {vote["country"] for vote in results.scenario_rows("pact_votes", scenario)}
     named = [row for rank, row in enumerate(ranked) if rank < MAX_NAMED_COSTS or row["scope"] in invited]
