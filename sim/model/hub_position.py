@@ -55,17 +55,18 @@ def compute_expected_hub_wars(batch: WorldBatch) -> Floats:
     return sum_in_order(np.where(batch.levers.war[batch.t], 1.0, breaks_out) * (1 - stays_out))
 
 
-def compute_allied_forces(batch: WorldBatch) -> Floats:
-    """Return the forces that would fight beside the hub in a war that its alliances cover, bn USD a year."""
-    _, fights = _compute_support_for_hub(batch)
-    return sum_in_order(batch.conditions.own_forces * fights)
+def compute_allied_forces_and_bases(batch: WorldBatch) -> dict[str, Floats]:
+    """Return what the hub could count on in a war that its alliances cover.
 
-
-def compute_usable_bases(batch: WorldBatch) -> Floats:
-    """Return the bases that hosts would let the hub use in such a war, relative to all those of the base year."""
-    lends_bases, _ = _compute_support_for_hub(batch)
+    `allied_forces` would fight beside it, in bn USD a year. `usable_bases` are those that hosts would let it use,
+    relative to all those of the base year.
+    """
+    lends_bases, fights = _compute_support_for_hub(batch)
     all_bases = sum_in_order(batch.base_parameters.countries["hub_troops"])
-    return np.asarray(sum_in_order(compute_base_sizes(batch) * lends_bases) / np.maximum(all_bases, 1e-9))
+    return {
+        "allied_forces": sum_in_order(batch.conditions.own_forces * fights),
+        "usable_bases": sum_in_order(compute_base_sizes(batch) * lends_bases) / np.maximum(all_bases, 1e-9),
+    }
 
 
 def _compute_support_for_hub(batch: WorldBatch) -> tuple[Floats, Floats]:

@@ -90,12 +90,11 @@ def weighted_sum(weights: Floats, values: Floats) -> Floats:
     if weights.ndim == 2:
         weights = weights[..., None]
 
-    # Rows of zeros add nothing. Leaving them out takes a copy, which pays only if they are the majority.
-    (rows,) = np.nonzero(values.any(axis=(*range(values.ndim - 2), -1)))
-    if 2 * len(rows) < values.shape[-2]:
-        weights = weights.take(rows, 1)
-        values = values.take(rows, -2)
-    return sum_in_order(np.multiply(weights, values[..., None, :, :], order="C"), axis=-2)
+    # `einsum` adds in order as long as its inner loop runs over worlds, so there must be at least two.
+    if weights.shape[-1] == values.shape[-1] == 1:
+        return weighted_sum(weights, values.repeat(2, -1))[..., :1]
+    operands = (np.ascontiguousarray(array, np.float64) for array in (weights, values))
+    return np.asarray(np.einsum("mnw,...nw->...mw", *operands))
 
 
 def select_by_posture(values: Floats, posture: Ints) -> Floats:

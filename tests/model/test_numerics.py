@@ -23,15 +23,23 @@ def test_sum_in_order_adds_from_first_to_last(shape, order):
     assert np.array_equal(sum_in_order(values), reduce(np.add, values))
 
 
-@pytest.mark.parametrize("worlds", [1, 2, 3, 600])
-@pytest.mark.parametrize("zero_rows", [0, 5, 38, 40])
+@pytest.mark.parametrize("order", ["C", "F"])
+@pytest.mark.parametrize("rows", [1, 3])
 @pytest.mark.parametrize("weights_by_world", [False, True])
-def test_weighted_sum_adds_from_first_to_last(worlds, zero_rows, weights_by_world):
-    weights = draw_values(3, 40, worlds if weights_by_world else 1)
-    values = draw_values(2, 40, worlds)
-    values[:, :zero_rows] = 0
-    expected = reduce(np.add, (weights[:, row] * values[:, None, row] for row in range(40)))
-    assert np.array_equal(weighted_sum(weights if weights_by_world else weights[..., 0], values), expected)
+def test_weighted_sum_of_a_world_is_the_same_in_any_batch(order, rows, weights_by_world):
+    weights = np.asarray(draw_values(rows, 40, 600 if weights_by_world else 1), order=order)
+    values = np.asarray(draw_values(2, 40, 600), order=order)
+
+    def add_up(worlds):
+        return weighted_sum(weights[..., worlds] if weights_by_world else weights[..., 0], values[..., worlds])
+
+    whole = add_up(slice(None))
+    # Some processors round a product and its sum only once, so the last bits may differ from these.
+    products = weights * values[:, None]
+    assert (abs(whole - products.sum(2)) <= 1e-14 * abs(products).sum(2)).all()
+    for start, size in [(0, 1), (7, 1), (3, 2), (5, 3), (9, 7), (11, 100)]:
+        worlds = slice(start, start + size)
+        assert np.array_equal(add_up(worlds), whole[..., worlds])
 
 
 @pytest.mark.parametrize("shape", [(4, 3, 5), (4, 1, 5), (4, 3, 1), (4, 1, 1)])

@@ -7,7 +7,7 @@ posture shows in alignment only over some years.
 
 from __future__ import annotations
 
-from functools import cached_property
+from copy import copy
 from typing import TYPE_CHECKING
 
 import numpy as np
@@ -39,20 +39,23 @@ class Cooperation:
     """
 
     def __init__(self, side: Floats, drift: Floats, hedging_level: Floats) -> None:
-        usual = np.maximum(side, hedging_level * (side >= 0)).clip(*USUAL_COOPERATION_LIMITS)
-        added_odds = np.expm1(drift.clip(-MAX_DRIFT, MAX_DRIFT))
-        self.side = side
         self.drift = drift
         self.hedging_level = hedging_level
+        self._added_odds = np.expm1(drift.clip(-MAX_DRIFT, MAX_DRIFT))
+        self._take_side(side)
+
+    def _take_side(self, side: Floats) -> None:
+        usual = np.maximum(side, self.hedging_level * (side >= 0)).clip(*USUAL_COOPERATION_LIMITS)
+        self.side = side
         self.usual: Floats = usual
-        self.above_usual: Floats = usual * (1 - usual) * added_odds / (1 + usual * added_odds)
+        self.above_usual: Floats = usual * (1 - usual) * self._added_odds / (1 + usual * self._added_odds)
 
     @property
     def level(self) -> Floats:
         """The level of cooperation with the hub, 0 to 1."""
         return (self.usual + self.above_usual).clip(0, 1)
 
-    @cached_property
+    @property
     def alignment(self) -> Floats:
         """The posture's side plus the departure from its usual cooperation, from -1 (challenger) to 1 (hub)."""
         return (self.side + self.above_usual).clip(-1, 1)
@@ -61,7 +64,9 @@ class Cooperation:
         """Return the cooperation that the countries would give if no posture had a `side` beyond the limit."""
         if is_zero(self.side > limit):
             return self
-        return Cooperation(self.side.clip(-np.inf, limit), self.drift, self.hedging_level)
+        limited = copy(self)
+        limited._take_side(self.side.clip(-np.inf, limit))
+        return limited
 
 
 def help_success_with_cooperation(help_success: Floats, cooperation: Cooperation, presence_floor: Floats) -> Floats:
