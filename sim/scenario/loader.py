@@ -27,7 +27,7 @@ from sim.evidence.loader import Evidence, load_evidence
 from sim.scenario.defaults import expand_allies_entry
 from sim.scenario.files import locate_scenario_file, looks_like_file_path
 from sim.scenario.inheritance import merge_scenario_with_ancestors
-from sim.scenario.models import MAX_NAME_LENGTH, NAME_PATTERN, Scenario
+from sim.scenario.models import MAX_NAME_LENGTH, NAME_PATTERN, OVERRIDE_SECTIONS, Scenario
 from sim.scenario.override_records import attach_override_records, changes_effective_values, list_override_records
 from sim.scenario.overrides import apply_overrides
 from sim.scenario.short_paths import sort_general_tariff_first
@@ -168,7 +168,8 @@ def override_resolved_scenario(resolved: Mapping[str, Any], sets: Sequence[str],
 
 def _resolved_scenario_to_yaml_tree(resolved: Mapping[str, Any], source: str) -> YamlNode:
     """Convert a resolved scenario to a tree, updating the parameter names of older releases."""
-    content = dict(resolved)
+    # Even an empty section would need the schema of all overrides, which is slow to build.
+    content = {key: value for key, value in resolved.items() if value != {} or key not in OVERRIDE_SECTIONS}
     name = str(content.get("name", ""))
     is_valid_key = re.match(NAME_PATTERN, name) and len(name) <= MAX_NAME_LENGTH
     # A name that came from a file's name, such as "my idea", is not valid under the key. Callers pass it instead.

@@ -146,9 +146,17 @@ def percentiles_5_and_95(values: Array) -> tuple[Array, Array]:
     """Return the 5% and 95% quantiles over worlds, interpolated linearly. Reduces shape (..., worlds) to (...)."""
     if values.shape[-1] == 0:
         return _nan_result(values), _nan_result(values)
-    # NumPy's sort is vectorised and much faster than the selection that `quantile` performs on unsorted values.
-    low, high = np.quantile(np.sort(values), SPREAD_QUANTILES, axis=-1, overwrite_input=True)
-    return np.asarray(low), np.asarray(high)
+    # NumPy's sort is vectorised and much faster than the selection that `quantile` performs, even on sorted values.
+    ordered = np.sort(values)
+    has_nan = np.isnan(ordered[..., -1])
+
+    def interpolate(quantile: float) -> Array:
+        index, fraction = divmod(quantile * (ordered.shape[-1] - 1), 1)
+        neighbours = ordered[..., int(index) : int(index) + 2]
+        return np.where(has_nan, np.nan, np.quantile(neighbours, fraction, axis=-1))
+
+    low, high = map(interpolate, SPREAD_QUANTILES)
+    return low, high
 
 
 def share_of_positive_differences(differences: Array) -> Array:

@@ -74,6 +74,10 @@ def centred_unit_length_ranks(values: Array) -> Array:
 
     The dot product of two such rows is their Spearman correlation.
     """
-    ranks = pd.DataFrame(values.T).rank().to_numpy().T
+    ranks = np.empty(values.shape)
+    np.put_along_axis(ranks, np.argsort(values, axis=1), np.arange(1.0, values.shape[1] + 1), axis=1)
+    has_ties = ~(np.diff(np.sort(values), axis=1) > 0).all(axis=1)
+    if has_ties.any():  # pandas averages them, but is several times slower
+        ranks[has_ties] = pd.DataFrame(values[has_ties].T).rank().to_numpy().T
     centred = ranks - ranks.mean(axis=1, keepdims=True)
     return np.asarray(centred / np.linalg.norm(centred, axis=1, keepdims=True))

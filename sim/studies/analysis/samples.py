@@ -56,7 +56,7 @@ class OutcomeSamples:
 
     def finished_in_both(self, a: int, b: int) -> NDArray[np.bool_]:
         """Return a mask of the worlds that finished in both of two scenarios, given by index."""
-        return np.asarray(~np.isnan(self.values[[a, b]]).any(axis=(0, 1)))
+        return np.asarray(~(np.isnan(self.values[a]).any(axis=0) | np.isnan(self.values[b]).any(axis=0)))
 
     def series_indices(self, *kinds: str) -> NDArray[np.intp]:
         """Return the indices of the series of some kinds: `all`, `country` or `flashpoint`."""

@@ -71,7 +71,13 @@ class StoredWorldTrajectories:
         table = self.study.table("draws")
         if self.has_outcome_table:
             table = table[table["replicate"].isin(self.panel("countries").replicates)]
-        return table.pivot(index="replicate", columns="parameter", values="value")
+        replicates = pd.Index(table["replicate"].unique(), name="replicate")
+        parameters = pd.Index(table["parameter"].unique(), name="parameter")
+        if len(table) != len(replicates) * len(parameters):
+            return table.pivot(index="replicate", columns="parameter", values="value")
+        # A complete table is sorted by its key, so reshaping it gives the same result much faster.
+        values = table["value"].to_numpy().reshape(len(replicates), len(parameters))
+        return pd.DataFrame(values, replicates, parameters)
 
     def parameter_draws(self, parameter: str) -> pd.Series:
         """Return the drawn values of one parameter in every world that records it, indexed by world number."""

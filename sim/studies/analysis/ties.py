@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
+from typing import Any
 
 import numpy as np
 import pandas as pd
@@ -13,6 +14,8 @@ from sim.common.schema.replaceable import find_columns_replaced_by_rule
 from sim.common.utils.statistics import mean_with_confidence_interval
 from sim.model.ties import compute_tie_depths
 from sim.studies.analysis.stored_worlds import StoredWorldTrajectories
+
+_Columns = dict[str, Any]
 
 
 def build_tie_tables(worlds: StoredWorldTrajectories) -> dict[str, pd.DataFrame]:
@@ -31,17 +34,26 @@ def build_tie_tables(worlds: StoredWorldTrajectories) -> dict[str, pd.DataFrame]
     panel = worlds.panel("countries")
     paired = np.asarray(panel.present.all(axis=0))
     ends_with_pact = (worlds.panel("theatre").to_array("pact_in_force")[:, :, -1, 0] == 1) & paired
-    frames = []
-    pact_frames = []
+    parts: dict[str, list[_Columns]] = {"ties": [], "pact_ties": []}
+    edges: _Columns = {str(name): network.edges[name].to_numpy() for name in network.edges}
     for step, year in enumerate(panel.years):
         for index, (depths, differences) in enumerate(network.iter_depths(step)):
-            key = network.edges.assign(scenario=panel.scenarios[index], year=year)
-            is_listed = network.is_listed[index]
-            frames.append(_summarise_depths(key, depths, differences, paired)[is_listed])
+            selections = {"ties": paired}
             if year == panel.years[-1] and ends_with_pact[index].any():
-                pact_frames.append(_summarise_depths(key, depths, differences, ends_with_pact[index])[is_listed])
-    tables = {"ties": frames, "pact_ties": pact_frames}
-    return {name: pd.concat(parts, ignore_index=True) for name, parts in tables.items() if parts}
+                selections["pact_ties"] = ends_with_pact[index]
+            is_listed = network.is_listed[index]
+            for table, selected in selections.items():
+                columns = edges | {"scenario": panel.scenarios[index], "year": year}
+                columns |= _summarise_depths(depths, differences, selected)
+                parts[table].append(
+                    {name: np.broadcast_to(values, is_listed.shape)[is_listed] for name, values in columns.items()}
+                )
+    return {table: _join_columns(chunks) for table, chunks in parts.items() if chunks}
+
+
+def _join_columns(chunks: Sequence[_Columns]) -> pd.DataFrame:
+    """Build one DataFrame from many small parts, each of which would take as long to convert as the whole."""
+    return pd.DataFrame({name: np.concatenate([chunk[name] for chunk in chunks]) for name in chunks[0]})
 
 
 class _RecordedNetwork:
@@ -100,12 +112,10 @@ class _RecordedNetwork:
         return depths if self._cooperation is None else np.concatenate([depths, self._cooperation[step, :, scenario]])
 
 
-def _summarise_depths(
-    key: pd.DataFrame, depths: Array, differences: Array | None, selected: NDArray[np.bool_]
-) -> pd.DataFrame:
-    """Return the rows of one scenario and year, over the selected worlds."""
-    rows = key.assign(depth=np.compress(selected, depths, axis=1).mean(axis=1), worlds=int(selected.sum()))
-    if differences is None:
-        return rows.assign(difference=np.nan, ci_low=np.nan, ci_high=np.nan)
-    difference, low, high = mean_with_confidence_interval(np.compress(selected, differences, axis=1))
-    return rows.assign(difference=difference, ci_low=low, ci_high=high)
+def _summarise_depths(depths: Array, differences: Array | None, selected: NDArray[np.bool_]) -> _Columns:
+    """Return the statistics of the edges in one scenario and year, over the selected worlds."""
+    difference = low = high = np.array(np.nan)
+    if differences is not None:
+        difference, low, high = mean_with_confidence_interval(np.compress(selected, differences, axis=1))
+    depth = np.compress(selected, depths, axis=1).mean(axis=1)
+    return {"depth": depth, "worlds": int(selected.sum()), "difference": difference, "ci_low": low, "ci_high": high}

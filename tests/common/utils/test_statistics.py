@@ -116,3 +116,11 @@ def test_interval_contains_the_mean_and_spread_is_within_the_range(a, b) -> None
     assert (mean <= high).all()
     assert (differences.min(axis=1) <= spread_low + 1e-9).all()
     assert (spread_high <= differences.max(axis=1) + 1e-9).all()
+
+
+@pytest.mark.parametrize("worlds", [1, 2, 3, 21, 22, 1000])
+def test_percentiles_are_those_of_numpy(worlds: int) -> None:
+    values = np.random.default_rng(worlds).normal(size=(2, 5, worlds))
+    values[0, 0, 0] = np.nan
+    values[0, 1] = values[0, 1].round()
+    np.testing.assert_array_equal(percentiles_5_and_95(values), np.quantile(values, (0.05, 0.95), axis=-1))

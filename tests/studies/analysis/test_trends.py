@@ -6,11 +6,12 @@ from collections.abc import Callable
 
 import numpy as np
 import pytest
-from scipy.stats import binom
+from scipy.stats import binom, spearmanr
 
 import sim
 from sim.common.schema.outcomes import DISPUTED_PARAMETERS, Array
 from sim.output.text.beliefs import list_significant_parameters
+from sim.studies.analysis.correlations import centred_unit_length_ranks
 from sim.studies.analysis.stored_worlds import StoredWorldTrajectories, open_outcome_source
 from sim.studies.analysis.trends import FALSE_DISCOVERY_RATE, MIN_RUNS, rank_trends, read_disputed_draws
 
@@ -66,3 +67,10 @@ def test_a_real_effect_is_found_among_unfinished_runs_and_fixed_parameters() -> 
 def test_nothing_is_significant_in_few_runs(runs: int) -> None:
     values = np.arange(runs, dtype=float)
     assert list_significant_parameters(rank_trends(values, {"law.heed": values})) == []
+
+
+def test_ranks_give_spearmans_correlation_with_and_without_ties() -> None:
+    values = np.random.default_rng(0).normal(size=(4, 50))
+    values[1::2] = values[1::2].round()
+    ranks = centred_unit_length_ranks(values)
+    np.testing.assert_allclose(ranks @ ranks.T, spearmanr(values, axis=1).statistic, atol=1e-12)
