@@ -13,6 +13,7 @@ import pytest
 import sim
 from sim.output.text.ranking import Ranking
 from sim.pipeline import long_lists
+from sim.studies.sweeps import ranking as sweep_ranking
 from sim.studies.sweeps.checkpoint import SweepCheckpoint
 
 QUICK = ("--runs", "6", "--until", "2029", "--no-figures", "--workers", "1")
@@ -191,6 +192,19 @@ def test_an_interrupted_ranking_continues(
         output = inside("sweep", "--resume", "latest", "--no-figures", "--json")
     monkeypatch.setattr("sim.studies.sweeps.ranking.choose_worlds_per_unit", lambda *_: 2048)
     assert read_json(output)["ranking"] == read_json(inside(*command, "--results", "whole"))["ranking"]
+
+
+def test_scenarios_are_compared_while_others_are_simulated(inside: Any, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("sim.studies.sweeps.ranking.choose_worlds_per_unit", lambda *_: 6)
+    write_unit, compare = SweepCheckpoint.write_unit, sweep_ranking._compare_with_baseline
+    calls: list[int | str] = []
+    monkeypatch.setattr(SweepCheckpoint, "write_unit", lambda *given: calls.append(given[1]) or write_unit(*given))
+    monkeypatch.setattr(
+        sweep_ranking, "_compare_with_baseline", lambda *given: calls.append(*given[1].scenarios) or compare(*given)
+    )
+    write_files(Path("two"), {"a.yaml": "extends: us_retreat\n", "b.yaml": "extends: china_presses\n"})
+    assert inside("compare", "two", *QUICK).code == 0
+    assert calls == [2, 0, "a", 1, "b", "status_quo"]
 
 
 @pytest.mark.end_to_end

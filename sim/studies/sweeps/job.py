@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import time
 from collections.abc import Callable, Iterator, Mapping
-from contextlib import contextmanager
+from contextlib import ExitStack, contextmanager
 from dataclasses import dataclass, replace
 from datetime import UTC, datetime
 from pathlib import Path
@@ -32,7 +32,7 @@ from sim.studies.simulation.provenance import extract_evidence_for_analysis
 from sim.studies.sweeps.checkpoint import SweepCheckpoint, find_unfinished_sweeps
 from sim.studies.sweeps.loader import load_scenario_sweep, load_sweep_file
 from sim.studies.sweeps.plan import PRESENTATION_FIELDS, PreparedSweep, SweepPlan
-from sim.studies.sweeps.ranking import build_tables_of_ranking
+from sim.studies.sweeps.ranking import RankingTableBuilder
 from sim.studies.sweeps.runner import run_pending_sweep_units
 from sim.studies.sweeps.tables import build_sweep_dimensions_table, build_sweep_tables
 from sim.studies.sweeps.unswept import BASE_TARIFFS_OPTION, find_base_year_tariffs
@@ -210,16 +210,20 @@ def execute_sweep(
     remote_executor = cluster.run_units if cluster else None
     with sweep_lock(checkpoint.folder):
         try:
-            if not run_pending_sweep_units(job.sweep, checkpoint, evidence, workers, progress, remote_executor):
-                finished = f"{len(checkpoint.find_finished_units()):,} of {format_count(plan.units, 'unit')}"
-                raise Interrupted(
-                    f"Interrupted. {finished} of {plan.name} are complete and saved; {checkpoint.resume_hint}"
-                )
-
-            with temporary_folder(root, "tables") as folder:
+            with temporary_folder(root, "tables") as folder, ExitStack() as stack:
                 catalogue = build_outcome_catalogue(evidence.for_scenarios(*plan.bases.values()).postures)
-                build_tables = build_sweep_tables if plan.ranking is None else build_tables_of_ranking
-                tables, failures = build_tables(checkpoint, job.sweep.points, table_format, folder, catalogue)
+                arguments = (checkpoint, job.sweep.points, table_format, folder, catalogue)
+                ranking = stack.enter_context(RankingTableBuilder(*arguments)) if plan.ranking else None
+                on_saved = ranking.add_finished_scenarios if ranking else None
+                if not run_pending_sweep_units(
+                    job.sweep, checkpoint, evidence, workers, progress, remote_executor, on_saved
+                ):
+                    finished = f"{len(checkpoint.find_finished_units()):,} of {format_count(plan.units, 'unit')}"
+                    raise Interrupted(
+                        f"Interrupted. {finished} of {plan.name} are complete and saved; {checkpoint.resume_hint}"
+                    )
+
+                tables, failures = ranking.finish() if ranking else build_sweep_tables(*arguments)
                 if len(failures) == plan.worlds:
                     raise RunFailed(
                         f"all {format_count(plan.worlds, 'run')} failed; first error: {failures[0]['error']}"

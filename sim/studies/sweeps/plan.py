@@ -129,6 +129,11 @@ class SweepPlan(BaseModel):
         return tuple(sorted(self.bases))
 
     @property
+    def baseline(self) -> str:
+        """Name of the base scenario with which the others are compared."""
+        return next(iter(self.bases)) if self.ranking is None else self.ranking.names[0]
+
+    @property
     def worlds(self) -> int:
         """Total number of worlds."""
         return len(self.bases) * self.points * self.replicates
@@ -141,6 +146,12 @@ class SweepPlan(BaseModel):
     def count_worlds(self, units: Iterable[int]) -> int:
         """Return the number of worlds in some units of work."""
         return sum(min(self.unit, self.worlds - unit * self.unit) for unit in units)
+
+    def list_units_of(self, scenario: str) -> range:
+        """Return the units of work that hold worlds of a base scenario."""
+        size = self.points * self.replicates
+        first_world = self.scenario_order.index(scenario) * size
+        return range(first_world // self.unit, (first_world + size - 1) // self.unit + 1)
 
     def locate_worlds(self, unit: int) -> tuple[NDArray[np.int64], NDArray[np.int64], NDArray[np.int64]]:
         """Return the index in `scenario_order`, the point and the replicate of each world in a unit of work."""

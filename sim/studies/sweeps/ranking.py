@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections import deque
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from pathlib import Path
+from typing import Self
 
 import numpy as np
 import pandas as pd
@@ -67,51 +69,88 @@ def prepare_ranking(manifest: Manifest, evidence: Evidence) -> PreparedSweep:
     return PreparedSweep(plan.model_copy(update={"unit": unit}), points)
 
 
-def build_tables_of_ranking(
-    checkpoint: SweepCheckpoint,
-    points: SweepDesignPoints,
-    table_format: TableFormat,
-    folder: Path,
-    catalogue: Mapping[str, Outcome],
-) -> tuple[dict[str, pa.Table | Path], list[Row]]:
-    """Build the tables of a finished ranking, reading one scenario at a time. See `build_sweep_tables`."""
-    plan = checkpoint.plan
-    assert plan.ranking is not None
-    columns = [name for name in checkpoint.read_unit(0).column_names if name != ERROR_COLUMN]
-    kept_columns = list(dict.fromkeys([*plan.outcomes, get_ranked_column(plan.ranking, catalogue).key]))
-    kept_indices = [columns.index(name) for name in kept_columns]
-    baseline_name = plan.ranking.names[0]
-    baseline_chunk = next(iter_checkpoint_chunks(checkpoint, columns, [baseline_name]))
-    baseline = _to_outcome_samples(plan, catalogue, columns, baseline_chunk)
+class RankingTableBuilder:
+    """Builds the tables of a ranking one scenario at a time, while later scenarios are still being simulated.
 
-    parts: dict[str, list[pa.Table]] = {"levels": [], "comparison": [], "contributions": []}
+    Use it as a context manager.
+    """
 
-    def add(name: str, frame: pd.DataFrame) -> None:
-        parts[name].append(pa.Table.from_pandas(frame, preserve_index=False))
+    def __init__(
+        self,
+        checkpoint: SweepCheckpoint,
+        points: SweepDesignPoints,
+        table_format: TableFormat,
+        folder: Path,
+        catalogue: Mapping[str, Outcome],
+    ) -> None:
+        """Prepare the tables. The arguments are those of `build_sweep_tables`."""
+        self._checkpoint = checkpoint
+        self._points = points
+        self._catalogue = catalogue
+        self._worlds = IncrementalTableWriter(folder / f"worlds.{table_format}")
+        self._parts: dict[str, list[pa.Table]] = {"levels": [], "comparison": [], "contributions": []}
+        self._failures: list[Row] = []
+        self._waiting = deque(checkpoint.plan.scenario_order)
+        self._steps = self._iter_tabulated_scenarios()
 
-    failures: list[Row] = []
-    with IncrementalTableWriter(folder / f"worlds.{table_format}") as worlds:
+    def __enter__(self) -> Self:
+        return self
+
+    def __exit__(self, *exc_info: object) -> None:
+        self._worlds.close()
+
+    def add_finished_scenarios(self, finished_units: set[int]) -> None:
+        """Add the rows of the next scenarios, as far as their units and those of the baseline have finished."""
+        plan = self._checkpoint.plan
+        if finished_units.issuperset(plan.list_units_of(plan.baseline)):
+            while self._waiting and finished_units.issuperset(plan.list_units_of(self._waiting[0])):
+                self._waiting.remove(next(self._steps))
+
+    def finish(self) -> tuple[dict[str, pa.Table | Path], list[Row]]:
+        """Return the tables or their files by name, and a row for each failed world, once all units have finished."""
+        self.add_finished_scenarios(set(range(self._checkpoint.plan.units)))
+        self._worlds.close()
+        tables: dict[str, pa.Table | Path] = {name: pa.concat_tables(chunks) for name, chunks in self._parts.items()}
+        tables |= {"worlds": self._worlds.path, "points": self._points.to_table(())}
+        if self._failures:
+            tables["failed"] = pa.Table.from_pylist(self._failures)
+        return tables, self._failures
+
+    def _iter_tabulated_scenarios(self) -> Iterator[str]:
+        """Read the scenarios in the order in which they are run, and yield each name after adding its rows."""
+        checkpoint = self._checkpoint
+        plan = checkpoint.plan
+        assert plan.ranking is not None
+        names = checkpoint.read_unit(plan.list_units_of(plan.baseline)[0]).column_names
+        columns = [name for name in names if name != ERROR_COLUMN]
+        kept_columns = list(dict.fromkeys([*plan.outcomes, get_ranked_column(plan.ranking, self._catalogue).key]))
+        kept_indices = [columns.index(name) for name in kept_columns]
+        baseline_chunk = next(iter_checkpoint_chunks(checkpoint, columns, [plan.baseline]))
+        baseline = _to_outcome_samples(plan, self._catalogue, columns, baseline_chunk)
+
         for chunk in iter_checkpoint_chunks(checkpoint, columns):
-            worlds.write(build_worlds_table(kept_columns, chunk._replace(values=chunk.values[:, :, kept_indices])))
-            failures += iter_failure_rows(chunk)
-            samples = _to_outcome_samples(plan, catalogue, columns, chunk)
-            add("levels", build_outcome_levels_table(samples))
-            if chunk.scenario != baseline_name:
-                pair = replace(
-                    baseline,
-                    scenarios=(baseline_name, chunk.scenario),
-                    values=np.concatenate([baseline.values, samples.values]),
-                    parts=np.concatenate([baseline.parts, samples.parts]),
-                )
-                contributions = build_country_contributions_table(pair, 0, 1)
-                add("comparison", build_comparison_table(pair, 0, 1, contributions))
-                add("contributions", contributions)
+            kept = chunk._replace(values=chunk.values[:, :, kept_indices])
+            self._worlds.write(build_worlds_table(kept_columns, kept))
+            self._failures += iter_failure_rows(chunk)
+            samples = _to_outcome_samples(plan, self._catalogue, columns, chunk)
+            for name, frame in _compare_with_baseline(baseline, samples).items():
+                self._parts[name].append(pa.Table.from_pandas(frame, preserve_index=False))
+            yield chunk.scenario
 
-    tables: dict[str, pa.Table | Path] = {name: pa.concat_tables(chunks) for name, chunks in parts.items()}
-    tables |= {"worlds": worlds.path, "points": points.to_table(())}
-    if failures:
-        tables["failed"] = pa.Table.from_pylist(failures)
-    return tables, failures
+
+def _compare_with_baseline(baseline: OutcomeSamples, samples: OutcomeSamples) -> dict[str, pd.DataFrame]:
+    """Return one scenario's rows of `levels` and, unless it is the baseline, of `comparison` and `contributions`."""
+    frames = {"levels": build_outcome_levels_table(samples)}
+    if samples.scenarios == baseline.scenarios:
+        return frames
+    pair = replace(
+        baseline,
+        scenarios=(*baseline.scenarios, *samples.scenarios),
+        values=np.concatenate([baseline.values, samples.values]),
+        parts=np.concatenate([baseline.parts, samples.parts]),
+    )
+    contributions = build_country_contributions_table(pair, 0, 1)
+    return frames | {"comparison": build_comparison_table(pair, 0, 1, contributions), "contributions": contributions}
 
 
 def _to_outcome_samples(

@@ -29,7 +29,7 @@ from sim.model.inputs import ScenarioArrays
 from sim.policy.base import path_to_parameter_name
 from sim.policy.plugins import get_loaded_plugins, load_plugins
 from sim.scenario.models import Scenario
-from sim.studies.simulation.batches import BATCH_SIZE, choose_columns_to_record, simulate_world_batch
+from sim.studies.simulation.batches import choose_columns_to_record, simulate_world_batch
 from sim.studies.simulation.factory import ModelFactory, PerWorldOverrides
 from sim.studies.simulation.interrupts import DeferredInterrupt
 from sim.studies.simulation.model_cache import ModelCache
@@ -40,6 +40,12 @@ from sim.studies.sweeps.design import DimensionColumn, Floats, SweepDesignPoints
 from sim.studies.sweeps.plan import PreparedSweep, SweepPlan, SweepScenarioVariants
 from sim.studies.sweeps.scenario_builder import ScenarioVariantBuilder
 from sim.studies.sweeps.unit_size import MAX_WORLDS_PER_UNIT
+
+BATCH_SIZE = MAX_WORLDS_PER_UNIT // 2
+"""Worlds per batch. Half as many take a quarter more time for each world."""
+
+MAX_COUNTRY_STEPS_OF_FULL_BATCH = 400
+"""Scenarios with more countries times steps have batches of half the size, to limit their memory."""
 
 Indices = NDArray[np.int64]
 
@@ -82,6 +88,10 @@ class SweepUnitRunner:
         return tuple(columns)
 
     @cached_property
+    def _fingerprint(self) -> str:
+        return self.plan.fingerprint  # its cost grows with the number of scenarios
+
+    @cached_property
     def _outcomes(self) -> tuple[Outcome, ...]:
         catalogue = build_outcome_catalogue(self.evidence.postures)
         return tuple(catalogue[name] for name in self.plan.outcomes)
@@ -106,7 +116,7 @@ class SweepUnitRunner:
 
     def _allocate_results(self, n_worlds: int) -> tuple[Floats, ErrorMessages]:
         """Return outcomes filled with NaN, shape (worlds, columns), and error messages filled with None."""
-        return np.full((n_worlds, len(self.columns)), np.nan), np.full(n_worlds, None, dtype=object)
+        return np.full((n_worlds, len(self.columns)), np.nan, order="F"), np.full(n_worlds, None, dtype=object)
 
     def _build_factory(self, base_name: str, points: Indices) -> tuple[ModelFactory, Indices, ErrorMessages]:
         """Build the variants of a base scenario that some worlds need.
@@ -190,13 +200,13 @@ class SweepUnitRunner:
             units, parts = list_measured_units(self.plan, outcome)
             by_unit += [measured.by_unit[table.units.index(unit)] for unit in units]
             by_unit += [measured.contributions[table.units.index(unit)] for unit in parts]
-        return np.stack([*regional, *by_unit], axis=1)
+        return np.array([*regional, *by_unit]).T
 
     def _write_parquet(self, unit: int, values: Floats, errors: ErrorMessages) -> bytes:
         """Serialise a unit's results, with metadata that ties them to the unit and the plan."""
         columns = {name: pa.array(values[:, index], from_pandas=True) for index, name in enumerate(self.columns)}
         columns[ERROR_COLUMN] = pa.array(errors, type=pa.string())
-        table = pa.table(columns).replace_schema_metadata({"unit": str(unit), "plan": self.plan.fingerprint})
+        table = pa.table(columns).replace_schema_metadata({"unit": str(unit), "plan": self._fingerprint})
         buffer = BytesIO()
         pq.write_table(
             table,
@@ -240,8 +250,11 @@ def _iter_batchable_world_indices(factory: ModelFactory, scenario_indices: Indic
         compatible_scenarios.setdefault(arrays.batch_key, []).append(index)
     for group in compatible_scenarios.values():
         worlds = np.flatnonzero(np.isin(scenario_indices, group))
-        for start in range(0, len(worlds), BATCH_SIZE):
-            yield worlds[start : start + BATCH_SIZE]
+        grid = factory.scenario_arrays[group[0]].grid
+        is_large = len(grid.countries) * len(grid.starts) > MAX_COUNTRY_STEPS_OF_FULL_BATCH
+        size = max(BATCH_SIZE // 2, 1) if is_large else BATCH_SIZE
+        for start in range(0, len(worlds), size):
+            yield worlds[start : start + size]
 
 
 def run_pending_sweep_units(
@@ -251,6 +264,7 @@ def run_pending_sweep_units(
     workers: int | None,
     progress: Callable[[int], None] = lambda worlds: None,
     remote_executor: RemoteExecutor | None = None,
+    on_unit_saved: Callable[[set[int]], None] | None = None,
 ) -> bool:
     """Simulate the units that a checkpoint lacks, saving each as it finishes.
 
@@ -261,6 +275,7 @@ def run_pending_sweep_units(
         workers: Number of local processes; None chooses by the amount of work.
         progress: Called with the number of newly finished worlds.
         remote_executor: Runs the units instead of local processes.
+        on_unit_saved: Called with all finished units whenever one has been added, unless the user has interrupted.
 
     Returns:
         False if the user interrupted the sweep.
@@ -270,6 +285,9 @@ def run_pending_sweep_units(
     if finished:
         progress(plan.count_worlds(finished))
     missing = [unit for unit in range(plan.units) if unit not in finished]
+    if plan.ranking is not None:  # no scenario can be compared before the baseline has finished
+        baseline_units = plan.list_units_of(plan.baseline)
+        missing.sort(key=lambda unit: unit not in baseline_units)
     evidence = evidence.for_scenarios(*plan.bases.values())
 
     with DeferredInterrupt() as interrupt:
@@ -282,6 +300,9 @@ def run_pending_sweep_units(
             for unit, content in finished_units:
                 checkpoint.write_unit(unit, content)
                 progress(plan.count_worlds([unit]))
+                finished.add(unit)
+                if on_unit_saved is not None and not interrupt.requested:
+                    on_unit_saved(finished)
         return not interrupt.requested
 
 
@@ -322,7 +343,8 @@ def _run_sweep_units_in_pool(
     waiting = deque(units)
     plugin_files = [plugin.file for plugin in get_loaded_plugins()]
     worker_arguments = (evidence.root, evidence.year, plugin_files, sweep.plan, sweep.points)
-    with process_pool(workers, _initialise_worker, *worker_arguments) as pool:
+    # A plugin may hold open files or use libraries that do not survive a fork.
+    with process_pool(workers, _initialise_worker, *worker_arguments, may_fork=not plugin_files) as pool:
         # Queue only one unit beyond those that are running, so that little is lost in a crash.
         n_submitted = min(workers + 1, len(waiting))
         running = {pool.submit(_run_sweep_unit_in_worker, waiting.popleft()) for _ in range(n_submitted)}
