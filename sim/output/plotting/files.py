@@ -6,20 +6,23 @@ import warnings
 from collections.abc import Mapping
 from io import BytesIO
 from pathlib import Path
-from typing import Any
+from typing import Any, TextIO
 
 import numpy as np
-from matplotlib.backends.backend_svg import FigureCanvasSVG
+from matplotlib.backends.backend_mixed import MixedModeRenderer
+from matplotlib.backends.backend_svg import RendererSVG
 from matplotlib.figure import Figure
+from matplotlib.font_manager import FontProperties
 from numpy.typing import NDArray
 from PIL import Image
 from PIL.PngImagePlugin import PngInfo
 
 from sim.common.schema.manifest import Manifest
 from sim.output.plotting.options import DEFAULT_OPTIONS, FigureOptions
-from sim.output.plotting.raster import rasterise_figure
+from sim.output.plotting.raster import CachedTextRenderer, rasterise_figure
 
 _COMPRESSION_LEVEL = 3  # higher levels take 50% longer and save only 10%
+_POINTS_PER_INCH = 72
 
 
 def save_study_figure(
@@ -54,9 +57,8 @@ def save_figure(
                 encode_png(pixels, options.dpi, {"Description": description, "Software": software})
             )
         if "svg" in paths:
-            svg_canvas: Any = FigureCanvasSVG(figure)
             with paths["svg"].open("w", encoding="utf-8", newline="\n") as file:
-                svg_canvas.print_svg(file, metadata={"Date": None, "Creator": software, "Description": description})
+                _write_svg(figure, file, {"Date": None, "Creator": software, "Description": description})
         if "pdf" in paths:
             from matplotlib.backends.backend_pdf import FigureCanvasPdf  # slow to import
 
@@ -66,6 +68,30 @@ def save_figure(
             pdf_canvas.print_pdf(buffer, metadata=metadata)
             paths["pdf"].write_bytes(buffer.getvalue())
     return list(paths.values())
+
+
+class _SharedTextRendererSVG(RendererSVG):
+    """An SVG renderer that reuses the sizes of text from the PNG image. Measuring takes a third of its time."""
+
+    def __init__(self, width: float, height: float, file: TextIO, dpi: float, metadata: Mapping[str, Any]) -> None:
+        super().__init__(width, height, file, image_dpi=dpi, metadata=metadata)  # type: ignore[no-untyped-call]
+        self._raster = CachedTextRenderer(1, 1, dpi)
+
+    def get_text_width_height_descent(self, s: str, prop: FontProperties, ismath: Any) -> tuple[float, float, float]:
+        """Return the width, height and descent of a line of text, in points."""
+        scale = _POINTS_PER_INCH / self._raster.dpi
+        width, height, descent = self._raster.get_text_width_height_descent(s, prop, ismath)
+        return width * scale, height * scale, descent * scale
+
+
+def _write_svg(figure: Figure, file: TextIO, metadata: Mapping[str, Any]) -> None:
+    """Write a figure that has just been rasterised as SVG."""
+    dpi = figure.dpi
+    width, height = figure.get_size_inches()
+    figure.set_dpi(_POINTS_PER_INCH)
+    vector: Any = _SharedTextRendererSVG(width * _POINTS_PER_INCH, height * _POINTS_PER_INCH, file, dpi, metadata)
+    figure.draw(MixedModeRenderer(figure, width, height, dpi, vector))  # type: ignore[arg-type, no-untyped-call]
+    vector.finalize()
 
 
 def _pin_empty_axis_labels(figure: Figure) -> None:
