@@ -19,7 +19,7 @@ if TYPE_CHECKING:
 _MAX_DESCRIPTION_LENGTH = 40
 
 _SLOW_STEPS = 2
-"""Steps that follow the analysis of a run or comparison: other terms of a pact, and what would persuade refusers."""
+"""The last steps of a run or comparison, each of which completes a part: other terms of a pact, and refusals."""
 
 
 class IncrementalResultPrinter(ProgressReporter):
@@ -82,7 +82,7 @@ class IncrementalResultPrinter(ProgressReporter):
         self.results = results
         parts = list_terminal_parts(results, details=self._details)
         if parts_left:
-            parts = parts[: _SLOW_STEPS + 1 - parts_left]
+            parts = parts[: max(_SLOW_STEPS + 1 - parts_left, 1)]
         assert self._bar is not None
         with self._bar.paused():
             self._print_parts(results, parts)

@@ -25,12 +25,10 @@ class DeferredTableStep:
     Attributes:
         names: Names of the tables that the study lacks without this step.
         compute: The function that computes them.
-        must_wait: Returns whether `compute` would have to wait for another process.
     """
 
     names: tuple[str, ...]
     compute: Callable[[], Mapping[str, TableData]]
-    must_wait: Callable[[], bool] = lambda: False
 
     def __call__(self) -> Mapping[str, TableData]:
         """Compute the tables."""

@@ -9,17 +9,16 @@ from __future__ import annotations
 import shutil
 import time
 from collections import defaultdict
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Sequence
 from contextlib import ExitStack
 from dataclasses import replace
 from pathlib import Path
 
-import pandas as pd
 import pyarrow as pa
 import pyarrow.compute as pc
 
 from sim.agents.custom_rules import get_custom_rule_columns
-from sim.common.schema.manifest import Manifest, TableFormat
+from sim.common.schema.manifest import TableFormat
 from sim.common.schema.outcomes import Array
 from sim.common.schema.replaceable import REPLACEABLE_COLUMNS
 from sim.common.schema.tables import ANALYSIS_TABLES
@@ -47,7 +46,7 @@ from sim.studies.simulation.interrupts import DeferredInterrupt
 from sim.studies.simulation.output import BatchResult
 from sim.studies.simulation.parameter_table import build_parameter_rows
 from sim.studies.simulation.request import RunRequest
-from sim.studies.simulation.tables import build_parameter_draws_table, build_yearly_tables
+from sim.studies.simulation.tables import build_parameter_draws_table, build_yearly_tables, prepare_yearly_tables
 
 YEARLY_TABLES = ("countries", "theatre", "flashpoints")
 
@@ -114,26 +113,6 @@ def simulate_long_list(session: QuestionSession, request: RunRequest, group_size
     )
 
 
-class _UnsavedGroup(StoredStudy):
-    """A group of scenarios as the analysis reads a study. Its yearly tables are built only if they are asked for."""
-
-    def __init__(
-        self, folder: Path, manifest: Manifest, frames: Mapping[str, pd.DataFrame], study: UnsavedStudy
-    ) -> None:
-        super().__init__(folder, manifest, frames)
-        self._study = study
-
-    def has_table(self, name: str) -> bool:
-        return name in YEARLY_TABLES or super().has_table(name)
-
-    def table(self, name: str) -> pd.DataFrame:
-        if name in YEARLY_TABLES and name not in self._frames:
-            factory = self._study.factory
-            table = build_yearly_tables(factory, self._study.output.merge_batches())[name]
-            self._frames[name] = conform_to_schema(name, table, _list_replaced_columns(factory)).to_pandas()
-        return super().table(name)
-
-
 class _JoinedTables(ExitStack):
     """Collects the tables of the groups. The yearly tables go to files at once. Use it as a context manager.
 
@@ -169,7 +148,10 @@ class _JoinedTables(ExitStack):
         entries = {name: build_entry_for_table_file(path, folder) for name, path in files.items()}
         manifest = study.manifest.model_copy(update={"tables": entries})
         frames = {name: table.to_pandas() for name, table in tables.items()}
-        worlds = StoredWorldTrajectories(_UnsavedGroup(folder, manifest, frames, study), study.read_kept_worlds())
+        yearly = prepare_yearly_tables(study.factory, study.output.merge_batches())
+        worlds = StoredWorldTrajectories(
+            StoredStudy(folder, manifest, frames, unsaved=yearly), study.read_kept_worlds()
+        )
         for name, frame in analyse_new_worlds(worlds).tables.items():
             if name in ANALYSIS_TABLES:
                 tables[name] = _to_arrow(name, pa.Table.from_pandas(frame, preserve_index=False))

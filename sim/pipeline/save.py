@@ -9,7 +9,8 @@ from typing import TYPE_CHECKING
 
 from sim.common.schema.registry import all_figure_names, default_figure_names, get_figure_spec
 from sim.common.schema.tables import ANALYSIS_TABLES
-from sim.common.storage.staging import stage_output_files
+from sim.common.storage.chunked_table import ChunkedTable
+from sim.common.storage.staging import stage_output_files, sync_files_in_background
 from sim.common.storage.studies import StoredStudy, open_study, read_manifest
 from sim.common.storage.study_writer import (
     add_tables_to_study,
@@ -26,6 +27,7 @@ from sim.version import program_version
 
 if TYPE_CHECKING:
     from sim.common.schema.manifest import TableFormat
+    from sim.common.storage.tables import TableData
     from sim.pipeline.answer import Answer, DeferredTables, TargetStudy
     from sim.pipeline.reporter import ProgressReporter
     from sim.studies.analysis.in_memory import InMemoryOutcomes
@@ -86,9 +88,13 @@ def save_answer_as_study(
     if not manifest.command:
         manifest = manifest.model_copy(update={"command": tuple(command)})
 
-    with stage_study(root, manifest.study, manifest, answer.tables, table_format, pages) as folder:
+    # The analysis reads a simulation's worlds from memory, so their tables can wait until the figures have started.
+    unsaved = {name: table for name, table in answer.tables.items() if isinstance(table, ChunkedTable)}
+    tables = {name: table for name, table in answer.tables.items() if name not in unsaved}
+    with stage_study(root, manifest.study, manifest, tables, table_format, pages) as folder:
         if answer.needs_analysis:
-            answer.release_tables()  # the analysis needs the memory
+            del tables  # the analysis needs the memory
+            answer.release_tables()
             analyse_and_report_simulation(
                 folder,
                 progress,
@@ -96,6 +102,7 @@ def save_answer_as_study(
                 deferred_tables=answer.deferred_tables,
                 reporter=reporter,
                 kept_worlds=answer.kept_worlds,
+                unsaved=unsaved,
             )
         else:
             _draw_figures(open_study(folder), folder, renderer, progress)
@@ -115,6 +122,7 @@ def analyse_and_report_simulation(
     deferred_tables: DeferredTables = (),
     reporter: ProgressReporter | None = None,
     kept_worlds: InMemoryOutcomes | None = None,
+    unsaved: dict[str, ChunkedTable] | None = None,
 ) -> None:
     """Analyse a simulation's raw tables, show the results, draw the figures and write the summary.
 
@@ -125,19 +133,24 @@ def analyse_and_report_simulation(
         deferred_tables: Functions that compute slow tables.
         reporter: Receives the results, and again after each function in `deferred_tables`.
         kept_worlds: The worlds of the yearly tables, if they are still in memory. They are released after use.
+        unsaved: The raw tables that are not in the folder yet. They are saved with the analysis, and then released.
     """
+    from sim.common.storage.tables import TABLES_FOLDER
+
     if progress is not None:
         progress("analysis", 0, 1)
-    results = _analyse_new_study(study_dir, kept_worlds)
+    unsaved = {} if unsaved is None else unsaved
+    results = _analyse_new_study(StoredStudy(study_dir, read_manifest(study_dir), unsaved=unsaved), kept_worlds)
     if kept_worlds is not None:
         kept_worlds.release()
 
     # The renderer's processes draw in the background while the remaining tables are computed.
     if renderer is None:
         renderer = ParallelFigureRenderer(default_figure_names(results.manifest.kind), workers=1)
-    is_complete = not any(step.names for step in deferred_tables)
-    renderer.start(results, study_dir / FIGURE_FOLDER, is_complete=is_complete)
-    _save_analysis_tables(study_dir, results)
+    awaited = {name for step in deferred_tables for name in step.names}
+    renderer.start(results, study_dir / FIGURE_FOLDER, awaited=awaited)
+    add_tables_to_study(study_dir, {**unsaved, **_select_new_analysis_tables(results)})
+    unsaved.clear()
 
     study = open_study(study_dir)
     figure_files: list[Path] = []
@@ -146,16 +159,16 @@ def analyse_and_report_simulation(
             reporter.on_analysis_saved()
         n_deferred = len(deferred_tables)
         _send_results_to_reporter(study, reporter, parts_left=n_deferred)
-        if any(step.must_wait() for step in deferred_tables):
-            renderer.finish(progress)
-        for step, compute_tables in enumerate(deferred_tables, start=1):
-            if progress is not None:
-                progress("counterfactuals", step, n_deferred + 2)
-            add_tables_to_study(study_dir, compute_tables())
-            study = study.reopen()
-            _send_results_to_reporter(study, reporter, parts_left=n_deferred - step)
-        if not is_complete:
-            renderer.draw_held_figures(load_stored_study_results(study))
+        with sync_files_in_background(study_dir / TABLES_FOLDER):
+            for step, compute_tables in enumerate(deferred_tables, start=1):
+                if progress is not None:
+                    progress("counterfactuals", step, n_deferred + 2)
+                add_tables_to_study(study_dir, compute_tables())
+                study = study.reopen()
+                if compute_tables.names:
+                    awaited.difference_update(compute_tables.names)
+                    renderer.start_held_figures(load_stored_study_results(study), awaited)
+                _send_results_to_reporter(study, reporter, parts_left=n_deferred - step)
         figure_files = renderer.finish(progress)
     except KeyboardInterrupt:
         if reporter is None or not reporter.shows_results:
@@ -170,12 +183,11 @@ def analyse_and_report_simulation(
     _write_summary_markdown(study_dir, load_stored_study_results(study), figure_files)
 
 
-def _analyse_new_study(study_dir: Path, kept_worlds: InMemoryOutcomes | None) -> StudyResults:
+def _analyse_new_study(study: StoredStudy, kept_worlds: InMemoryOutcomes | None) -> StudyResults:
     """Compute the analysis tables that a study lacks just after it has been simulated."""
     from sim.studies.analysis.ranking import has_ranking
     from sim.studies.analysis.stored_worlds import StoredWorldTrajectories
 
-    study = open_study(study_dir)
     worlds = StoredWorldTrajectories(study, kept_worlds)
     # Rankings and long lists are analysed while they are simulated.
     results = load_stored_study_results(study) if study.has_table("levels") else analyse_new_worlds(worlds)
@@ -310,16 +322,15 @@ def _draw_figures(
     return renderer.finish(progress)
 
 
-def _save_analysis_tables(study_dir: Path, results: StudyResults) -> None:
-    """Add the tables that the analysis computed to the study's folder."""
+def _select_new_analysis_tables(results: StudyResults) -> dict[str, TableData]:
+    """Return the tables that the analysis computed, and that the study's folder lacks."""
     import pyarrow as pa
 
-    tables = {
+    return {
         name: pa.Table.from_pandas(frame, preserve_index=False)
         for name, frame in results.tables.items()
         if name in ANALYSIS_TABLES and name not in results.manifest.tables
     }
-    add_tables_to_study(study_dir, tables)
 
 
 def _send_results_to_reporter(study: StoredStudy, reporter: ProgressReporter | None, parts_left: int) -> None:

@@ -8,7 +8,7 @@ from contextlib import ExitStack, suppress
 from dataclasses import dataclass, replace
 from functools import partial
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, TypeAlias
+from typing import TYPE_CHECKING, Any
 
 import numpy as np
 
@@ -37,10 +37,10 @@ from sim.studies.analysis.results import StudyResults
 from sim.studies.analysis.wars import ScriptedWarStatistics
 from sim.studies.explanation.choice_shifts import iter_choice_shift_rows
 from sim.studies.explanation.counterfactuals import iter_pact_refusal_tables, simulate_and_tabulate_explanation
-from sim.studies.explanation.pact_terms import PactReruns, iter_pact_tables, rerun_pacts_on_offer, scenario_offers_pact
+from sim.studies.explanation.pact_terms import define_pact_reruns, iter_pact_tables, scenario_offers_pact
 from sim.studies.explanation.reruns import RecordedWorlds, make_rerun_factory
 from sim.studies.explanation.utility_breakdown import validate_and_fill_explain_request
-from sim.studies.simulation.background import BackgroundJob, leaves_a_core_idle
+from sim.studies.simulation.background import BackgroundTasks, Task, leaves_a_core_idle, run_tasks_here
 from sim.studies.simulation.diagnostics import (
     describe_invalid_custom_rule_choices,
     describe_unfollowed_decision_policies,
@@ -49,8 +49,8 @@ from sim.studies.simulation.factory import ModelFactory
 from sim.studies.simulation.output import AccumulatedRunResults, BatchResult, get_result_tables_of_scenario
 from sim.studies.simulation.provenance import extract_evidence_for_analysis, list_plugin_dependencies
 from sim.studies.simulation.request import RunRequest, check_same_flashpoints, check_scenarios_comparable
-from sim.studies.simulation.runner import ProgressCallback, run_worlds
-from sim.studies.simulation.tables import build_draws_and_failures_tables, build_yearly_tables
+from sim.studies.simulation.runner import ProgressCallback, choose_batch_size, run_worlds
+from sim.studies.simulation.tables import build_draws_and_failures_tables, prepare_yearly_tables
 from sim.studies.simulation.tie_schedule import build_tie_schedule_rows
 
 if TYPE_CHECKING:
@@ -58,9 +58,6 @@ if TYPE_CHECKING:
 
 ENGINE_NAMES = ("ensemble", "mesa")
 """Accepted values of the deprecated `engine` option."""
-
-_PactJobResult: TypeAlias = "tuple[Mapping[int, PactReruns], Mapping[str, TableData]]"
-_PactJob: TypeAlias = "BackgroundJob[_PactJobResult]"
 
 
 @dataclass(frozen=True)
@@ -83,10 +80,10 @@ class UnsavedStudy:
     deferred_tables: DeferredTables
 
     def build_tables(self) -> dict[str, TableData]:
-        """Build all tables except the deferred ones."""
+        """Return all tables except the deferred ones. The yearly ones are built only when they are written."""
         if "countries" in self.extra_tables:  # a large study writes its yearly tables during the simulation
             return self.build_small_tables()
-        return {**build_yearly_tables(self.factory, self.output.merge_batches()), **self.build_small_tables()}
+        return {**prepare_yearly_tables(self.factory, self.output.merge_batches()), **self.build_small_tables()}
 
     def build_small_tables(self) -> dict[str, TableData]:
         """Build the tables other than the yearly and the deferred ones, and add those that are ready."""
@@ -172,7 +169,7 @@ def simulate_and_build_answer(
     )
 
 
-def _use_idle_cores(session: QuestionSession, request: RunRequest, n_worlds: int) -> _PactJob | None:
+def _use_idle_cores(session: QuestionSession, request: RunRequest, n_worlds: int) -> BackgroundTasks | None:
     """Give an idle core to the reruns of a pact and to the figures, or one to each. Return the job of the reruns."""
     if request.kind == "explain" or not leaves_a_core_idle(request, n_worlds):
         return None
@@ -180,23 +177,22 @@ def _use_idle_cores(session: QuestionSession, request: RunRequest, n_worlds: int
     if any(map(scenario_offers_pact, request.scenarios)):
         factory = ModelFactory(session.evidence.for_scenarios(*request.scenarios), request.scenarios, None)
         with suppress(OSError, NotImplementedError):  # some systems allow no processes or semaphores
-            job = session.resources.enter_context(BackgroundJob(factory, _rerun_pacts, n_worlds))
+            job = session.resources.enter_context(
+                BackgroundTasks(factory, partial(_define_deferred_tasks, n_worlds=n_worlds))
+            )
     if session.on_core_idle is not None:
         session.on_core_idle(job.worker if job and count_usable_cores() <= 2 else None)
     return job
 
 
-def _rerun_pacts(factory: ModelFactory, n_worlds: int) -> _PactJobResult:
-    """Do the simulations of the deferred steps, for a study in which all worlds finish."""
+def _define_deferred_tasks(factory: ModelFactory, n_worlds: int) -> dict[Any, Task]:
+    """Return the simulations of the deferred steps, for a study in which all worlds finish. Long ones come first."""
     rerun_factory = make_rerun_factory(factory)
     ids = np.arange(n_worlds)
-    _, refusal_tables = iter_pact_refusal_tables(rerun_factory, ids)
-    return rerun_pacts_on_offer(rerun_factory, ids), refusal_tables
-
-
-def _wait_for_pact_job(job: _PactJob | None) -> _PactJobResult:
-    """Return the job's result. It is empty if there is no job or its process was killed, so the steps do the work."""
-    return (job and job.wait_for_result()) or ({}, {})
+    refusal_stages = iter_pact_refusal_tables(rerun_factory, ids)
+    next(refusal_stages)
+    for_effects, for_changes = define_pact_reruns(rerun_factory, ids)
+    return {**for_effects, "flips": partial(next, refusal_stages), **for_changes}
 
 
 def simulate_study(
@@ -205,7 +201,7 @@ def simulate_study(
     scratch_dir: Path | None = None,
     progress: ProgressCallback | None = None,
     table_format: TableFormat = "parquet",
-    pact_job: _PactJob | None = None,
+    pact_job: BackgroundTasks | None = None,
 ) -> UnsavedStudy:
     """Simulate the requested worlds.
 
@@ -250,10 +246,13 @@ def _run_scenarios(
     scratch_dir: Path | None,
     progress: ProgressCallback | None,
     table_format: TableFormat,
-    pact_job: _PactJob | None,
+    pact_job: BackgroundTasks | None,
 ) -> tuple[AccumulatedRunResults, dict[str, TableData], DeferredTables]:
     """Simulate a run or comparison and return its output, its extra tables and its deferred tables."""
     n_worlds = count_requested_worlds(request)
+    rerun_factory = make_rerun_factory(factory)
+    if n_worlds <= choose_batch_size(factory):  # the reruns then have the same batch, and can share its draws
+        factory = replace(factory, cache=rerun_factory.cache, prebuilt_arrays=rerun_factory.scenario_arrays)
     extra_tables: dict[str, TableData] = {}
     with ExitStack() as stack:
         writer: OutcomeWriter | None = None
@@ -274,29 +273,22 @@ def _run_scenarios(
         )
 
         world_ids = np.concatenate([np.empty(0, np.int64), *output.replicates])
-        rerun_factory = make_rerun_factory(factory)
         has_pact_offer = any(map(scenario_offers_pact, request.scenarios))
         recorded = RecordedWorlds(factory, output.merge_batches()) if has_pact_offer else None
-        # Each generator yields its quick tables first and its slow tables second.
-        job = pact_job if output.n_finished == n_worlds else None
-        pact_stages = iter_pact_tables(rerun_factory, world_ids, recorded, lambda: _wait_for_pact_job(job)[0])
+        # Each generator yields its quick tables first, and then its slow ones.
+        run_tasks = pact_job.complete if pact_job and output.n_finished == n_worlds else run_tasks_here
+        pact_stages = iter_pact_tables(rerun_factory, world_ids, recorded, run_tasks)
         refusal_stages = iter_pact_refusal_tables(rerun_factory, world_ids)
         extra_tables |= {**next(pact_stages), **next(refusal_stages)}
         if shift_rows := list(iter_choice_shift_rows(rerun_factory, world_ids)):
             extra_tables["choice_shifts"] = shift_rows
         has_votes = bool(extra_tables["pact_votes"])
-        deferred_tables = (
-            DeferredTableStep(
-                ("pact_changes", "pact_effects", "pact_paths", "pact_reversals") if has_votes else (),
-                partial(next, pact_stages),
-                must_wait=lambda: job is not None and job.is_running,
-            ),
-            DeferredTableStep(
-                ("flips",) if has_votes else (),
-                lambda: _wait_for_pact_job(job)[1] or next(refusal_stages),
-                must_wait=lambda: job is not None and job.is_running,
-            ),
-        )
+        steps: dict[tuple[str, ...], Task] = {
+            ("pact_effects", "pact_paths", "pact_reversals"): partial(next, pact_stages),
+            ("pact_changes",): partial(next, pact_stages),
+            ("flips",): lambda: run_tasks({"flips": partial(next, refusal_stages)})["flips"],
+        }
+        deferred_tables = tuple(DeferredTableStep(names if has_votes else (), step) for names, step in steps.items())
 
         _check_any_world_finished(output)
         if writer is not None and output.n_finished > output.n_kept:
@@ -312,7 +304,7 @@ def _write_yearly_tables(
 
     replaced_columns = REPLACEABLE_COLUMNS.intersection(get_custom_rule_columns(factory.agent))
     with convert_write_errors(folder.parent, "the runs"):
-        records = write_study_tables(folder, build_yearly_tables(factory, kept), table_format, replaced_columns)
+        records = write_study_tables(folder, prepare_yearly_tables(factory, kept), table_format, replaced_columns)
     files.update({name: folder / record.file for name, record in records.items()})
 
 

@@ -2,12 +2,16 @@
 
 from __future__ import annotations
 
+import errno
 from collections.abc import Iterable
 from pathlib import Path
 
 import pytest
 
 from sim.api.reporter import LoggingProgressReporter
+from sim.common.storage.studies import read_manifest
+from sim.errors import RunFailed
+from sim.output.text.overview.page import format_overview_outcomes
 from sim.pipeline.execute import SavedQuestionRun, run_question_and_save
 from sim.pipeline.question import QuestionSession, find_registered_question
 from sim.studies.analysis.results import StudyResults
@@ -52,7 +56,7 @@ def run_small_study(reporter: RecordingReporter, results_dir: Path) -> SavedQues
 def test_results_are_reported_before_the_study_appears(tmp_path: Path) -> None:
     reporter = RecordingReporter(tmp_path, shows_results=True)
     result = run_small_study(reporter, tmp_path)
-    assert reporter.calls == ["headline", "analysis saved", "2 parts left", "1 parts left", "0 parts left"]
+    assert reporter.calls == ["headline", "analysis saved", *(f"{count} parts left" for count in (3, 2, 1, 0))]
     assert list(tmp_path.iterdir()) == [result.folder]
 
 
@@ -65,4 +69,36 @@ def test_interrupt_keeps_a_study_whose_results_were_shown(tmp_path: Path) -> Non
 def test_interrupt_discards_a_study_whose_results_were_not_shown(tmp_path: Path) -> None:
     with pytest.raises(KeyboardInterrupt):
         run_small_study(RecordingReporter(tmp_path, shows_results=False, interrupt=True), tmp_path)
+    assert list(tmp_path.iterdir()) == []
+
+
+def test_interrupt_between_the_slow_tables_keeps_those_that_are_done(tmp_path: Path) -> None:
+    class InterruptedAfterEffects(RecordingReporter):
+        def show_results(self, results: StudyResults, parts_left: int) -> None:
+            if parts_left == 2:
+                raise KeyboardInterrupt
+            self.lines = format_overview_outcomes(results)
+
+    reporter = InterruptedAfterEffects(tmp_path, shows_results=True)
+    session = QuestionSession(reporter, until=2028, workers=1, output_dir=tmp_path)
+    scenarios = [["status_quo", "asian_nato"]]
+    result = run_question_and_save(
+        find_registered_question("compare"), session, scenarios, {"replicates": 4}, figures=False
+    )
+    manifest = read_manifest(result.folder)
+    assert manifest.missing_tables == ("flips", "pact_changes")
+    assert {"countries", "pact_effects", "pact_paths"} <= set(manifest.tables)
+    assert "repeat the command" in result.interrupted
+    assert reporter.lines
+    assert (result.folder / "summary.md").is_file()
+
+
+def test_full_disk_names_the_results_folder_and_leaves_nothing(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    def raise_disk_full(*_: object) -> None:
+        raise OSError(errno.ENOSPC, "full")
+
+    monkeypatch.setattr("sim.studies.simulation.tables._iter_yearly_chunks", raise_disk_full)
+    with pytest.raises(RunFailed) as raised:
+        run_small_study(RecordingReporter(tmp_path, shows_results=True), tmp_path)
+    assert str(raised.value).startswith(f"{tmp_path}: the study could not be written")
     assert list(tmp_path.iterdir()) == []

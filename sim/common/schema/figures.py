@@ -30,7 +30,7 @@ class FigureSpec:
             the study's results and says why there is no figure.
         worthwhile: For a figure that is supplementary in some studies only, a reference to a function that takes the
             study's results and returns whether to draw it when the study is created.
-        needs_deferred_tables: Whether it reads the slow tables on a pact, so that it must be drawn after them.
+        deferred_tables: The slow tables on a pact that it reads. It must be drawn after them.
     """
 
     name: str
@@ -43,7 +43,7 @@ class FigureSpec:
     selectors: tuple[Literal["countries", "outcome"], ...] = ()
     absence: str = ""
     worthwhile: str = ""
-    needs_deferred_tables: bool = False
+    deferred_tables: tuple[str, ...] = ()
 
     def is_worthwhile(self, results: object) -> bool:
         """Return whether the figure shows enough of a study's results to be drawn without being asked for."""
@@ -59,7 +59,7 @@ CORE_FIGURES = (
         "overview",
         "sim.output.plotting.figures.overview:plot_overview",
         "the result of a comparison of two scenarios: who moves, and what changes in the region",
-        needs_deferred_tables=True,
+        deferred_tables=("pact_effects", "pact_paths", "pact_reversals"),
     ),
     FigureSpec(
         "story",

@@ -107,6 +107,11 @@ def stage_output_files(folder: Path, what: str) -> Iterator[Path]:
         move_output_files(staging_dir, folder, list_files(staging_dir))
 
 
+def is_temporary_folder(path: Path) -> bool:
+    """Return whether a path is one that `temporary_folder` has yielded."""
+    return path.name.startswith(".partial-")
+
+
 def list_files(folder: Path) -> list[str]:
     """Return the relative paths of all files below a folder, sorted and with forward slashes."""
     return sorted(path.relative_to(folder).as_posix() for path in folder.rglob("*") if path.is_file())
@@ -117,6 +122,19 @@ def sync_files_to_disk(folder: Path) -> None:
     for name in list_files(folder):
         with retry_while_file_locked(partial((folder / name).open, "r+b")) as file:
             os.fsync(file.fileno())
+
+
+@contextmanager
+def sync_files_in_background(folder: Path) -> Iterator[None]:
+    """Move a folder's files to the disk during the block, so that a later `sync_files_to_disk` has little to wait for.
+
+    That call also reports any error.
+    """
+    from concurrent.futures import ThreadPoolExecutor
+
+    with ThreadPoolExecutor(1) as pool:
+        pool.submit(sync_files_to_disk, folder)
+        yield
 
 
 @contextmanager

@@ -39,6 +39,8 @@ if TYPE_CHECKING:
     import pandas as pd
     from pydantic_core import ErrorDetails
 
+    from sim.common.storage.chunked_table import ChunkedTable
+
 
 _PENDING_FOLDER = ".added"
 """Subfolder of a study that holds a complete set of added files until they have been moved into place."""
@@ -145,12 +147,18 @@ class StoredStudy:
         manifest: Manifest,
         frames: Mapping[str, pd.DataFrame] | None = None,
         dynamic_columns: Mapping[str, ExtraColumnInfo] = MappingProxyType({}),
+        *,
+        unsaved: Mapping[str, ChunkedTable] = MappingProxyType({}),
     ) -> None:
-        """Wrap a study folder. `frames` holds additional tables that exist only in memory."""
+        """Wrap a study folder.
+
+        `frames` holds additional tables that exist only in memory. Those in `unsaved` are built if they are asked for.
+        """
         self.path = path
         self.manifest = manifest
         self.dynamic_columns = dynamic_columns
         self._frames: dict[str, pd.DataFrame] = dict(frames or {})
+        self._unsaved = unsaved
 
     @property
     def scenarios(self) -> tuple[str, ...]:
@@ -160,11 +168,11 @@ class StoredStudy:
     @property
     def table_names(self) -> tuple[str, ...]:
         """Names of the study's tables, in alphabetical order."""
-        return tuple(sorted({*self.manifest.tables, *self._frames}))
+        return tuple(sorted({*self.manifest.tables, *self._frames, *self._unsaved}))
 
     def has_table(self, name: str) -> bool:
         """Return whether the study has a table with this name."""
-        return name in self.manifest.tables or name in self._frames
+        return name in self.manifest.tables or name in self._frames or name in self._unsaved
 
     def reopen(self) -> StoredStudy:
         """Return the study as it is on disk now, without having to read unchanged tables again."""
@@ -180,6 +188,7 @@ class StoredStudy:
         """Return a table as a DataFrame. Raise `InputError` if it is missing or its file is corrupt."""
         from sim.common.schema.replaceable import find_columns_replaced_by_rule
         from sim.common.storage.tables import read_study_table
+        from sim.common.storage.validation import conform_to_schema
 
         if not self.has_table(name):
             location = SourceLocation(str(self.path / MANIFEST_FILE))
@@ -187,7 +196,11 @@ class StoredStudy:
             raise InputError([InputProblem(location, "tables", f"the study has no table '{name}'", suggestion)])
         if name not in self._frames:
             replaced_columns = find_columns_replaced_by_rule(self.manifest.options)
-            self._frames[name] = read_study_table(self.path, name, self.manifest.tables[name], replaced_columns)
+            if name in self._unsaved:
+                table = conform_to_schema(name, self._unsaved[name].to_table(), replaced_columns)
+                self._frames[name] = table.to_pandas()
+            else:
+                self._frames[name] = read_study_table(self.path, name, self.manifest.tables[name], replaced_columns)
         return self._frames[name]
 
 

@@ -26,6 +26,7 @@ from sim.common.storage.output_files import (
     write_atomically,
 )
 from sim.common.storage.staging import (
+    is_temporary_folder,
     list_files,
     study_write_lock,
     temporary_folder,
@@ -116,8 +117,9 @@ def extend_study(
 
     answer_names = {*instead_of, *tables}
     resolved = folder.resolve()
+    written = (folder.parent, "the study") if is_temporary_folder(folder) else (folder, "tables")
     with (
-        convert_write_errors(folder, "tables"),
+        convert_write_errors(*written),
         study_write_lock(folder),
         temporary_folder(resolved.parent, resolved.name) as staging_dir,
     ):

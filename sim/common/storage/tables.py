@@ -5,7 +5,8 @@ from __future__ import annotations
 import hashlib
 import math
 import shutil
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from itertools import chain
 from pathlib import Path
 from typing import Any, Self, TypeAlias
 
@@ -17,6 +18,7 @@ from pyarrow import csv
 
 from sim.common.schema.manifest import ManifestTableEntry, TableFormat
 from sim.common.schema.registry import get_table_schema
+from sim.common.storage.chunked_table import ChunkedTable
 from sim.common.storage.validation import TableSchemaError, arrow_type, conform_to_schema
 from sim.common.utils.csv_writer import unescape_formulas_in_table, write_csv_frame
 from sim.common.utils.hashing import normalize_newlines
@@ -29,8 +31,8 @@ TABLES_FOLDER = "tables"
 _MIN_DICTIONARY_REPEATS = 8
 """A float column is dictionary-encoded if each of its values occurs at least this often on average."""
 
-TableData: TypeAlias = "pa.Table | Path | Sequence[Mapping[str, Any]]"
-"""A table to be saved: an Arrow table, the path of a finished file, or a sequence of rows."""
+TableData: TypeAlias = "pa.Table | ChunkedTable | Path | Sequence[Mapping[str, Any]]"
+"""A table to be saved: an Arrow table, a chunked one, the path of a finished file, or a sequence of rows."""
 
 
 def replace_non_finite(row: Mapping[str, Any]) -> dict[str, Any]:
@@ -61,35 +63,49 @@ def write_study_tables(
             return build_entry_for_table_file(_move_table(data, tables_folder / data.name), folder)
         if isinstance(data, Sequence):
             data = pa.Table.from_pylist(list(data))
-        table = conform_to_schema(name, data, replaced_columns)
+        raw_chunks = data.iter_chunks() if isinstance(data, ChunkedTable) else [data]
+        chunks = (conform_to_schema(name, chunk, replaced_columns) for chunk in raw_chunks)
         path = tables_folder / f"{name}.{file_format}"
-        if file_format == "csv":
-            with path.open("w", encoding="utf-8", newline="") as file:
-                write_csv_frame(file, table.to_pandas())
-        else:
-            _write_parquet(path, table)
-        return _make_manifest_table_entry(path, folder, table.num_rows)
+        write = _write_csv if file_format == "csv" else _write_parquet
+        return _make_manifest_table_entry(path, folder, write(path, chunks))
 
     names = sorted(name for name, data in tables.items() if not isinstance(data, Sequence) or data)
     return dict(zip(names, map_in_threads(write_table, names), strict=True))
 
 
-def _write_parquet(path: Path, table: pa.Table) -> None:
-    """Write a Parquet file with fixed options, so that equal tables give equal bytes."""
-    float_columns = [field.name for field in table.schema if pa.types.is_floating(field.type)]
-    pq.write_table(
-        table,
+def _write_csv(path: Path, chunks: Iterator[pa.Table]) -> int:
+    """Write a CSV file, and return the number of its rows."""
+    row_count = 0
+    with path.open("w", encoding="utf-8", newline="") as file:
+        for index, chunk in enumerate(chunks):
+            write_csv_frame(file, chunk.to_pandas(), header=index == 0)
+            row_count += chunk.num_rows
+    return row_count
+
+
+def _write_parquet(path: Path, chunks: Iterator[pa.Table]) -> int:
+    """Write a Parquet file with fixed options, so that equal chunks give equal bytes. Return the number of its rows."""
+    first_chunk = next(chunks)
+    schema = first_chunk.schema
+    float_columns = [field.name for field in schema if pa.types.is_floating(field.type)]
+    other_columns = [name for name in schema.names if name not in float_columns]
+    row_count = 0
+    with pq.ParquetWriter(
         path,
+        schema,
         version="2.6",
         compression="zstd",
         compression_level=1,
-        use_dictionary=[name for name in table.column_names if name not in float_columns],
+        use_dictionary=other_columns,
         use_byte_stream_split=float_columns,
-        write_statistics=True,
+        write_statistics=other_columns,
         data_page_version="1.0",
-        row_group_size=1 << 20,
         store_schema=False,
-    )
+    ) as writer:
+        for chunk in chain([first_chunk], chunks):
+            writer.write_table(chunk, row_group_size=1 << 20)
+            row_count += chunk.num_rows
+    return row_count
 
 
 def _move_table(source: Path, target: Path) -> Path:

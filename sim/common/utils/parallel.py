@@ -88,6 +88,7 @@ class WorkerPool:
     Attributes:
         executor: Accepts the jobs.
         size: The number of workers.
+        is_free: Cleared by a borrower until its jobs are done. The owner waits for it before submitting its own.
     """
 
     def __init__(
@@ -98,12 +99,15 @@ class WorkerPool:
         other_children = set(active_children())
         self.executor = start_process_pool(size, initializer, *initargs, may_fork=may_fork)
         self.size = size
+        self.is_free = threading.Event()
+        self.is_free.set()
         self._processes = set(active_children()) - other_children
 
     def kill(self) -> None:
         """Kill the workers and wait until they are gone. Their jobs then raise `BrokenProcessPool`."""
         for process in self._processes:
             process.kill()
+        for process in self._processes:
             process.join()
 
 

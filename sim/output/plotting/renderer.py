@@ -9,9 +9,12 @@ import atexit
 import gc
 import logging
 import os
-from collections.abc import Callable, Sequence
+import pickle
+from collections.abc import Callable, Collection, Sequence
 from contextlib import suppress
 from dataclasses import replace
+from functools import lru_cache
+from importlib import import_module
 from pathlib import Path
 from pkgutil import resolve_name
 from shutil import rmtree
@@ -30,6 +33,9 @@ if TYPE_CHECKING:
 
 RenderProgress = Callable[[str, int, int], None]
 """Called with a description of the current figure, the number of figures done and the total."""
+
+_FIGURES_PER_IMPORT = 3
+"""A worker that is ready draws this many figures in the time that another process needs to import Matplotlib."""
 
 
 def draw_figure_by_name(
@@ -85,7 +91,7 @@ class ParallelFigureRenderer:
         """Start the worker processes, unless some are `borrowed`. `workers` includes the current process.
 
         By default there are no others, because starting one takes about as long as drawing all figures of a study.
-        The pipeline asks for one if it can start during a simulation. A borrowed worker first finishes its own job.
+        The pipeline asks for one if it can start during a simulation. A borrowed worker first finishes its present job.
         """
         from concurrent.futures import ThreadPoolExecutor
 
@@ -117,35 +123,47 @@ class ParallelFigureRenderer:
             self._pool.executor.shutdown(wait=True, cancel_futures=True)
 
     def start(
-        self, results: StudyResults, folder: Path, options: FigureOptions = DEFAULT_OPTIONS, *, is_complete: bool = True
+        self,
+        results: StudyResults,
+        folder: Path,
+        options: FigureOptions = DEFAULT_OPTIONS,
+        *,
+        awaited: Collection[str] = (),
     ) -> None:
         """Submit the figures to the workers and return immediately.
 
-        Unless the results are complete, figures that need deferred tables are held back until `draw_held_figures`.
+        Figures that read any of the `awaited` tables are held back until `start_held_figures`.
         """
-        self._held = [name for name in self.names if not is_complete and get_figure_spec(name).needs_deferred_tables]
-        self._paths: dict[str, list[Path]] = {}
-        self._results = results
+        self._results: dict[str, StudyResults] = {}
+        self._jobs = {}
         self._folder = folder
         self._options = options
         if self.names:
             folder.mkdir(parents=True, exist_ok=True)
-        if self._pool is None:
+        self.start_held_figures(results, awaited)
+
+    def start_held_figures(self, results: StudyResults, awaited: Collection[str] = ()) -> None:
+        """Submit the figures that have been held back, unless they read any of the tables that are still `awaited`."""
+        held = [name for name in self.names if name not in self._results]
+        names = [name for name in held if set(awaited).isdisjoint(get_figure_spec(name).deferred_tables)]
+        self._results |= dict.fromkeys(names, results)
+        if self._pool is None or not names:
             return
         executor = self._pool.executor
-        uncached = replace(results)  # a copy without cached properties is faster to pickle
+        pickled = pickle.dumps(replace(results))  # a copy has no cached properties
+        folder, options = self._folder, self._options
 
         def draw_in_worker(name: str) -> list[Path]:
-            return executor.submit(render_figure_to_folder, folder, name, uncached, options).result()
+            return executor.submit(_render_in_worker, folder, name, pickled, options).result()
 
-        self._jobs = {
-            name: self._dispatcher.submit(draw_in_worker, name) for name in self.names if name not in self._held
-        }
+        self._jobs |= {name: self._dispatcher.submit(draw_in_worker, name) for name in names}
+        if self._is_borrowed:
+            self._pool.is_free.clear()
+            self._dispatcher.submit(self._return_worker_if_done)
 
-    def draw_held_figures(self, results: StudyResults) -> None:
-        """Draw the figures that `start` has held back, from the complete results."""
-        for name in self._held:
-            self._paths[name] = render_figure_to_folder(self._folder, name, results, self._options)
+    def _return_worker_if_done(self) -> None:
+        if self._pool is not None and all(job.done() for job in self._jobs.copy().values()):
+            self._pool.is_free.set()
 
     def finish(self, progress: RenderProgress | None = None) -> list[Path]:
         """Draw the figures that no worker has started, wait for the rest, and return the paths of all files."""
@@ -155,19 +173,20 @@ class ParallelFigureRenderer:
         """Finish like `finish`, and return the paths by figure name. A figure that does not apply has none."""
         from concurrent.futures.process import BrokenProcessPool
 
-        paths = self._paths
+        n_waiting = sum(not (job.running() or job.done()) for job in self._jobs.values())
+        takes_back = not self._is_borrowed or n_waiting > _FIGURES_PER_IMPORT
+
         # The workers take figures from the front of the list, so this process takes them from the back.
-        for n_done, name in enumerate(reversed(self.names)):
-            if name in paths or name in self._held:
-                continue
+        paths = {}
+        for n_done, (name, results) in enumerate(reversed(self._results.items())):
             if progress is not None:
                 progress(f"figure {name}", n_done, len(self.names))
             job = self._jobs.get(name)
             with suppress(BrokenProcessPool):  # a worker was killed, so draw its figure here
-                if job is not None and not job.cancel():
+                if job is not None and not (takes_back and job.cancel()):
                     paths[name] = job.result()
             if name not in paths:
-                paths[name] = render_figure_to_folder(self._folder, name, self._results, self._options)
+                paths[name] = render_figure_to_folder(self._folder, name, results, self._options)
         return {name: paths.get(name, []) for name in self.names}
 
     def stop(self) -> None:
@@ -178,10 +197,22 @@ class ParallelFigureRenderer:
         rmtree(self._folder, ignore_errors=True)
 
 
+def _render_in_worker(folder: Path, name: str, pickled_results: bytes, options: FigureOptions) -> list[Path]:
+    return render_figure_to_folder(folder, name, _unpickle_results(pickled_results), options)
+
+
+@lru_cache(maxsize=1)  # the figures of a study share what its results have computed
+def _unpickle_results(pickled: bytes) -> StudyResults:
+    results: StudyResults = pickle.loads(pickled)
+    return results
+
+
 def _initialize_worker(names: Sequence[str]) -> None:
     """Configure a new worker process and import the modules of the figures."""
     logging.getLogger("matplotlib").setLevel(logging.ERROR)
-    gc.set_threshold(100_000, 20, 20)  # figures allocate many objects but leave little garbage
+    gc.set_threshold(500_000, 20, 20)  # figures allocate many objects but leave little garbage
     atexit.register(os._exit, 0)  # skip interpreter clean-up, which takes as long as drawing a figure
     for name in names:
         _load_draw_function(name)
+    import_module("sim.output.plotting.files")
+    gc.freeze()  # the modules never become garbage

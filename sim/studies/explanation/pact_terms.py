@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 import math
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
-from functools import reduce
-from typing import TYPE_CHECKING, Any, NamedTuple
+from functools import partial, reduce
+from typing import TYPE_CHECKING, Any, Literal, NamedTuple
 
 import numpy as np
 
@@ -36,6 +36,7 @@ from sim.studies.explanation.reruns import (
     have_same_results,
     make_factory_for_same_worlds,
 )
+from sim.studies.simulation.background import Task, TaskRunner, run_tasks_here
 from sim.studies.simulation.batches import simulate_world_batch, split_into_batches
 from sim.studies.simulation.factory import ModelFactory, WorldIds
 from sim.studies.simulation.output import get_result_tables_of_scenario
@@ -151,21 +152,21 @@ class PactInviteeResponses:
         )
 
 
-@dataclass(frozen=True)
-class PactReruns:
-    """The simulations behind the slow tables on one scenario's pact.
+class _PactRerun(NamedTuple):
+    """Identifies one of the simulations behind the slow tables.
 
     Attributes:
-        responses: the responses to the pact on other terms, by their description.
-        in_force: the outcomes with the pact in force, as offered and on those other terms.
-        imposed: the yearly means with the pact in force as offered.
-        without_pact: the outcomes without the pact; None if that is one of the study's own scenarios.
+        scenario: the index of the scenario that offers the pact.
+        pact: whether the pact is in force from the start, on offer or left out.
+        terms: the description of its terms.
     """
 
-    responses: Mapping[str, PactInviteeResponses]
-    in_force: Mapping[str, _MeasuredOutcomes]
-    imposed: YearlyMeans
-    without_pact: _MeasuredOutcomes | None
+    scenario: int
+    pact: Literal["in force", "offered", "absent"]
+    terms: str = AS_OFFERED
+
+
+_Tasks = dict[_PactRerun, Task]
 
 
 def scenario_offers_pact(scenario: Scenario) -> bool:
@@ -178,15 +179,15 @@ def iter_pact_tables(
     factory: ModelFactory,
     ids: WorldIds,
     recorded: RecordedWorlds | None = None,
-    fetch_reruns: Callable[[], Mapping[int, PactReruns]] | None = None,
+    run_tasks: TaskRunner = run_tasks_here,
 ) -> Iterator[dict[str, list[dict[str, Any]]]]:
-    """Yield the rows of `pact_votes`, and then those of the slower tables on the pact's terms and effects.
+    """Yield the rows of `pact_votes`, then those of the slow tables on the pact's effects, and then `pact_changes`.
 
     Args:
         factory: the factory of the study's scenarios.
         ids: the worlds that the study has finished.
         recorded: the study's own results, which are used instead of simulating the same scenario again.
-        fetch_reruns: returns the result of `rerun_pacts_on_offer`, if another process has computed it.
+        run_tasks: returns the results of the slow simulations. It may share them with another process.
     """
     ids = ids[:MAX_PACT_WORLDS]
     responses = {}
@@ -199,58 +200,94 @@ def iter_pact_tables(
         votes += [{"scenario": factory.scenarios[index].name, **row} for row in iter_pact_vote_rows(response)]
     yield {"pact_votes": votes}
 
-    prepared = fetch_reruns() if fetch_reruns else {}
-    changes: list[dict[str, Any]] = []
+    plans = {
+        index: _PactRerunPlan(factory, index, response.least_willing, ids, recorded)
+        for index, response in responses.items()
+    }
+    for_effects, for_changes = _collect_tasks(plans.values())
+    results = dict(run_tasks(for_effects))
+    without_pact = {}
     effects = []
     reversals = []
     paths = []
-    for index, response in responses.items():
-        scenario = factory.scenarios[index]
-        reruns = prepared.get(index) or _rerun_pact(factory, scenario, response.least_willing, ids, recorded)
-        without_pact = reruns.without_pact or _measure_variant(
-            factory, _remove_pact(scenario), PACT_EFFECT_OUTCOMES, ids, recorded, None
-        )
-        finished, pairs = _pair_outcomes(without_pact, list(reruns.in_force.values()))
-        by_terms = dict(zip(reruns.in_force, pairs, strict=True))
+    for index, plan in plans.items():
+        name = factory.scenarios[index].name
+        without_pact[index] = results.get(_PactRerun(index, "absent")) or plan.measure_without_pact()
+        imposed = results[plan.in_force[AS_OFFERED]]
+        finished, (outcomes,) = _pair_outcomes(without_pact[index], [imposed])
+        effects += [{"scenario": name, **row} for row in iter_pact_effect_rows(outcomes)]
+        paths += [{"scenario": name, **row} for row in imposed.yearly.iter_rows()]
+        reversals += _assess_pact_effects(factory, name, finished, outcomes)
+    yield {"pact_effects": effects, "pact_reversals": reversals, "pact_paths": paths}
 
-        effects += [{"scenario": scenario.name, **row} for row in iter_pact_effect_rows(by_terms[AS_OFFERED])]
-        paths += [{"scenario": scenario.name, **row} for row in reruns.imposed.iter_rows()]
-        reversals += _assess_pact_effects(factory, scenario.name, finished, by_terms[AS_OFFERED])
-        for terms, terms_response in {AS_OFFERED: response, **reruns.responses}.items():
-            changes += _iter_alternative_pact_rows(scenario.name, terms, terms_response, by_terms[terms])
-    yield {"pact_changes": changes, "pact_effects": effects, "pact_reversals": reversals, "pact_paths": paths}
+    results |= run_tasks(for_changes)
+    changes: list[dict[str, Any]] = []
+    for index, plan in plans.items():
+        _, pairs = _pair_outcomes(without_pact[index], [results[rerun] for rerun in plan.in_force.values()])
+        for terms, outcomes in zip(plan.in_force, pairs, strict=True):
+            answer = responses[index] if terms == AS_OFFERED else results[_PactRerun(index, "offered", terms)]
+            if answer is not None:
+                changes += _iter_alternative_pact_rows(factory.scenarios[index].name, terms, answer, outcomes)
+    yield {"pact_changes": changes}
 
 
-def rerun_pacts_on_offer(factory: ModelFactory, ids: WorldIds) -> dict[int, PactReruns]:
-    """Do the simulations of `iter_pact_tables` that need none of the study's results; by scenario index."""
+def define_pact_reruns(factory: ModelFactory, ids: WorldIds) -> tuple[_Tasks, _Tasks]:
+    """Return the tasks that `iter_pact_tables` passes to `run_tasks`, for a process without the study's results."""
     ids = ids[:MAX_PACT_WORLDS]
     indices = [index for index, scenario in enumerate(factory.scenarios) if scenario_offers_pact(scenario)]
     responses = simulate_pact_responses(factory, ids, indices, first_offer_only=True)
-    return {
-        index: _rerun_pact(factory, factory.scenarios[index], response.least_willing, ids, None)
-        for index, response in responses.items()
-    }
-
-
-def _rerun_pact(
-    factory: ModelFactory, scenario: Scenario, least_willing: str, ids: WorldIds, recorded: RecordedWorlds | None
-) -> PactReruns:
-    """Simulate a scenario's pact on other terms, in force, and absent."""
-    alternatives = make_alternative_pact_scenarios(scenario, least_willing, factory.evidence)
-    descriptions = list(alternatives)
-    rerun_factory = make_factory_for_same_worlds(factory, alternatives.values())
-    responses = simulate_pact_responses(rerun_factory, ids, range(len(alternatives)), recorded)
-    imposed = YearlyMeans()
-    in_force = _measure_pacts_in_force(factory, [scenario, *alternatives.values()], ids, recorded, imposed)
-
-    no_pact = _remove_pact(scenario)
-    is_in_study = any(have_same_results(no_pact, other) for other in factory.scenarios)
-    return PactReruns(
-        responses={descriptions[position]: response for position, response in responses.items()},
-        in_force=dict(zip((AS_OFFERED, *descriptions), in_force, strict=True)),
-        imposed=imposed,
-        without_pact=None if is_in_study else _measure_variant(factory, no_pact, PACT_EFFECT_OUTCOMES, ids, None, None),
+    return _collect_tasks(
+        _PactRerunPlan(factory, index, response.least_willing, ids, None) for index, response in responses.items()
     )
+
+
+def _collect_tasks(plans: Iterable[_PactRerunPlan]) -> tuple[_Tasks, _Tasks]:
+    """Return the tasks behind the effects of the pacts as offered, and those behind their other terms."""
+    for_effects: _Tasks = {}
+    for_changes: _Tasks = {}
+    for plan in plans:
+        for rerun, task in plan.tasks.items():
+            (for_effects if rerun.terms == AS_OFFERED else for_changes)[rerun] = task
+    return for_effects, for_changes
+
+
+class _PactRerunPlan:
+    """The simulations of one scenario's pact in force, on other terms, and absent. None depends on another.
+
+    Attributes:
+        tasks: the function that does each simulation. Those of a pact on offer are the shortest, and come last.
+        in_force: for each description of terms, the simulation that has the pact in force on those terms.
+        measure_without_pact: measures the outcomes without the pact. It is among `tasks` unless the study has them.
+    """
+
+    def __init__(
+        self, factory: ModelFactory, index: int, least_willing: str, ids: WorldIds, recorded: RecordedWorlds | None
+    ) -> None:
+        scenario = factory.scenarios[index]
+        alternatives = make_alternative_pact_scenarios(scenario, least_willing, factory.evidence)
+        measure = partial(_measure_variant, factory, ids=ids, recorded=recorded)
+        self.tasks: _Tasks = {}
+
+        no_pact = _remove_pact(scenario)
+        self.measure_without_pact = partial(measure, no_pact, PACT_EFFECT_OUTCOMES)
+        if not any(have_same_results(no_pact, other) for other in factory.scenarios):
+            self.tasks[_PactRerun(index, "absent")] = self.measure_without_pact
+
+        # Several sets of terms are the same once the pact is in force, so they share the first one's simulation.
+        descriptions = [AS_OFFERED, *alternatives]
+        imposed = [_impose_pact(variant).policies for variant in (scenario, *alternatives.values())]
+        self.in_force: dict[str, _PactRerun] = {}
+        for terms, policies in zip(descriptions, imposed, strict=True):
+            rerun = self.in_force[terms] = _PactRerun(index, "in force", descriptions[imposed.index(policies)])
+            variant = scenario.model_copy(update={"policies": policies})
+            names = PACT_EFFECT_OUTCOMES if terms == AS_OFFERED else PACT_CHANGE_OUTCOMES
+            self.tasks.setdefault(rerun, partial(measure, variant, names, traces=terms == AS_OFFERED))
+
+        def simulate_response(variant: Scenario) -> PactInviteeResponses | None:
+            return simulate_pact_responses(make_factory_for_same_worlds(factory, [variant]), ids, [0], recorded).get(0)
+
+        for terms, variant in alternatives.items():
+            self.tasks[_PactRerun(index, "offered", terms)] = partial(simulate_response, variant)
 
 
 def _assess_pact_effects(
@@ -504,34 +541,10 @@ def find_would_be_signers(model: BatchModel, signing_terms: Floats, step: int) -
 # --- Effects of a pact in force -----------------------------------------------------------------------------------
 def simulate_with_and_without_pact(factory: ModelFactory, scenario: Scenario, ids: WorldIds) -> OutcomePairs:
     """Return the `PACT_EFFECT_OUTCOMES` without a scenario's pact, and with the pact in force."""
-    without_pact = _measure_variant(factory, _remove_pact(scenario), PACT_EFFECT_OUTCOMES, ids, None, None)
-    _, (outcomes,) = _pair_outcomes(without_pact, _measure_pacts_in_force(factory, [scenario], ids, None, None))
+    without_pact = _measure_variant(factory, _remove_pact(scenario), PACT_EFFECT_OUTCOMES, ids)
+    in_force = _measure_variant(factory, _impose_pact(scenario), PACT_EFFECT_OUTCOMES, ids)
+    _, (outcomes,) = _pair_outcomes(without_pact, [in_force])
     return outcomes
-
-
-def _measure_pacts_in_force(
-    factory: ModelFactory,
-    scenarios: Sequence[Scenario],
-    ids: WorldIds,
-    recorded: RecordedWorlds | None,
-    imposed: YearlyMeans | None,
-) -> list[_MeasuredOutcomes]:
-    """Measure outcomes with the pact in force, for scenarios that differ only in the pact's terms.
-
-    The first scenario gets all `PACT_EFFECT_OUTCOMES`, and the others at least the `PACT_CHANGE_OUTCOMES`. `imposed`
-    receives the yearly values of the first.
-    """
-    with_pact = [tuple(map(_put_pact_in_force, scenario.policies)) for scenario in scenarios]
-    measured: list[_MeasuredOutcomes] = []
-    for position, policies in enumerate(with_pact):
-        first = with_pact.index(policies)
-        if first < position:  # several sets of terms are the same once the pact is in force
-            measured.append(measured[first])
-            continue
-        names, yearly = (PACT_CHANGE_OUTCOMES, None) if position else (PACT_EFFECT_OUTCOMES, imposed)
-        variant = scenarios[0].model_copy(update={"policies": policies})
-        measured.append(_measure_variant(factory, variant, names, ids, recorded, yearly))
-    return measured
 
 
 def _pair_outcomes(
@@ -550,6 +563,10 @@ def _remove_pact(scenario: Scenario) -> Scenario:
     return scenario.model_copy(update={"policies": policies})
 
 
+def _impose_pact(scenario: Scenario) -> Scenario:
+    return scenario.model_copy(update={"policies": tuple(map(_put_pact_in_force, scenario.policies))})
+
+
 def _put_pact_in_force(policy: Policy) -> Policy:
     """Put a pact in force. With all invited countries as members, its quorum and `replaces` have no effect."""
     if not isinstance(policy, FormalPact):
@@ -558,10 +575,17 @@ def _put_pact_in_force(policy: Policy) -> Policy:
 
 
 class _MeasuredOutcomes(NamedTuple):
-    """The ids of the worlds that finished under a scenario, and their outcomes; all of shape (worlds,)."""
+    """The outcomes of the worlds that finished under a scenario.
+
+    Attributes:
+        replicates: the ids of those worlds.
+        values: their outcomes; shape (worlds,).
+        yearly: the yearly means of the outcomes; empty unless they were traced.
+    """
 
     replicates: WorldIds
     values: Mapping[OutcomeKey, Floats]
+    yearly: YearlyMeans
 
     def select_worlds(self, ids: WorldIds) -> dict[OutcomeKey, Floats]:
         """Return the outcomes of some of the worlds."""
@@ -574,14 +598,19 @@ def _measure_variant(
     scenario: Scenario,
     names: Sequence[str],
     ids: WorldIds,
-    recorded: RecordedWorlds | None,
-    yearly: YearlyMeans | None,
+    recorded: RecordedWorlds | None = None,
+    *,
+    traces: bool = False,
 ) -> _MeasuredOutcomes:
-    """Measure some outcomes under a scenario. Worlds are simulated unless the study has recorded them."""
+    """Measure some outcomes under a scenario. Worlds are simulated unless the study has recorded them.
+
+    With `traces`, the yearly means of the outcomes are collected too.
+    """
     catalogue = build_outcome_catalogue(factory.evidence.postures)
     outcomes = [catalogue[name] for name in names]
     rerun_factory = make_factory_for_same_worlds(factory, [scenario], columns=RecordedColumns.for_outcomes(outcomes))
 
+    yearly = YearlyMeans()
     finished: list[int] = []
     by_batch: dict[OutcomeKey, list[Floats]] = {}
     for batch_ids in split_into_batches(ids.tolist(), RERUN_BATCH_SIZE):
@@ -592,12 +621,12 @@ def _measure_variant(
             finished += batch.replicates.tolist()
         else:
             finished += batch_ids.tolist()
-        if yearly is not None:
+        if traces:
             yearly.add(outcomes, tables)
         for key, values in _iter_outcome_values(outcomes, tables):
             by_batch.setdefault(key, []).append(values)
     merged = {key: np.concatenate(batches) for key, batches in by_batch.items()}
-    return _MeasuredOutcomes(np.array(finished, np.int64), merged)
+    return _MeasuredOutcomes(np.array(finished, np.int64), merged, yearly)
 
 
 def _iter_outcome_values(

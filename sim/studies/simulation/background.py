@@ -1,11 +1,14 @@
-"""`BackgroundJob`, which computes one result on a spare core while the main process simulates and analyses."""
+"""`BackgroundTasks`, which a spare core works through while the main process simulates and analyses."""
 
 from __future__ import annotations
 
-from collections.abc import Callable
-from concurrent.futures import BrokenExecutor, wait
-from typing import Generic, Self, TypeVar
+import threading
+from collections.abc import Callable, Hashable, Mapping
+from concurrent.futures import BrokenExecutor, Future, wait
+from contextlib import suppress
+from typing import Any, Self
 
+from sim.common.utils.interrupts import shield_from_interrupts
 from sim.common.utils.parallel import WorkerPool, has_spare_core
 from sim.policy.plugins import get_loaded_plugins
 from sim.studies.simulation.factory import ModelFactory
@@ -17,8 +20,16 @@ MIN_BACKGROUND_RUNS = 500
 
 _POLL_SECONDS = 0.1  # on Windows, Ctrl-C does not end a wait that has no timeout
 
-Job = TypeVar("Job")
-JobResult = TypeVar("JobResult")
+Task = Callable[[], Any]
+"""A piece of work that gives the same result in any process."""
+
+TaskRunner = Callable[[Mapping[Any, Task]], Mapping[Any, Any]]
+"""Returns the results of some tasks, under the same keys."""
+
+
+def run_tasks_here(tasks: Mapping[Any, Task]) -> Mapping[Any, Any]:
+    """Return the results of some tasks, computed in this process."""
+    return {key: task() for key, task in tasks.items()}
 
 
 def leaves_a_core_idle(request: RunRequest, n_worlds: int) -> bool:
@@ -31,17 +42,25 @@ def leaves_a_core_idle(request: RunRequest, n_worlds: int) -> bool:
     return request.workers is None and is_medium and not has_user_code and has_spare_core()
 
 
-class BackgroundJob(Generic[JobResult]):
-    """A call of `function(factory, job)` in another process, which ends when this context is left.
+class BackgroundTasks:
+    """Tasks that another process works through in order. That process ends with this context.
+
+    Tasks cannot be pickled, so each process defines them for itself, and only their keys are exchanged. When the main
+    process needs some results, it does those that the other has not started.
 
     Attributes:
-        worker: That process. It can be given further work.
+        worker: The other process. It starts no task while it is lent for other work.
     """
 
-    def __init__(self, factory: ModelFactory, function: Callable[[ModelFactory, Job], JobResult], job: Job) -> None:
-        """Start the process. `function` must be defined at the top level of a module."""
+    def __init__(self, factory: ModelFactory, define_tasks: Callable[[ModelFactory], Mapping[Any, Task]]) -> None:
+        """Start the process, which calls `define_tasks(factory)`. That function and the keys must be picklable."""
         self.worker = WorkerPool(1, initialize_worker, WorkerSetup.from_factory(factory), may_fork=True)
-        self._future = self.worker.executor.submit(run_job_in_worker, function, job)
+        self._lock = threading.Lock()
+        self._claims: dict[Hashable, Future[Any] | None] = {}  # None for the tasks of the main process
+        keys = self.worker.executor.submit(run_job_in_worker, _define_tasks_in_worker, define_tasks)
+        self._dispatcher = threading.Thread(target=self._hand_out_tasks, args=(keys,), daemon=True)
+        with shield_from_interrupts():
+            self._dispatcher.start()
 
     def __enter__(self) -> Self:
         return self
@@ -49,18 +68,50 @@ class BackgroundJob(Generic[JobResult]):
     def __exit__(self, *exc_info: object) -> None:
         self.worker.kill()  # quicker than the process's own clean-up
         self.worker.executor.shutdown(wait=True, cancel_futures=True)
+        self.worker.is_free.set()
+        self._dispatcher.join()
 
-    @property
-    def is_running(self) -> bool:
-        """Whether `wait_for_result` would have to wait."""
-        return not self._future.done()
+    def complete(self, tasks: Mapping[Any, Task]) -> Mapping[Any, Any]:
+        """Return the results of some tasks, computing those that the other process has not started."""
+        results = {}
+        for key, task in tasks.items():
+            with self._lock:
+                future = self._claims.setdefault(key, None)
+            if future is None:
+                results[key] = task()
+        return {key: results[key] if key in results else self._fetch_result(key, task) for key, task in tasks.items()}
 
-    def wait_for_result(self) -> JobResult | None:
-        """Return the result, or None if the process was killed."""
-        while self.is_running:
-            wait([self._future], _POLL_SECONDS)
-        try:
-            reply = self._future.result()
-        except BrokenExecutor:
-            return None
-        return None if reply is None else reply.result
+    def _fetch_result(self, key: Hashable, task: Task) -> Any:
+        """Wait for the other process. If it was killed, do its task here."""
+        future = self._claims[key]
+        assert future is not None
+        while not future.done():
+            wait([future], _POLL_SECONDS)
+        with suppress(BrokenExecutor):
+            return future.result().result
+        return task()
+
+    def _hand_out_tasks(self, keys: Future[Any]) -> None:
+        """Submit one task at a time, because a process pool cannot give back the jobs that it has queued."""
+        with suppress(Exception):  # `complete` raises the error of a task, and does those that are not handed out
+            for key in keys.result().result:
+                self.worker.is_free.wait()
+                with self._lock:
+                    if key in self._claims:
+                        continue
+                    future = self._claims[key] = self.worker.executor.submit(run_job_in_worker, _run_task, key)
+                future.result()
+
+
+_worker_tasks: dict[Hashable, Task] = {}
+
+
+def _define_tasks_in_worker(
+    factory: ModelFactory, define_tasks: Callable[[ModelFactory], Mapping[Any, Task]]
+) -> list[Hashable]:
+    _worker_tasks.update(define_tasks(factory))
+    return list(_worker_tasks)
+
+
+def _run_task(factory: ModelFactory, key: Hashable) -> Any:
+    return _worker_tasks[key]()

@@ -5,9 +5,10 @@ PyArrow is imported inside the functions, because it is slow to load and the fir
 
 from __future__ import annotations
 
-import math
-from collections.abc import Mapping, Sequence
-from typing import TYPE_CHECKING, Any
+from collections.abc import Iterator, Mapping, Sequence
+from functools import partial
+from itertools import product
+from typing import TYPE_CHECKING
 
 import numpy as np
 from numpy.typing import NDArray
@@ -17,6 +18,7 @@ from sim.common.schema.columns import ColumnSpec
 from sim.common.schema.events import GAIN_COLUMNS
 from sim.common.schema.outcomes import ALL, DISPUTED_PARAMETERS, UNIT_COLUMNS
 from sim.common.schema.tables import RUN_TABLES, list_custom_country_columns
+from sim.common.storage.chunked_table import ChunkedTable
 from sim.model.event_log import TEXT_FIELDS
 from sim.model.events import get_event_labels
 from sim.model.inputs import get_category_labels
@@ -28,26 +30,33 @@ from sim.studies.simulation.output import AccumulatedRunResults, BatchResult, Fl
 if TYPE_CHECKING:
     import pyarrow as pa
 
+ROWS_PER_CHUNK = 60_000
+"""Rows of a yearly table that are built at a time, unless one world has more. Their memory is then reused."""
 
-def build_yearly_tables(factory: ModelFactory, batch: BatchResult) -> dict[str, pa.Table]:
-    """Build the tables `countries`, `theatre` and `flashpoints`, and `events` if any were recorded."""
+
+def prepare_yearly_tables(factory: ModelFactory, batch: BatchResult) -> dict[str, ChunkedTable]:
+    """Return the tables `countries`, `theatre` and `flashpoints`, and `events` if any were recorded, unbuilt."""
     theatre = [values[:, :, None] for values in batch.theatre]  # the region is the table's only unit
+    arrays = {"countries": batch.countries, "theatre": theatre, "flashpoints": batch.flashpoints}
     tables = {
-        "countries": _build_yearly_table(factory, batch.replicates, "countries", batch.countries),
-        "theatre": _build_yearly_table(factory, batch.replicates, "theatre", theatre),
-        "flashpoints": _build_yearly_table(factory, batch.replicates, "flashpoints", batch.flashpoints),
+        name: ChunkedTable(partial(_iter_yearly_chunks, factory, batch.replicates, name, arrays[name]))
+        for name in arrays
     }
     if any(map(len, batch.events)):
-        tables["events"] = _build_events_table(factory, batch)
+        tables["events"] = ChunkedTable(partial(_iter_event_chunks, factory, batch))
     return tables
 
 
-def _build_events_table(factory: ModelFactory, batch: BatchResult) -> pa.Table:
-    """Build a table with one row per event, in the order in which it is stored."""
+def build_yearly_tables(factory: ModelFactory, batch: BatchResult) -> dict[str, pa.Table]:
+    """Build the tables of `prepare_yearly_tables`."""
+    return {name: table.to_table() for name, table in prepare_yearly_tables(factory, batch).items()}
+
+
+def _iter_event_chunks(factory: ModelFactory, batch: BatchResult) -> Iterator[pa.Table]:
+    """Yield a table for each scenario, with one row per event, in the order in which it is stored."""
     import pyarrow as pa
 
     names = [scenario.name for scenario in factory.scenarios]
-    tables = []
     for index in np.argsort(np.array(names)):
         events = batch.events[index]
         grid = factory.scenario_arrays[index].grid
@@ -64,8 +73,7 @@ def _build_events_table(factory: ModelFactory, batch: BatchResult) -> pa.Table:
             **{name: _build_categorical_column(events[name], labels[name]) for name in TEXT_FIELDS},
             **{name: _build_column_with_gaps(values.copy()) for name, values in numbers.items()},
         }
-        tables.append(pa.table(columns))
-    return pa.concat_tables(tables)
+        yield pa.table(columns)
 
 
 def _build_column_with_gaps(values: Floats) -> pa.Array:
@@ -118,8 +126,10 @@ def _build_failures_table(failures: Sequence[WorldFailure]) -> pa.Table:
     return pa.table(columns)
 
 
-def _build_yearly_table(factory: ModelFactory, ids: WorldIds, name: str, arrays: Sequence[Floats]) -> pa.Table:
-    """Build a table with one row per scenario, world, time step and unit.
+def _iter_yearly_chunks(
+    factory: ModelFactory, ids: WorldIds, name: str, arrays: Sequence[Floats]
+) -> Iterator[pa.Table]:
+    """Yield the chunks of a table with one row per scenario, world, time step and unit.
 
     Args:
         factory: The factory that built the models.
@@ -138,29 +148,28 @@ def _build_yearly_table(factory: ModelFactory, ids: WorldIds, name: str, arrays:
     unit_names = {"countries": grid.countries, "flashpoints": grid.flashpoints, "theatre": (ALL,)}[name]
 
     # Rows are stored in alphabetical order of scenarios and units. Building them in that order saves sorting them.
-    scenario_order = np.argsort(np.array(scenario_names))
     unit_order = np.argsort(np.array(unit_names))
-    unit_positions = slice(None) if (np.diff(unit_order) > 0).all() else np.argsort(unit_order)
-    shape = (len(arrays), *arrays[0].shape[:-1])
+    sorted_units = slice(None) if (np.diff(unit_order) > 0).all() else unit_order
+    years = np.repeat(_get_step_start_years(grid), len(unit_names))
+    worlds_per_chunk = max(ROWS_PER_CHUNK // max(len(years), 1), 1)
 
-    def repeat_for_rows(values: NDArray[Any], axis: int) -> NDArray[Any]:
-        """Return a key column, given its values along one axis of `shape`."""
-        return np.tile(np.repeat(values, math.prod(shape[axis + 1 :])), math.prod(shape[:axis]))
-
-    data: dict[str, object] = {
-        "scenario": _build_categorical_column(repeat_for_rows(scenario_order, 0), scenario_names),
-        "replicate": repeat_for_rows(ids.astype(np.int32), 1),
-        "year": repeat_for_rows(_get_step_start_years(grid), 2),
-    }
-    if unit_column := UNIT_COLUMNS[name]:
-        data[unit_column] = _build_categorical_column(repeat_for_rows(unit_order, 3), unit_names)
-    # A rule's column comes last, so it replaces a built-in column of the same name.
-    for index, column in enumerate(columns):
-        values = np.empty(shape)
-        for position, scenario in enumerate(scenario_order):
-            values[position][:, :, unit_positions] = arrays[scenario][..., index]
-        data[column.name] = _cast_recorded_column(column, values.reshape(-1), categories)
-    return pa.table(data)
+    for scenario, start in product(np.argsort(np.array(scenario_names)), range(0, len(ids) or 1, worlds_per_chunk)):
+        worlds = slice(start, start + worlds_per_chunk)
+        replicates = np.repeat(ids[worlds].astype(np.int32), len(years))
+        data: dict[str, object] = {
+            "scenario": _build_categorical_column(np.full(len(replicates), scenario), scenario_names),
+            "replicate": replicates,
+            "year": np.resize(years, len(replicates)),
+        }
+        if unit_column := UNIT_COLUMNS[name]:
+            data[unit_column] = _build_categorical_column(
+                np.tile(unit_order, len(ids[worlds]) * len(grid.starts)), unit_names
+            )
+        # A rule's column comes last, so it replaces a built-in column of the same name.
+        for index, column in enumerate(columns):
+            values = arrays[scenario][worlds, :, :, index][:, :, sorted_units]
+            data[column.name] = _cast_recorded_column(column, values.ravel(), categories)
+        yield pa.table(data)
 
 
 def _get_step_start_years(grid: TimeGrid) -> NDArray[np.int32] | Floats:

@@ -172,14 +172,14 @@ def test_added_tables_replace_obsolete_ones(small, tmp_path, monkeypatch) -> Non
 def test_failure_to_add_tables_keeps_the_existing_ones(small, tmp_path, monkeypatch) -> None:
     study = small.write_small_study(tmp_path, small.make_frames())
     before = {path: path.read_bytes() for path in study.path.rglob("*") if path.is_file()}
-    write, left = pq.write_table, iter((True, False))
+    write, left = pq.ParquetWriter.write_table, iter((True, False))
 
-    def full(table, path, **how) -> None:
+    def full(writer, table, **how) -> None:
         if not next(left):
             raise OSError(28, "No space left on device")
-        write(table, path, **how)
+        write(writer, table, **how)
 
-    monkeypatch.setattr(pq, "write_table", full)
+    monkeypatch.setattr(pq.ParquetWriter, "write_table", full)
     fresh = small.to_arrow_tables(
         {"draws": small.make_draws_table({"law.a": [1.0]}), "theatre": small.make_frames()["theatre"]}
     )

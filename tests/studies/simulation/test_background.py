@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+import json
 from multiprocessing import active_children
 from pathlib import Path
 
 import pytest
 
 import sim
+from sim.cli import main
 from sim.studies.simulation import background
 
 pytestmark = pytest.mark.end_to_end
@@ -24,21 +26,38 @@ def compare_pacts(workers: int | None) -> dict[str, bytes]:
     return {file.name: file.read_bytes() for file in Path(study.store.path, "tables").iterdir()}
 
 
-@pytest.mark.parametrize("is_killed", [False, True])
-def test_tables_are_those_of_a_single_process(monkeypatch: pytest.MonkeyPatch, is_killed: bool) -> None:
+@pytest.mark.parametrize("other_process", ["finishes first", "shares the work", "is killed"])
+def test_tables_are_those_of_a_single_process(monkeypatch: pytest.MonkeyPatch, other_process: str) -> None:
     other_children = set(active_children())
-    wait_for_result = background.BackgroundJob.wait_for_result
-    results = []
+    complete = background.BackgroundTasks.complete
+    asked, done_here = [], []
 
-    def record_result(job: background.BackgroundJob) -> object:
-        if is_killed:
-            for process in set(active_children()) - other_children:
-                process.kill()
-        results.append(wait_for_result(job))
-        return results[-1]
+    def record_tasks(job: background.BackgroundTasks, tasks: dict) -> object:
+        if other_process == "finishes first":
+            job._dispatcher.join()
+        if other_process == "is killed":
+            job.worker.kill()
+        asked.extend(tasks)
+        return complete(job, {key: lambda key=key: done_here.append(key) or tasks[key]() for key in tasks})
 
-    monkeypatch.setattr(background.BackgroundJob, "wait_for_result", record_result)
+    monkeypatch.setattr(background.BackgroundTasks, "complete", record_tasks)
     assert compare_pacts(None) == compare_pacts(1)
-    assert len(results) == 2
-    assert is_killed or results[0] is not None
+    assert "flips" in asked
+    assert len(done_here) == len(set(done_here))
+    assert other_process != "finishes first" or not done_here
     assert set(active_children()) <= other_children
+
+
+def test_figures_of_the_shared_process_are_those_of_a_single_process(
+    monkeypatch: pytest.MonkeyPatch, capsys, tmp_path
+) -> None:
+    monkeypatch.setattr("sim.pipeline.simulate.count_usable_cores", lambda: 2)
+
+    def draw(*options: str) -> dict[str, bytes]:
+        assert main(["compare", "status_quo", "asian_nato", "--runs", "30", "--until", "2029", "--json", *options]) == 0
+        folder = Path(json.loads(capsys.readouterr().out)["path"], "figures")
+        return {file.name: file.read_bytes() for file in folder.iterdir()}
+
+    shared = draw("--results", str(tmp_path / "shared"))
+    assert "overview.svg" in shared
+    assert shared == draw("--results", str(tmp_path / "single"), "--workers", "1")
