@@ -73,5 +73,7 @@ def _tune_interpreter_for_cli() -> None:
     os.environ.setdefault("PYDANTIC_DISABLE_PLUGINS", "__all__")
     # Arrow's own allocator would hold on to about 200 MB of freed memory.
     os.environ.setdefault("ARROW_DEFAULT_MEMORY_POOL", "system")
+    # That allocator still starts a thread, which would keep worker processes from being forked.
+    os.environ.setdefault("JE_ARROW_MALLOC_CONF", "background_thread:false")
     # Matplotlib warns if the user has no home folder.
     logging.getLogger("matplotlib").setLevel(logging.ERROR)

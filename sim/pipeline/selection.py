@@ -13,14 +13,20 @@ from sim.errors import InputError, InputProblem, collect_input_errors
 from sim.pipeline.question import QuestionSession
 from sim.scenario import collection
 from sim.scenario.file_kinds import infer_file_kind
-from sim.scenario.files import find_scenario_files, is_scenario_file_name, locate_scenario_file
+from sim.scenario.files import (
+    find_scenario_files,
+    is_scenario_file_name,
+    list_built_in_scenario_folders,
+    locate_scenario_file,
+)
 from sim.scenario.input_warnings import describe_scenario_warnings
-from sim.scenario.loader import ScenarioSource, load_scenario
+from sim.scenario.loader import ScenarioSource, load_scenario, read_unvalidated_scenario
 from sim.scenario.models import Scenario
 from sim.scenario.study import is_common_override, load_and_harmonise_scenarios
 
 DEFAULT_BASELINE = "status_quo"
 
+_OTHER_ERA = "another era"
 _OTHER_FILE_KINDS = {"sweep": "a sweep", "cards": "a deck of cards", "levers": "a file of levers"}
 
 
@@ -191,7 +197,10 @@ def _find_misfits(session: QuestionSession, first: _Candidate, others: Sequence[
     as_written = load_scenario(first.source, (), session.evidence)
     (baseline,) = load(first.source)
 
-    def describe_misfit(source: ScenarioSource) -> str:
+    def describe_misfit(item: _Candidate) -> str:
+        source = item.source
+        if _is_built_in_of_other_era(item.file, as_written):
+            return _OTHER_ERA
         scenario = load_scenario(source, (), session.evidence)
         if reason := _describe_other_setting(scenario, as_written):
             return reason
@@ -208,7 +217,7 @@ def _find_misfits(session: QuestionSession, first: _Candidate, others: Sequence[
     problems: list[InputProblem] = []
     for item in optional:
         with collect_input_errors(problems):
-            if reason := _describe_other_file(item.file) or describe_misfit(item.source):
+            if reason := _describe_other_file(item.file) or describe_misfit(item):
                 reasons[item.label] = reason
     if problems:
         raise InputError(list(dict.fromkeys(problems)))  # files that extend an invalid one repeat its errors
@@ -225,10 +234,19 @@ def _describe_other_file(file: Path | None) -> str:
     return "" if kind == "scenario" else _OTHER_FILE_KINDS.get(kind, f"a file of {kind}")
 
 
+def _is_built_in_of_other_era(file: Path | None, baseline: Scenario) -> bool:
+    """Return whether a built-in scenario starts in another year. That saves its slow validation."""
+    if file is None or file.parent not in list_built_in_scenario_folders():
+        return False
+    tree = read_unvalidated_scenario(file).tree
+    start = tree and (tree.get(("horizon", "start")) or tree.child("edition"))
+    return start is not None and start.value != baseline.start
+
+
 def _describe_other_setting(scenario: Scenario, baseline: Scenario) -> str:
     """Say whether a scenario is set in another era or region than the baseline."""
     if (scenario.start, scenario.edition) != (baseline.start, baseline.edition):
-        return "another era"
+        return _OTHER_ERA
     return "other great powers" if scenario.roles != baseline.roles else ""
 
 

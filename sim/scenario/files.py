@@ -18,10 +18,14 @@ def find_scenario_folders() -> tuple[Path, ...]:
     folders = []
     with suppress(FileNotFoundError):  # the working directory may have been removed
         folders.append(Path.cwd() / "scenarios")
-    if checkout := find_repository_root():
-        folders.append(checkout / "scenarios")
-    folders.append(get_package_data_dir("scenarios"))
+    folders += list_built_in_scenario_folders()
     return tuple(dict.fromkeys(folder for folder in folders if folder.is_dir()))
+
+
+def list_built_in_scenario_folders() -> list[Path]:
+    """Return the `scenarios` folders of the checkout, if there is one, and of the installed package."""
+    checkout = find_repository_root()
+    return [*([checkout / "scenarios"] if checkout else []), get_package_data_dir("scenarios")]
 
 
 def find_scenario_files(kind: str = "") -> dict[str, Path]:

@@ -7,6 +7,7 @@ from collections.abc import Callable, Iterator, Mapping
 from contextlib import ExitStack, contextmanager
 from dataclasses import dataclass, replace
 from datetime import UTC, datetime
+from functools import cache, partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -208,13 +209,22 @@ def execute_sweep(
     plan = job.sweep.plan
     root = checkpoint.folder.parent
     remote_executor = cluster.run_units if cluster else None
+    varied_paths = [dimension.path for dimension in plan.dimensions]
+    tabulate_parameters = cache(
+        partial(tabulate_parameters_from_scenarios, plan.bases.values(), evidence, varied_paths)
+    )
     with sweep_lock(checkpoint.folder):
         try:
             with temporary_folder(root, "tables") as folder, ExitStack() as stack:
                 catalogue = build_outcome_catalogue(evidence.for_scenarios(*plan.bases.values()).postures)
                 arguments = (checkpoint, job.sweep.points, table_format, folder, catalogue)
                 ranking = stack.enter_context(RankingTableBuilder(*arguments)) if plan.ranking else None
-                on_saved = ranking.add_finished_scenarios if ranking else None
+
+                def on_saved(finished_units: set[int]) -> None:
+                    tabulate_parameters()  # while the workers are busy
+                    if ranking is not None:
+                        ranking.add_finished_scenarios(finished_units)
+
                 if not run_pending_sweep_units(
                     job.sweep, checkpoint, evidence, workers, progress, remote_executor, on_saved
                 ):
@@ -237,9 +247,7 @@ def execute_sweep(
                         "failures": len(failures),
                     }
                 )
-                varied_paths = [dimension.path for dimension in plan.dimensions]
-                parameter_rows = tabulate_parameters_from_scenarios(plan.bases.values(), evidence, varied_paths)
-                yield manifest, {**tables, "numbers": parameter_rows}
+                yield manifest, {**tables, "numbers": tabulate_parameters()}
         except KeyboardInterrupt:
             raise Interrupted(f"Interrupted; {checkpoint.resume_hint}") from None
         except OSError as error:
