@@ -115,12 +115,13 @@ def test_ctrl_c_keeps_what_is_done_and_says_how_to_continue(
     resumed(place)
 
 
-def hands(process: subprocess.Popen[bytes]) -> list[psutil.Process]:
+def hands(process: subprocess.Popen[bytes], *, may_be_forked: bool = False) -> list[psutil.Process]:
     """Return the program's two worker processes."""
 
     def there() -> list[psutil.Process]:
-        beside = psutil.Process(process.pid).children()
-        return [one for one in beside if any("spawn_main" in word for word in one.cmdline())]
+        program = psutil.Process(process.pid)
+        forked = program.cmdline() if may_be_forked else None
+        return [one for one in program.children() if "spawn_main" in "".join(one.cmdline()) or one.cmdline() == forked]
 
     wait_until(process, lambda: len(there()) == 2)
     return there()
@@ -129,7 +130,7 @@ def hands(process: subprocess.Popen[bytes]) -> list[psutil.Process]:
 @pytest.mark.end_to_end
 def test_killed_worker_loses_only_its_current_part(place: Path, resumed: Callable[[Path], None]) -> None:
     process = begun(place, "--workers", "2")
-    hands(process)[0].kill()
+    hands(process, may_be_forked=True)[0].kill()
     _, err = process.communicate(timeout=TIMEOUT_SECONDS)
     assert process.returncode == 1
     assert f"pactsim sweep --resume results/{unfinished(place).name}" in err.decode()

@@ -211,10 +211,10 @@ class SweepUnitRunner:
         pq.write_table(
             table,
             buffer,
-            compression="zstd",
-            compression_level=1,
+            # The files of a ranking have hundreds of columns and are read at once, so speed matters more than size.
+            compression="snappy" if self.plan.ranking else "zstd",
+            compression_level=None if self.plan.ranking else 1,
             use_dictionary=[ERROR_COLUMN],
-            use_byte_stream_split=list(self.columns) if self.plan.ranking else False,
             write_statistics=False,
             write_page_checksum=True,
             data_page_version="1.0",

@@ -136,7 +136,9 @@ def iter_checkpoint_chunks(
     @lru_cache(maxsize=1)  # a unit may reach into the next chunk
     def read_unit(unit: int) -> tuple[Floats, ErrorMessages]:
         table = checkpoint.read_unit(unit)
-        values = np.stack([table[name].to_numpy() for name in columns], axis=1)
+        by_column = np.stack([table[name].to_numpy() for name in columns])
+        # A ranking reads whole columns. The tables of a sweep add up rows, and the layout affects their rounding.
+        values = by_column.T if plan.ranking else np.ascontiguousarray(by_column.T)
         return values, table[ERROR_COLUMN].to_numpy(zero_copy_only=False)
 
     for position, scenario in enumerate(plan.scenario_order):
