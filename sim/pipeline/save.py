@@ -88,7 +88,7 @@ def save_answer_as_study(
     if not manifest.command:
         manifest = manifest.model_copy(update={"command": tuple(command)})
 
-    # The analysis reads a simulation's worlds from memory, so their tables can wait until the figures have started.
+    # The analysis reads a simulation's arrays directly, so their tables can wait until the figures have started.
     unsaved = {name: table for name, table in answer.tables.items() if isinstance(table, ChunkedTable)}
     tables = {name: table for name, table in answer.tables.items() if name not in unsaved}
     with stage_study(root, manifest.study, manifest, tables, table_format, pages) as folder:

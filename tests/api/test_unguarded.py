@@ -23,7 +23,9 @@ HINT = "put the call under `if __name__ == '__main__':`"
 
 def ran(tmp_path: Path, *lines: str, piped: bool = False) -> subprocess.CompletedProcess[str]:
     """Run the given lines as a script and return its output."""
-    text = "\n".join(("import sim", 'print("read")', *lines))
+    # A second thread rules out a fork, so workers are spawned as they are on Windows and macOS.
+    thread = "import threading; threading.Thread(target=threading.Event().wait, daemon=True).start()"
+    text = "\n".join(("import sim", thread, 'print("read")', *lines))
     (tmp_path / "script.py").write_text(text)
     command, given = ([sys.executable, "-"], text) if piped else ([sys.executable, "script.py"], "")
     environment = {**os.environ, "PYTHONPATH": str(ROOT)}

@@ -31,6 +31,9 @@ TABLES_FOLDER = "tables"
 _MIN_DICTIONARY_REPEATS = 8
 """A float column is dictionary-encoded if each of its values occurs at least this often on average."""
 
+_ROWS_PER_GROUP = 60_000
+"""Rows in each row group of a Parquet file. The chunks of a yearly table often fill one exactly, and need no copy."""
+
 TableData: TypeAlias = "pa.Table | ChunkedTable | Path | Sequence[Mapping[str, Any]]"
 """A table to be saved: an Arrow table, a chunked one, the path of a finished file, or a sequence of rows."""
 
@@ -84,7 +87,7 @@ def _write_csv(path: Path, chunks: Iterator[pa.Table]) -> int:
 
 
 def _write_parquet(path: Path, chunks: Iterator[pa.Table]) -> int:
-    """Write a Parquet file with fixed options, so that equal chunks give equal bytes. Return the number of its rows."""
+    """Write a Parquet file with fixed options, so that equal tables give equal bytes. Return the number of its rows."""
     first_chunk = next(chunks)
     schema = first_chunk.schema
     float_columns = [field.name for field in schema if pa.types.is_floating(field.type)]
@@ -102,10 +105,21 @@ def _write_parquet(path: Path, chunks: Iterator[pa.Table]) -> int:
         data_page_version="1.0",
         store_schema=False,
     ) as writer:
-        for chunk in chain([first_chunk], chunks):
-            writer.write_table(chunk, row_group_size=1 << 20)
-            row_count += chunk.num_rows
+        for group in _iter_row_groups(first_chunk, chunks):
+            writer.write_table(group)
+            row_count += group.num_rows
     return row_count
+
+
+def _iter_row_groups(first_chunk: pa.Table, other_chunks: Iterator[pa.Table]) -> Iterator[pa.Table]:
+    """Yield the rows of a table in groups that do not depend on how it was divided into chunks."""
+    rest = first_chunk.slice(0, 0)
+    for chunk in chain([first_chunk], other_chunks):
+        rest = pa.concat_tables([rest, chunk]) if rest.num_rows else chunk
+        while rest.num_rows > _ROWS_PER_GROUP:
+            yield rest.slice(0, _ROWS_PER_GROUP).combine_chunks()
+            rest = rest.slice(_ROWS_PER_GROUP)
+    yield rest.combine_chunks()
 
 
 def _move_table(source: Path, target: Path) -> Path:

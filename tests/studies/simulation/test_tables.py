@@ -16,12 +16,13 @@ from sim.studies.simulation.factory import ModelFactory
 
 
 @pytest.mark.parametrize("table_format", ["parquet", "csv"])
-def test_tables_do_not_depend_on_the_size_of_chunks(
+def test_files_do_not_depend_on_the_size_of_chunks(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, table_format
 ) -> None:
     scenarios = tuple(load_scenario(name, ["horizon.end=2028"]) for name in ("status_quo", "asian_nato"))
     factory = ModelFactory(scenarios[0].evidence, scenarios)
     batch, _ = simulate_world_batch(factory, np.arange(5), events=True)
+    monkeypatch.setattr("sim.common.storage.tables._ROWS_PER_GROUP", 70)
     whole = write_study_tables(tmp_path / "whole", tables.build_yearly_tables(factory, batch), table_format)
 
     monkeypatch.setattr(tables, "ROWS_PER_CHUNK", 100)  # two worlds of the table `countries`
@@ -30,4 +31,4 @@ def test_tables_do_not_depend_on_the_size_of_chunks(
     for name, entry in write_study_tables(tmp_path / "chunks", chunked, table_format).items():
         expected = read_study_table(tmp_path / "whole", name, whole[name])
         pd.testing.assert_frame_equal(read_study_table(tmp_path / "chunks", name, entry), expected, check_exact=True)
-        assert entry.rows == len(expected)
+        assert entry == whole[name]
