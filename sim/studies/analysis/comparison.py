@@ -6,12 +6,13 @@ every scenario, so differences are paired.
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 
 import numpy as np
 import pandas as pd
+from numpy.typing import NDArray
 
-from sim.common.schema.outcomes import ALL, Outcome
+from sim.common.schema.outcomes import ALL, Array, Outcome
 from sim.common.utils.formatting import MINUS, format_outcome_difference
 from sim.common.utils.statistics import paired_difference, percentiles_5_and_95, share_of_positive_differences
 from sim.studies.analysis.samples import (
@@ -31,7 +32,7 @@ def build_outcome_levels_table(samples: OutcomeSamples) -> pd.DataFrame:
     frames = []
     for scenario, all_values in zip(samples.scenarios, samples.values, strict=True):
         finished = ~np.isnan(all_values).any(axis=0)
-        values = np.ascontiguousarray(all_values) if finished.all() else np.compress(finished, all_values, axis=1)
+        values = _select_worlds(all_values, finished)
         low, high = percentiles_5_and_95(values)
         mean = values.mean(axis=1)
         frames.append(keys.assign(scenario=scenario, mean=mean, low=low, high=high, worlds=values.shape[1]))
@@ -39,22 +40,28 @@ def build_outcome_levels_table(samples: OutcomeSamples) -> pd.DataFrame:
 
 
 def build_comparison_table(
-    samples: OutcomeSamples, a: int, b: int, contributions: pd.DataFrame | None = None
+    samples: OutcomeSamples,
+    a: int,
+    b: int,
+    contributions: pd.DataFrame | None = None,
+    levels: Sequence[pd.DataFrame] = (),
 ) -> pd.DataFrame:
     """Return the levels of every series in two scenarios, and their paired difference.
 
-    Pass the table of `contributions` if it has already been built.
+    Pass the table of `contributions`, and each of the two scenarios' table of `levels`, if they have been built.
     """
     if contributions is None:
         contributions = build_country_contributions_table(samples, a, b)
     paired = mask_worlds_finished_in_both(samples, a, b)
-    values_a = np.compress(paired, samples.values[a], axis=1)
-    values_b = np.compress(paired, samples.values[b], axis=1)
+    values_a = _select_worlds(samples.values[a], paired)
+    values_b = _select_worlds(samples.values[b], paired)
     estimate = paired_difference(values_a, values_b)
 
     differences = values_b - values_a
-    low_a, high_a = percentiles_5_and_95(values_a)
-    low_b, high_b = percentiles_5_and_95(values_b)
+    if levels and paired.all():  # otherwise they may cover other worlds
+        (low_a, high_a), (low_b, high_b) = ((rows["low"].to_numpy(), rows["high"].to_numpy()) for rows in levels)
+    else:
+        (low_a, high_a), (low_b, high_b) = map(percentiles_5_and_95, (values_a, values_b))
     spread_low, spread_high = percentiles_5_and_95(differences)
     p_higher = share_of_positive_differences(differences)
     lower_is_better = np.array([samples.outcomes[key.outcome].better == "lower" for key in samples.series])
@@ -85,8 +92,8 @@ def build_comparison_table(
 def build_country_contributions_table(samples: OutcomeSamples, a: int, b: int) -> pd.DataFrame:
     """Return how much each country or flashpoint contributes to a regional difference, ranked by size."""
     paired = mask_worlds_finished_in_both(samples, a, b)
-    parts_a = np.compress(paired, samples.parts[a], axis=1)
-    parts_b = np.compress(paired, samples.parts[b], axis=1)
+    parts_a = _select_worlds(samples.parts[a], paired)
+    parts_b = _select_worlds(samples.parts[b], paired)
     estimate = paired_difference(parts_a, parts_b)
     frame = make_comparison_frame(
         samples,
@@ -99,6 +106,11 @@ def build_country_contributions_table(samples: OutcomeSamples, a: int, b: int) -
     )
     rank = (-frame["difference"].abs()).groupby(frame["outcome"]).rank(method="first")
     return frame.assign(rank=rank.astype("int32"))
+
+
+def _select_worlds(values: Array, selected: NDArray[np.bool_]) -> Array:
+    """Return some columns of an array of shape (series, worlds), with contiguous rows. All of them need no copy."""
+    return np.ascontiguousarray(values) if selected.all() else np.compress(selected, values, axis=1)
 
 
 def _format_top_contributors(contributions: pd.DataFrame, outcomes: Mapping[str, Outcome]) -> dict[str, str]:

@@ -10,6 +10,7 @@ A "resolved" scenario is the plain dictionary that `Scenario.resolved` returns, 
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from functools import cache
 from typing import TYPE_CHECKING, Any
 
 import numpy as np
@@ -198,7 +199,11 @@ def build_parameter_rows(factory: ModelFactory, extra_paths: Iterable[str] = ())
     """
     resolved_scenarios = [scenario.resolved() for scenario in factory.scenarios]
     paths = [*extra_paths, *_iter_parameter_paths(factory, resolved_scenarios)]
-    full_names = {path: path_to_parameter_name(path) for path in paths}
+    full_names = {path: path_to_parameter_name(path) for path in dict.fromkeys(paths)}
+
+    @cache  # scenarios usually share their evidence
+    def describe(path: str, evidence: Evidence) -> tuple[str, str]:
+        return get_parameter_unit_and_meaning(path, evidence, resolved_scenarios, short=True)
 
     rows = []
     for resolved, arrays in zip(resolved_scenarios, factory.scenario_arrays, strict=True):
@@ -215,7 +220,7 @@ def build_parameter_rows(factory: ModelFactory, extra_paths: Iterable[str] = ())
         for (path, (low, central, high)), first_value in zip(ranges.items(), first_values.tolist(), strict=True):
             name = full_names[path]
             policy_values = [settings[name] for settings in arrays.settings if name in settings]  # one per time step
-            unit, meaning = get_parameter_unit_and_meaning(path, evidence, resolved_scenarios, short=True)
+            unit, meaning = describe(path, evidence)
             rows.append(
                 {
                     "scenario": resolved["name"],

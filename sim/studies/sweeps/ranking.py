@@ -127,18 +127,21 @@ class RankingTableBuilder:
         kept_indices = [columns.index(name) for name in kept_columns]
         baseline_chunk = next(iter_checkpoint_chunks(checkpoint, columns, [plan.baseline]))
         baseline = _to_outcome_samples(plan, self._catalogue, columns, baseline_chunk)
+        baseline_levels = build_outcome_levels_table(baseline)
 
         for chunk in iter_checkpoint_chunks(checkpoint, columns):
             kept = chunk._replace(values=chunk.values[:, :, kept_indices])
             self._worlds.write(build_worlds_table(kept_columns, kept))
             self._failures += iter_failure_rows(chunk)
             samples = _to_outcome_samples(plan, self._catalogue, columns, chunk)
-            for name, frame in _compare_with_baseline(baseline, samples).items():
+            for name, frame in _compare_with_baseline(baseline, samples, baseline_levels).items():
                 self._parts[name].append(pa.Table.from_pandas(frame, preserve_index=False))
             yield chunk.scenario
 
 
-def _compare_with_baseline(baseline: OutcomeSamples, samples: OutcomeSamples) -> dict[str, pd.DataFrame]:
+def _compare_with_baseline(
+    baseline: OutcomeSamples, samples: OutcomeSamples, baseline_levels: pd.DataFrame
+) -> dict[str, pd.DataFrame]:
     """Return one scenario's rows of `levels` and, unless it is the baseline, of `comparison` and `contributions`."""
     frames = {"levels": build_outcome_levels_table(samples)}
     if samples.scenarios == baseline.scenarios:
@@ -150,7 +153,8 @@ def _compare_with_baseline(baseline: OutcomeSamples, samples: OutcomeSamples) ->
         parts=np.concatenate([baseline.parts, samples.parts]),
     )
     contributions = build_country_contributions_table(pair, 0, 1)
-    return frames | {"comparison": build_comparison_table(pair, 0, 1, contributions), "contributions": contributions}
+    comparison = build_comparison_table(pair, 0, 1, contributions, (baseline_levels, frames["levels"]))
+    return frames | {"comparison": comparison, "contributions": contributions}
 
 
 def _to_outcome_samples(
