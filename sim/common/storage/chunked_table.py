@@ -9,6 +9,9 @@ from typing import TYPE_CHECKING
 if TYPE_CHECKING:
     import pyarrow as pa
 
+ROWS_PER_CHUNK = 60_000
+"""Rows in a row group of a Parquet file. A chunk of this size is written without being copied."""
+
 
 @dataclass(frozen=True)
 class ChunkedTable:

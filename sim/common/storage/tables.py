@@ -18,7 +18,7 @@ from pyarrow import csv
 
 from sim.common.schema.manifest import ManifestTableEntry, TableFormat
 from sim.common.schema.registry import get_table_schema
-from sim.common.storage.chunked_table import ChunkedTable
+from sim.common.storage.chunked_table import ROWS_PER_CHUNK, ChunkedTable
 from sim.common.storage.validation import TableSchemaError, arrow_type, conform_to_schema
 from sim.common.utils.csv_writer import unescape_formulas_in_table, write_csv_frame
 from sim.common.utils.hashing import normalize_newlines
@@ -30,9 +30,6 @@ TABLES_FOLDER = "tables"
 
 _MIN_DICTIONARY_REPEATS = 8
 """A float column is dictionary-encoded if each of its values occurs at least this often on average."""
-
-_ROWS_PER_GROUP = 60_000
-"""Rows in each row group of a Parquet file. The chunks of a yearly table often fill one exactly, and need no copy."""
 
 TableData: TypeAlias = "pa.Table | ChunkedTable | Path | Sequence[Mapping[str, Any]]"
 """A table to be saved: an Arrow table, a chunked one, the path of a finished file, or a sequence of rows."""
@@ -79,9 +76,9 @@ def write_study_tables(
 def _write_csv(path: Path, chunks: Iterator[pa.Table]) -> int:
     """Write a CSV file, and return the number of its rows."""
     row_count = 0
-    with path.open("w", encoding="utf-8", newline="") as file:
-        for index, chunk in enumerate(chunks):
-            write_csv_frame(file, chunk.to_pandas(), header=index == 0)
+    with IncrementalTableWriter(path) as writer:
+        for chunk in chunks:
+            writer.write(chunk)
             row_count += chunk.num_rows
     return row_count
 
@@ -116,9 +113,9 @@ def _iter_row_groups(first_chunk: pa.Table, other_chunks: Iterator[pa.Table]) ->
     rest = first_chunk.slice(0, 0)
     for chunk in chain([first_chunk], other_chunks):
         rest = pa.concat_tables([rest, chunk]) if rest.num_rows else chunk
-        while rest.num_rows > _ROWS_PER_GROUP:
-            yield rest.slice(0, _ROWS_PER_GROUP).combine_chunks()
-            rest = rest.slice(_ROWS_PER_GROUP)
+        while rest.num_rows > ROWS_PER_CHUNK:
+            yield rest.slice(0, ROWS_PER_CHUNK).combine_chunks()
+            rest = rest.slice(ROWS_PER_CHUNK)
     yield rest.combine_chunks()
 
 

@@ -18,7 +18,7 @@ from sim.common.schema.columns import ColumnSpec
 from sim.common.schema.events import GAIN_COLUMNS
 from sim.common.schema.outcomes import ALL, DISPUTED_PARAMETERS, UNIT_COLUMNS
 from sim.common.schema.tables import RUN_TABLES, list_custom_country_columns
-from sim.common.storage.chunked_table import ChunkedTable
+from sim.common.storage.chunked_table import ROWS_PER_CHUNK, ChunkedTable
 from sim.model.event_log import TEXT_FIELDS
 from sim.model.events import get_event_labels
 from sim.model.inputs import get_category_labels
@@ -29,9 +29,6 @@ from sim.studies.simulation.output import AccumulatedRunResults, BatchResult, Fl
 
 if TYPE_CHECKING:
     import pyarrow as pa
-
-ROWS_PER_CHUNK = 60_000
-"""Rows of a yearly table that are built at a time, unless one world has more. Their memory is then reused."""
 
 
 def prepare_yearly_tables(factory: ModelFactory, batch: BatchResult) -> dict[str, ChunkedTable]:

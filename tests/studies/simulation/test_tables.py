@@ -22,7 +22,7 @@ def test_files_do_not_depend_on_the_size_of_chunks(
     scenarios = tuple(load_scenario(name, ["horizon.end=2028"]) for name in ("status_quo", "asian_nato"))
     factory = ModelFactory(scenarios[0].evidence, scenarios)
     batch, _ = simulate_world_batch(factory, np.arange(5), events=True)
-    monkeypatch.setattr("sim.common.storage.tables._ROWS_PER_GROUP", 70)
+    monkeypatch.setattr("sim.common.storage.tables.ROWS_PER_CHUNK", 70)
     whole = write_study_tables(tmp_path / "whole", tables.build_yearly_tables(factory, batch), table_format)
 
     monkeypatch.setattr(tables, "ROWS_PER_CHUNK", 100)  # two worlds of the table `countries`
