@@ -28,6 +28,8 @@ from sim.errors import InputError
 
 TABLES_FOLDER = "tables"
 
+_LARGE_TABLE_ROWS = 400_000
+
 _MIN_DICTIONARY_REPEATS = 8
 """A float column is dictionary-encoded if each of its values occurs at least this often on average."""
 
@@ -216,7 +218,8 @@ def read_study_table(
     Raises:
         InputError: If the file is missing, has the wrong checksum or does not match its schema.
     """
-    pa.default_memory_pool().release_unused()  # Arrow holds on to freed memory, which a large table may need.
+    if record.rows > _LARGE_TABLE_ROWS:
+        pa.default_memory_pool().release_unused()  # Arrow holds on to freed memory, which the table may need.
     path = verify_table_file(folder, record)
     try:
         table = _read_csv(path, name) if path.suffix == ".csv" else pq.ParquetFile(path).read()

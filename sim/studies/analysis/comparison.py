@@ -14,7 +14,11 @@ from numpy.typing import NDArray
 
 from sim.common.schema.outcomes import ALL, Array, Outcome
 from sim.common.utils.formatting import MINUS, format_outcome_difference
-from sim.common.utils.statistics import paired_difference, percentiles_5_and_95, share_of_positive_differences
+from sim.common.utils.statistics import (
+    mean_with_confidence_interval,
+    percentiles_5_and_95,
+    share_of_positive_differences,
+)
 from sim.studies.analysis.samples import (
     OutcomeSamples,
     OutcomeSeriesKey,
@@ -28,15 +32,18 @@ MAX_DRIVERS = 3
 
 def build_outcome_levels_table(samples: OutcomeSamples) -> pd.DataFrame:
     """Return the mean and spread of every series in each scenario."""
-    keys = pd.DataFrame(samples.series, columns=list(OutcomeSeriesKey._fields))
+    keys = dict(zip(OutcomeSeriesKey._fields, zip(*samples.series, strict=True), strict=True))
     frames = []
-    for scenario, all_values in zip(samples.scenarios, samples.values, strict=True):
-        finished = ~np.isnan(all_values).any(axis=0)
+    for scenario, all_values, finished in zip(samples.scenarios, samples.values, samples.finished, strict=True):
         values = _select_worlds(all_values, finished)
-        low, high = percentiles_5_and_95(values)
-        mean = values.mean(axis=1)
-        frames.append(keys.assign(scenario=scenario, mean=mean, low=low, high=high, worlds=values.shape[1]))
+        frames.append(pd.DataFrame({**keys, "scenario": scenario, **_summarise(values), "worlds": values.shape[1]}))
     return pd.concat(frames, ignore_index=True)
+
+
+def _summarise(values: Array) -> dict[str, Array]:
+    """Return the columns `mean`, `low` and `high` of the table `levels`, given values of shape (series, worlds)."""
+    low, high = percentiles_5_and_95(values)
+    return {"mean": values.mean(axis=1), "low": low, "high": high}
 
 
 def build_comparison_table(
@@ -55,13 +62,11 @@ def build_comparison_table(
     paired = mask_worlds_finished_in_both(samples, a, b)
     values_a = _select_worlds(samples.values[a], paired)
     values_b = _select_worlds(samples.values[b], paired)
-    estimate = paired_difference(values_a, values_b)
+    has_levels = levels and paired.all()  # otherwise they may cover other worlds
+    level_a, level_b = levels if has_levels else (_summarise(values_a), _summarise(values_b))
 
     differences = values_b - values_a
-    if levels and paired.all():  # otherwise they may cover other worlds
-        (low_a, high_a), (low_b, high_b) = ((rows["low"].to_numpy(), rows["high"].to_numpy()) for rows in levels)
-    else:
-        (low_a, high_a), (low_b, high_b) = map(percentiles_5_and_95, (values_a, values_b))
+    difference, ci_low, ci_high = mean_with_confidence_interval(differences)
     spread_low, spread_high = percentiles_5_and_95(differences)
     p_higher = share_of_positive_differences(differences)
     lower_is_better = np.array([samples.outcomes[key.outcome].better == "lower" for key in samples.series])
@@ -72,15 +77,15 @@ def build_comparison_table(
         a,
         b,
         samples.series,
-        level_a=estimate.level_a,
-        low_a=low_a,
-        high_a=high_a,
-        level_b=estimate.level_b,
-        low_b=low_b,
-        high_b=high_b,
-        difference=estimate.difference,
-        ci_low=estimate.ci_low,
-        ci_high=estimate.ci_high,
+        level_a=np.asarray(level_a["mean"]),
+        low_a=np.asarray(level_a["low"]),
+        high_a=np.asarray(level_a["high"]),
+        level_b=np.asarray(level_b["mean"]),
+        low_b=np.asarray(level_b["low"]),
+        high_b=np.asarray(level_b["high"]),
+        difference=difference,
+        ci_low=ci_low,
+        ci_high=ci_high,
         spread_low=spread_low,
         spread_high=spread_high,
         worlds=int(paired.sum()),
@@ -94,18 +99,12 @@ def build_country_contributions_table(samples: OutcomeSamples, a: int, b: int) -
     paired = mask_worlds_finished_in_both(samples, a, b)
     parts_a = _select_worlds(samples.parts[a], paired)
     parts_b = _select_worlds(samples.parts[b], paired)
-    estimate = paired_difference(parts_a, parts_b)
-    frame = make_comparison_frame(
-        samples,
-        a,
-        b,
-        samples.part_series,
-        difference=estimate.difference,
-        ci_low=estimate.ci_low,
-        ci_high=estimate.ci_high,
+    difference, ci_low, ci_high = mean_with_confidence_interval(parts_b - parts_a)
+    _, outcomes = np.unique([key.outcome for key in samples.part_series], return_inverse=True)
+    rank = pd.Series(-np.abs(difference)).groupby(outcomes).rank(method="first").astype("int32")
+    return make_comparison_frame(
+        samples, a, b, samples.part_series, difference=difference, ci_low=ci_low, ci_high=ci_high, rank=rank
     )
-    rank = (-frame["difference"].abs()).groupby(frame["outcome"]).rank(method="first")
-    return frame.assign(rank=rank.astype("int32"))
 
 
 def _select_worlds(values: Array, selected: NDArray[np.bool_]) -> Array:
@@ -115,11 +114,11 @@ def _select_worlds(values: Array, selected: NDArray[np.bool_]) -> Array:
 
 def _format_top_contributors(contributions: pd.DataFrame, outcomes: Mapping[str, Outcome]) -> dict[str, str]:
     """Return the largest contributions to each outcome as text, omitting those that round to zero."""
-    largest = contributions[contributions["rank"] <= MAX_DRIVERS].sort_values(["outcome", "rank"])
+    rows = zip(*(contributions[name].tolist() for name in ("outcome", "rank", "scope", "difference")), strict=True)
     phrases: dict[str, list[str]] = {}
-    for outcome, scope, difference in zip(largest["outcome"], largest["scope"], largest["difference"], strict=True):
+    for outcome, _, scope, difference in sorted(row for row in rows if row[1] <= MAX_DRIVERS):
         size = format_outcome_difference(outcomes[outcome], difference, finer=1)
         rounds_to_zero = not size.strip(f"+{MINUS}0.")
         if not rounds_to_zero:
-            phrases.setdefault(str(outcome), []).append(f"{scope} {size}")
+            phrases.setdefault(outcome, []).append(f"{scope} {size}")
     return {outcome: ", ".join(parts) for outcome, parts in phrases.items()}

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
+from functools import cached_property
 from typing import Any, NamedTuple
 
 import numpy as np
@@ -54,9 +55,14 @@ class OutcomeSamples:
     part_series: tuple[OutcomeSeriesKey, ...]
     parts: Array
 
+    @cached_property
+    def finished(self) -> NDArray[np.bool_]:
+        """Whether each world finished in each scenario, shape (scenarios, worlds)."""
+        return np.asarray(~np.isnan(self.values).any(axis=1))
+
     def finished_in_both(self, a: int, b: int) -> NDArray[np.bool_]:
         """Return a mask of the worlds that finished in both of two scenarios, given by index."""
-        return np.asarray(~(np.isnan(self.values[a]).any(axis=0) | np.isnan(self.values[b]).any(axis=0)))
+        return np.asarray(self.finished[a] & self.finished[b])
 
     def series_indices(self, *kinds: str) -> NDArray[np.intp]:
         """Return the indices of the series of some kinds: `all`, `country` or `flashpoint`."""

@@ -65,6 +65,8 @@ class BatchResult:
 
     def select(self, worlds: slice) -> BatchResult:
         """Return a view of some consecutive worlds, given by their positions."""
+        if worlds.indices(len(self)) == (0, len(self), 1):
+            return self
         return BatchResult(
             replicates=self.replicates[worlds],
             countries=tuple(values[worlds] for values in self.countries),

@@ -7,13 +7,11 @@ import os
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass
-from io import BytesIO
 from pathlib import Path
 
 import numpy as np
 import pyarrow as pa
 import pyarrow.parquet as pq
-from numpy.typing import NDArray
 from pydantic import ValidationError
 
 from sim.common.parsing.files import display_path
@@ -30,12 +28,7 @@ from sim.common.storage.studies import describe_how_to_resume
 from sim.errors import InputError, InputProblem, RunFailed, SourceLocation
 from sim.studies.sweeps.design import SweepDesignPoints
 from sim.studies.sweeps.plan import PreparedSweep, SweepPlan
-
-ERROR_COLUMN = "error"
-"""Column of a unit's table that holds the error message of each failed world."""
-
-ErrorMessages = NDArray[np.object_]
-"""An error message for each world; None where the world finished."""
+from sim.studies.sweeps.unit_file import UnitResults, decode_unit
 
 
 @dataclass(frozen=True)
@@ -116,11 +109,11 @@ class SweepCheckpoint:
         with self._report_write_errors(f"the results of unit {unit + 1:,} of {self.plan.units:,} could not be written"):
             write_atomically(self._get_unit_path(unit), content)
 
-    def read_unit(self, unit: int) -> pa.Table:
-        """Read the table of a finished unit, or raise `RunFailed` if it is damaged."""
+    def read_unit(self, unit: int) -> UnitResults:
+        """Read the results of a finished unit, or raise `RunFailed` if its file is damaged."""
         try:
-            return self._read_parquet(unit)
-        except (OSError, pa.ArrowException) as error:
+            return decode_unit(self._get_unit_path(unit).read_bytes())
+        except (OSError, ValueError) as error:
             reason = str(error).splitlines()[0]
             message = f"the results of unit {unit + 1:,} cannot be read ({reason}); {self.resume_hint}"
             raise RunFailed(f"{display_path(self.folder)}: {message}") from None
@@ -130,13 +123,12 @@ class SweepCheckpoint:
         scenario_names = np.array(self.plan.scenario_order, object)
         tables = []
         for unit in sorted(int(path.stem) for path in self._units_folder.glob("[0-9]*.parquet")):
-            if self._read_metadata(unit).get(b"unit") != str(unit).encode():
+            results = self._read_intact_unit(unit)
+            if results is None:
                 continue
             scenario, point, replicate = self.plan.locate_worlds(unit)
             columns = {"scenario": scenario_names[scenario], "point": point, "replicate": replicate}
-            outcomes = self.read_unit(unit).drop_columns([ERROR_COLUMN])
-            columns.update(zip(outcomes.column_names, outcomes.columns, strict=True))
-            tables.append(pa.table(columns))
+            tables.append(pa.table(columns | results.to_arrays()))
         if not tables:
             raise _build_file_error(self.folder, f"none of its runs has finished; {self.resume_hint}")
         return pa.concat_tables(tables)
@@ -148,25 +140,21 @@ class SweepCheckpoint:
     def _get_unit_path(self, unit: int) -> Path:
         return self._units_folder / f"{unit:06}.parquet"
 
-    def _read_parquet(self, unit: int) -> pa.Table:
-        file = pq.ParquetFile(BytesIO(self._get_unit_path(unit).read_bytes()), page_checksum_verification=True)
-        # An Arrow thread that still held the buffer at interpreter exit would abort the process.
-        return file.read(use_threads=False)
-
-    def _read_metadata(self, unit: int) -> dict[bytes, bytes]:
-        """Return the metadata of a unit's file; empty if the file is damaged."""
-        try:
-            return self._read_parquet(unit).schema.metadata or {}
-        except (OSError, pa.ArrowException):
-            return {}
+    def _read_intact_unit(self, unit: int) -> UnitResults | None:
+        """Return the results of a unit, or None if its file is damaged or holds another unit."""
+        with suppress(RunFailed):
+            results = self.read_unit(unit)
+            if results.labels.get("unit") == str(unit):
+                return results
+        return None
 
     def _is_valid_unit(self, unit: int) -> bool:
         """Return whether a unit's file is intact and belongs to this plan."""
-        expected = {b"unit": str(unit).encode(), b"plan": self.plan.fingerprint.encode()}
-        if unit >= self.plan.units or self._read_metadata(unit) != expected:
+        results = self._read_intact_unit(unit) if unit < self.plan.units else None
+        if results is None or results.labels.get("plan") != self.plan.fingerprint:
             return False
         # The fingerprint does not cover the size of the units.
-        return bool(pq.read_metadata(self._get_unit_path(unit)).num_rows == self.plan.count_worlds([unit]))
+        return len(results.errors) == self.plan.count_worlds([unit])
 
     @contextmanager
     def _report_write_errors(self, failure: str) -> Iterator[None]:

@@ -27,7 +27,7 @@ from sim.studies.analysis.comparison import (
 )
 from sim.studies.analysis.ranking import get_ranked_column
 from sim.studies.analysis.samples import OutcomeSamples, OutcomeSeriesKey
-from sim.studies.sweeps.checkpoint import ERROR_COLUMN, SweepCheckpoint
+from sim.studies.sweeps.checkpoint import SweepCheckpoint
 from sim.studies.sweeps.design import SweepDesign, SweepDesignPoints
 from sim.studies.sweeps.plan import PreparedSweep, SweepCommandLineOverrides, SweepPlan
 from sim.studies.sweeps.responses import Row
@@ -121,15 +121,14 @@ class RankingTableBuilder:
         checkpoint = self._checkpoint
         plan = checkpoint.plan
         assert plan.ranking is not None
-        names = checkpoint.read_unit(plan.list_units_of(plan.baseline)[0]).column_names
-        columns = [name for name in names if name != ERROR_COLUMN]
+        columns = checkpoint.read_unit(plan.list_units_of(plan.baseline)[0]).columns
         kept_columns = list(dict.fromkeys([*plan.outcomes, get_ranked_column(plan.ranking, self._catalogue).key]))
         kept_indices = [columns.index(name) for name in kept_columns]
-        baseline_chunk = next(iter_checkpoint_chunks(checkpoint, columns, [plan.baseline]))
+        baseline_chunk = next(iter_checkpoint_chunks(checkpoint, [plan.baseline]))
         baseline = _to_outcome_samples(plan, self._catalogue, columns, baseline_chunk)
         baseline_levels = build_outcome_levels_table(baseline)
 
-        for chunk in iter_checkpoint_chunks(checkpoint, columns):
+        for chunk in iter_checkpoint_chunks(checkpoint):
             kept = chunk._replace(values=chunk.values[:, :, kept_indices])
             self._worlds.write(build_worlds_table(kept_columns, kept))
             self._failures += iter_failure_rows(chunk)
@@ -164,7 +163,7 @@ def _to_outcome_samples(
     (by_world,) = chunk.values
     if np.isnan(by_world[:, 0]).all():
         raise RunFailed(f"all runs of {chunk.scenario} failed; first error: {chunk.errors[0, 0]}")
-    stored = dict(zip(columns, np.ascontiguousarray(by_world.T), strict=True))
+    stored = dict(zip(columns, by_world.T, strict=True))
     outcomes = {name: catalogue[name] for name in plan.outcomes}
     values: dict[OutcomeSeriesKey, Array] = {}
     parts: dict[OutcomeSeriesKey, Array] = {}

@@ -8,12 +8,9 @@ from concurrent.futures import FIRST_COMPLETED, wait
 from contextlib import closing
 from dataclasses import dataclass, replace
 from functools import cached_property
-from io import BytesIO
 from pathlib import Path
 
 import numpy as np
-import pyarrow as pa
-import pyarrow.parquet as pq
 from numpy.typing import NDArray
 
 from sim.common.parsing.files import display_path
@@ -35,10 +32,11 @@ from sim.studies.simulation.interrupts import DeferredInterrupt
 from sim.studies.simulation.model_cache import ModelCache
 from sim.studies.simulation.output import get_result_tables_of_scenario
 from sim.studies.simulation.workers import MIN_PARALLEL_WORLDS
-from sim.studies.sweeps.checkpoint import ERROR_COLUMN, ErrorMessages, SweepCheckpoint
+from sim.studies.sweeps.checkpoint import SweepCheckpoint
 from sim.studies.sweeps.design import DimensionColumn, Floats, SweepDesignPoints
 from sim.studies.sweeps.plan import PreparedSweep, SweepPlan, SweepScenarioVariants
 from sim.studies.sweeps.scenario_builder import ScenarioVariantBuilder
+from sim.studies.sweeps.unit_file import ErrorMessages, UnitResults, encode_unit
 from sim.studies.sweeps.unit_size import MAX_WORLDS_PER_UNIT
 
 BATCH_SIZE = MAX_WORLDS_PER_UNIT // 2
@@ -102,7 +100,7 @@ class SweepUnitRunner:
         return None if self.plan.ranking is None else ModelCache()
 
     def run_unit(self, unit: int) -> bytes:
-        """Simulate a unit and return a Parquet file with one row for each world."""
+        """Simulate a unit and return the content of its file."""
         bases, points, replicates = self.plan.locate_worlds(unit)
         values, errors = self._allocate_results(len(points))
         for base in np.unique(bases).tolist():
@@ -112,7 +110,8 @@ class SweepUnitRunner:
             for batch in _iter_batchable_world_indices(factory, variants):
                 rows = base_rows[batch]
                 values[rows], errors[rows] = self._run_batch(factory, variants[batch], points[rows], replicates[rows])
-        return self._write_parquet(unit, values, errors)
+        results = UnitResults(self.columns, values.T, errors, {"unit": str(unit), "plan": self._fingerprint})
+        return encode_unit(results, transposed=self.plan.ranking is not None)
 
     def _allocate_results(self, n_worlds: int) -> tuple[Floats, ErrorMessages]:
         """Return outcomes filled with NaN, shape (worlds, columns), and error messages filled with None."""
@@ -201,25 +200,6 @@ class SweepUnitRunner:
             by_unit += [measured.by_unit[table.units.index(unit)] for unit in units]
             by_unit += [measured.contributions[table.units.index(unit)] for unit in parts]
         return np.array([*regional, *by_unit]).T
-
-    def _write_parquet(self, unit: int, values: Floats, errors: ErrorMessages) -> bytes:
-        """Serialise a unit's results, with metadata that ties them to the unit and the plan."""
-        columns = {name: pa.array(values[:, index], from_pandas=True) for index, name in enumerate(self.columns)}
-        columns[ERROR_COLUMN] = pa.array(errors, type=pa.string())
-        table = pa.table(columns).replace_schema_metadata({"unit": str(unit), "plan": self._fingerprint})
-        buffer = BytesIO()
-        pq.write_table(
-            table,
-            buffer,
-            # The files of a ranking have hundreds of columns and are read at once, so speed matters more than size.
-            compression="snappy" if self.plan.ranking else "zstd",
-            compression_level=None if self.plan.ranking else 1,
-            use_dictionary=[ERROR_COLUMN],
-            write_statistics=False,
-            write_page_checksum=True,
-            data_page_version="1.0",
-        )
-        return buffer.getvalue()
 
 
 def list_measured_units(plan: SweepPlan, outcome: Outcome) -> tuple[Sequence[str], Sequence[str]]:

@@ -15,7 +15,7 @@ from sim.common.schema.outcomes import ALL, Outcome
 from sim.common.storage.tables import IncrementalTableWriter
 from sim.common.storage.validation import make_empty_table
 from sim.common.utils.statistics import mean_with_confidence_interval, percentiles_5_and_95, wilson_interval
-from sim.studies.sweeps.checkpoint import ERROR_COLUMN, ErrorMessages, SweepCheckpoint
+from sim.studies.sweeps.checkpoint import SweepCheckpoint
 from sim.studies.sweeps.design import (
     Floats,
     SweepDesignPoints,
@@ -26,6 +26,7 @@ from sim.studies.sweeps.design import (
 from sim.studies.sweeps.levels import assign_sweep_dimension_levels
 from sim.studies.sweeps.plan import SweepPlan
 from sim.studies.sweeps.responses import Row, SweepResponseAccumulator
+from sim.studies.sweeps.unit_file import ErrorMessages
 
 WORLDS_PER_CHUNK = 16_384
 """Number of worlds processed at a time. A chunk always contains at least one whole point."""
@@ -73,7 +74,7 @@ def build_sweep_tables(
         The tables or their files by name, and a row for each failed world.
     """
     plan = checkpoint.plan
-    columns = [name for name in checkpoint.read_unit(0).column_names if name != ERROR_COLUMN]
+    columns = checkpoint.read_unit(0).columns
     column_keys = [_split_outcome_and_scope(name, plan) for name in columns]
     # Tables in long format are sorted by outcome and scope.
     order = sorted(range(len(columns)), key=lambda index: column_keys[index])
@@ -94,7 +95,7 @@ def build_sweep_tables(
         IncrementalTableWriter(folder / f"worlds.{table_format}") as worlds,
         IncrementalTableWriter(folder / f"summary.{table_format}") as summary,
     ):
-        for chunk in iter_checkpoint_chunks(checkpoint, columns):
+        for chunk in iter_checkpoint_chunks(checkpoint):
             sorted_chunk = chunk._replace(values=chunk.values[:, :, order])
             worlds.write(build_worlds_table(columns, chunk))
             summary.write(_build_point_summary_table(sorted_keys, catalogue, sorted_chunk))
@@ -103,7 +104,7 @@ def build_sweep_tables(
 
     rows: dict[str, list[Row]] = {"responses": [], "effects": [], "failed": failures}
     if plan.design.type == "grid" and plan.points <= MAX_COMPARED_POINTS:
-        rows["differences"] = _list_difference_rows(checkpoint, columns, column_keys)
+        rows["differences"] = _list_difference_rows(checkpoint, column_keys)
     for scenario, accumulator in accumulators.items():
         rows["responses"] += accumulator.list_response_rows(scenario)
         rows["effects"] += accumulator.list_effect_rows(scenario)
@@ -127,7 +128,7 @@ def _split_outcome_and_scope(name: str, plan: SweepPlan) -> tuple[str, str]:
 
 
 def iter_checkpoint_chunks(
-    checkpoint: SweepCheckpoint, columns: Sequence[str], scenarios: Sequence[str] | None = None
+    checkpoint: SweepCheckpoint, scenarios: Sequence[str] | None = None
 ) -> Iterator[SweepResultChunk]:
     """Read the worlds of some scenarios, by default all, from a checkpoint, in chunks of whole points."""
     plan = checkpoint.plan
@@ -135,11 +136,9 @@ def iter_checkpoint_chunks(
 
     @lru_cache(maxsize=1)  # a unit may reach into the next chunk
     def read_unit(unit: int) -> tuple[Floats, ErrorMessages]:
-        table = checkpoint.read_unit(unit)
-        by_column = np.stack([table[name].to_numpy() for name in columns])
+        results = checkpoint.read_unit(unit)
         # A ranking reads whole columns. The tables of a sweep add up rows, and the layout affects their rounding.
-        values = by_column.T if plan.ranking else np.ascontiguousarray(by_column.T)
-        return values, table[ERROR_COLUMN].to_numpy(zero_copy_only=False)
+        return results.values.T if plan.ranking else np.ascontiguousarray(results.values.T), results.errors
 
     for position, scenario in enumerate(plan.scenario_order):
         if scenarios is not None and scenario not in scenarios:
@@ -151,18 +150,18 @@ def iter_checkpoint_chunks(
             first_unit, offset = divmod(start, plan.unit)
             units = [read_unit(unit) for unit in range(first_unit, (stop - 1) // plan.unit + 1)]
             worlds = slice(offset, offset + stop - start)
-            values, errors = (np.concatenate(arrays)[worlds] for arrays in zip(*units, strict=True))
+            values, errors = units[0] if len(units) == 1 else map(np.concatenate, zip(*units, strict=True))
             shape = (n_points, plan.replicates)
-            yield SweepResultChunk(scenario, first_point, values.reshape(*shape, -1), errors.reshape(shape))
+            yield SweepResultChunk(
+                scenario, first_point, values[worlds].reshape(*shape, -1), errors[worlds].reshape(shape)
+            )
 
 
-def _list_difference_rows(
-    checkpoint: SweepCheckpoint, columns: Sequence[str], keys: Sequence[tuple[str, str]]
-) -> list[Row]:
+def _list_difference_rows(checkpoint: SweepCheckpoint, keys: Sequence[tuple[str, str]]) -> list[Row]:
     """Return the rows of the `differences` table, which compares each later scenario with the first."""
 
     def iter_points(scenario: str) -> Iterator[Floats]:
-        for chunk in iter_checkpoint_chunks(checkpoint, columns, [scenario]):
+        for chunk in iter_checkpoint_chunks(checkpoint, [scenario]):
             yield from chunk.values
 
     baseline, *others = checkpoint.plan.bases

@@ -27,10 +27,11 @@ from sim.scenario.loader import override_resolved_scenario
 from sim.studies.simulation.batches import simulate_world_batch
 from sim.studies.simulation.output import get_result_tables_of_scenario
 from sim.studies.sweeps import checkpoint, runner
-from sim.studies.sweeps.checkpoint import ERROR_COLUMN, SweepCheckpoint
+from sim.studies.sweeps.checkpoint import SweepCheckpoint
 from sim.studies.sweeps.job import create_or_reuse_sweep_job, open_partial_sweep, resume_sweep
 from sim.studies.sweeps.plan import PreparedSweep
 from sim.studies.sweeps.runner import SweepUnitRunner, run_pending_sweep_units
+from sim.studies.sweeps.unit_file import ERROR_COLUMN
 
 Read = Callable[..., PreparedSweep]
 Make = Callable[..., Any]
