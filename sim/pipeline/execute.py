@@ -15,6 +15,7 @@ from sim.common.storage.listing import describe_missing_tables
 from sim.common.storage.output_files import check_output_folder
 from sim.common.storage.staging import temporary_folder
 from sim.common.storage.studies import read_manifest
+from sim.common.utils import parallel
 from sim.errors import InputError
 from sim.output.plotting.renderer import ParallelFigureRenderer
 from sim.pipeline.question import Answer, QuestionCommand, QuestionSession
@@ -22,7 +23,6 @@ from sim.pipeline.save import FIGURE_FOLDER, save_answer_as_study
 
 if TYPE_CHECKING:
     from sim.common.schema.manifest import TableFormat
-    from sim.common.utils.parallel import WorkerPool
 
 EARLY_RENDERER_MAX_WORLDS = 100_000
 """Largest study for which drawing processes start during the simulation. In larger ones they would waste memory."""
@@ -79,7 +79,7 @@ def run_question_and_save(
             scratch_dir=resources.enter_context(temporary_folder(session.output_dir, "outcomes")),
             resources=resources,
             on_work_started=renderers.start_early if figures else None,
-            on_core_idle=renderers.start_on_idle_core if figures else None,
+            on_simulation_expected=renderers.start_on_spare_core if figures else None,
         )
 
         # Compute the answer. Simulations show their headline from here, through the reporter.
@@ -180,18 +180,18 @@ class _FigureRendererProvider:
                 ParallelFigureRenderer(self._expected_names, self._workers)
             )
 
-    def start_on_idle_core(self, worker: WorkerPool | None) -> None:
-        """Start a renderer that also draws in another process: a new one, or `worker` once its job is done."""
-        with suppress(OSError, NotImplementedError):  # some systems allow no processes or semaphores
-            self._early_renderer = self._resources.enter_context(
-                ParallelFigureRenderer(self._expected_names, 2, worker)
-            )
+    def start_on_spare_core(self, n_runs: int | None) -> None:
+        """Start a renderer that also draws in another process, unless the study is known to be small or very large."""
+        is_medium = n_runs is None or parallel.MIN_RUNS_FOR_SPARE_CORE <= n_runs <= EARLY_RENDERER_MAX_WORLDS
+        if self._workers is None and is_medium and parallel.has_spare_core():
+            with suppress(OSError):  # some systems allow no processes
+                self._early_renderer = self._resources.enter_context(
+                    ParallelFigureRenderer(self._expected_names, 2, is_early=True)
+                )
 
     def get_renderer(self, names: tuple[str, ...]) -> ParallelFigureRenderer:
         """Return a renderer for the given figures."""
         if self._early_renderer is None:
             return self._resources.enter_context(ParallelFigureRenderer(names, self._workers))
-        if self._early_renderer.names == names:
-            return self._early_renderer
-        # Avoid starting a second set of processes.
-        return self._resources.enter_context(ParallelFigureRenderer(names, workers=1))
+        self._early_renderer.names = names
+        return self._early_renderer

@@ -35,7 +35,6 @@ from sim.pipeline.reporter import ProgressDisplay, ProgressReporter
 
 if TYPE_CHECKING:
     from sim.agents.country import Country
-    from sim.common.utils.parallel import WorkerPool
     from sim.evidence.loader import Evidence
     from sim.scenario.loader import ScenarioSource
     from sim.scenario.models import Scenario
@@ -81,8 +80,7 @@ class QuestionSession:
         scratch_dir: Temporary folder for tables that are too large for memory. Set by the pipeline.
         resources: Context managers that must stay open until the study is saved. Set by the pipeline.
         on_work_started: Called with the number of worlds whenever a progress bar is created. Set by the pipeline.
-        on_core_idle: Called if the work that follows leaves a core free for drawing, with the worker that uses
-            that core first, if any. Set by the pipeline.
+        on_simulation_expected: Called by `expect_simulation`. Set by the pipeline.
     """
 
     reporter: ProgressReporter
@@ -100,7 +98,7 @@ class QuestionSession:
     scratch_dir: Path | None = None
     resources: ExitStack = field(default_factory=ExitStack)
     on_work_started: Callable[[int], None] | None = None
-    on_core_idle: Callable[[WorkerPool | None], None] | None = None
+    on_simulation_expected: Callable[[int | None], None] | None = None
 
     @cached_property
     def evidence(self) -> Evidence:
@@ -140,6 +138,11 @@ class QuestionSession:
     def find_study(self, name: Path) -> Path:
         """Return the folder of an existing sweep, after checking that an answer can be added to it."""
         return check_output_folder(find_study_folder(name, self.lookup_dir, "sweep"), "an answer")
+
+    def expect_simulation(self, n_runs: int | None) -> None:
+        """Let a spare core prepare the figures while the inputs are loaded. Pass None for a scenario's own runs."""
+        if self.on_simulation_expected is not None and not self.levers and self.agent is None:
+            self.on_simulation_expected(n_runs)
 
     def progress_bar(self, total: int, description: str) -> AbstractContextManager[ProgressDisplay]:
         """Return a progress bar for `total` worlds. Call this only once the inputs have been validated."""

@@ -130,7 +130,7 @@ def simulate_and_build_answer(
     request = replace(request, workers=session.workers, agent=session.agent)
     n_requested = count_requested_worlds(request)
     names = " and ".join(scenario.name for scenario in request.scenarios)
-    pact_job = _use_idle_cores(session, request, n_requested)
+    pact_job = _start_pact_reruns(session, request, n_requested)
     with session.progress_bar(n_requested, f"simulating {names}") as bar:
         study = simulate_study(
             request, session.evidence, session.scratch_dir, bar.advance, session.table_format or "parquet", pact_job
@@ -169,20 +169,16 @@ def simulate_and_build_answer(
     )
 
 
-def _use_idle_cores(session: QuestionSession, request: RunRequest, n_worlds: int) -> BackgroundTasks | None:
-    """Give an idle core to the reruns of a pact and to the figures, or one to each. Return the job of the reruns."""
-    if request.kind == "explain" or not leaves_a_core_idle(request, n_worlds):
-        return None
-    job = None
-    if any(map(scenario_offers_pact, request.scenarios)):
+def _start_pact_reruns(session: QuestionSession, request: RunRequest, n_worlds: int) -> BackgroundTasks | None:
+    """Start the reruns of a pact on an idle core, if the study has both."""
+    has_reruns = request.kind != "explain" and any(map(scenario_offers_pact, request.scenarios))
+    if has_reruns and leaves_a_core_idle(request, n_worlds):
         factory = ModelFactory(session.evidence.for_scenarios(*request.scenarios), request.scenarios, None)
-        with suppress(OSError, NotImplementedError):  # some systems allow no processes or semaphores
-            job = session.resources.enter_context(
+        with suppress(OSError):  # some systems allow no processes
+            return session.resources.enter_context(
                 BackgroundTasks(factory, partial(_define_deferred_tasks, n_worlds=n_worlds))
             )
-    if session.on_core_idle is not None:
-        session.on_core_idle(job.worker if job and count_usable_cores() <= 2 else None)
-    return job
+    return None
 
 
 def _define_deferred_tasks(factory: ModelFactory, n_worlds: int) -> dict[Any, Task]:

@@ -22,7 +22,6 @@ from sim.common.storage.chunked_table import ROWS_PER_CHUNK, ChunkedTable
 from sim.common.storage.validation import TableSchemaError, arrow_type, conform_to_schema
 from sim.common.utils.csv_writer import unescape_formulas_in_table, write_csv_frame
 from sim.common.utils.hashing import normalize_newlines
-from sim.common.utils.parallel import map_in_threads
 from sim.common.utils.retry import replace_file
 from sim.errors import InputError
 
@@ -72,7 +71,7 @@ def write_study_tables(
         return _make_manifest_table_entry(path, folder, write(path, chunks))
 
     names = sorted(name for name, data in tables.items() if not isinstance(data, Sequence) or data)
-    return dict(zip(names, map_in_threads(write_table, names), strict=True))
+    return {name: write_table(name) for name in names}
 
 
 def _write_csv(path: Path, chunks: Iterator[pa.Table]) -> int:
@@ -100,7 +99,7 @@ def _write_parquet(path: Path, chunks: Iterator[pa.Table]) -> int:
         compression_level=1,
         use_dictionary=other_columns,
         use_byte_stream_split=float_columns,
-        write_statistics=other_columns,
+        write_statistics=["replicate"],
         data_page_version="1.0",
         store_schema=False,
     ) as writer:

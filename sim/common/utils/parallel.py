@@ -11,7 +11,7 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import contextmanager
 from functools import cache
 from pathlib import Path
-from typing import TYPE_CHECKING, TypeVar
+from typing import TYPE_CHECKING, Any, TypeVar
 
 from sim.common.utils.interrupts import shield_from_interrupts
 from sim.errors import RunFailed, log_warning
@@ -31,6 +31,9 @@ MISSING_MAIN_GUARD_MESSAGE = (
     "call under `if __name__ == '__main__':` in a file"
 )
 
+MIN_RUNS_FOR_SPARE_CORE = 500
+"""Smaller studies are finished before another process is of use."""
+
 MAX_WORKERS = 61 if sys.platform == "win32" else 1024
 """Largest pool size. Windows can wait for 63 handles, of which the pool itself needs two."""
 
@@ -46,15 +49,23 @@ def count_usable_cores() -> int:
 def process_pool(
     workers: int, initializer: Callable[..., object], *initargs: object, may_fork: bool = False
 ) -> Iterator[ProcessPoolExecutor]:
-    """Yield a process pool and shut it down on exit. See `start_process_pool`.
+    """Yield a pool of worker processes that ignore Ctrl-C, and shut it down on exit.
+
+    Each worker calls `initializer(*initargs)` first. For `may_fork`, see `choose_process_context`.
 
     Raises:
         RunFailed: If a worker process is killed.
     """
-    from concurrent.futures.process import BrokenProcessPool
+    from concurrent.futures.process import BrokenProcessPool, ProcessPoolExecutor
 
-    pool = start_process_pool(workers, initializer, *initargs, may_fork=may_fork)
+    pool = ProcessPoolExecutor(
+        workers, choose_process_context(may_fork), initialise_worker_process, (initializer, initargs)
+    )
     try:
+        with shield_from_interrupts():
+            # The executor starts its processes lazily, one for each of the first jobs.
+            for _ in range(workers):
+                pool.submit(int)
         yield pool
     except BrokenProcessPool as error:
         raise RunFailed(WORKER_KILLED_MESSAGE) from error
@@ -62,53 +73,15 @@ def process_pool(
         pool.shutdown(wait=True, cancel_futures=True)
 
 
-def start_process_pool(
-    workers: int, initializer: Callable[..., object], *initargs: object, may_fork: bool = False
-) -> ProcessPoolExecutor:
-    """Start a pool of worker processes that ignore Ctrl-C. Each calls `initializer(*initargs)` first.
+def choose_process_context(may_fork: bool) -> Any:
+    """Return the `multiprocessing` context for new workers.
 
-    With `may_fork`, the workers are forked where that is safe. They then start at once, because they inherit the
-    imported modules and the cached evidence.
+    With `may_fork`, they are forked where that is safe. They then start at once, because they inherit the imported
+    modules and the cached evidence.
     """
-    from concurrent.futures import ProcessPoolExecutor
     from multiprocessing import get_context
 
-    context = get_context("fork" if may_fork and _is_safe_to_fork() else "spawn")
-    with shield_from_interrupts():
-        pool = ProcessPoolExecutor(workers, context, _initialise_worker, (initializer, initargs))
-        # The executor starts its processes lazily, one for each of the first jobs.
-        for _ in range(workers):
-            pool.submit(int)
-    return pool
-
-
-class WorkerPool:
-    """A process pool whose workers can be killed in the middle of a job. See `start_process_pool`.
-
-    Attributes:
-        executor: Accepts the jobs.
-        size: The number of workers.
-        is_free: Cleared by a borrower until its jobs are done. The owner waits for it before submitting its own.
-    """
-
-    def __init__(
-        self, size: int, initializer: Callable[..., object], *initargs: object, may_fork: bool = False
-    ) -> None:
-        from multiprocessing import active_children
-
-        other_children = set(active_children())
-        self.executor = start_process_pool(size, initializer, *initargs, may_fork=may_fork)
-        self.size = size
-        self.is_free = threading.Event()
-        self.is_free.set()
-        self._processes = set(active_children()) - other_children
-
-    def kill(self) -> None:
-        """Kill the workers and wait until they are gone. Their jobs then raise `BrokenProcessPool`."""
-        for process in self._processes:
-            process.kill()
-        for process in self._processes:
-            process.join()
+    return get_context("fork" if may_fork and _is_safe_to_fork() else "spawn")
 
 
 def _is_safe_to_fork() -> bool:
@@ -117,7 +90,7 @@ def _is_safe_to_fork() -> bool:
     return sys.platform == "linux" and threads.is_dir() and len(list(threads.iterdir())) == 1
 
 
-def _initialise_worker(initializer: Callable[..., object], initargs: Sequence[object]) -> None:
+def initialise_worker_process(initializer: Callable[..., object], initargs: Sequence[object]) -> None:
     """Make a worker ignore Ctrl-C and exit with its parent, then call the initializer."""
     from multiprocessing import parent_process
 

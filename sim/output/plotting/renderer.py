@@ -5,10 +5,8 @@ Matplotlib is slow to import, so this module loads it only when a figure is draw
 
 from __future__ import annotations
 
-import atexit
 import gc
 import logging
-import os
 import pickle
 from collections.abc import Callable, Collection, Sequence
 from contextlib import suppress
@@ -17,12 +15,14 @@ from functools import lru_cache
 from importlib import import_module
 from pathlib import Path
 from pkgutil import resolve_name
+from queue import SimpleQueue
 from shutil import rmtree
 from typing import TYPE_CHECKING, Self
 
 from sim.common.schema.registry import get_figure_spec
 from sim.common.utils.filenames import make_safe_file_names
-from sim.common.utils.parallel import WorkerPool, can_start_processes
+from sim.common.utils.parallel import can_start_processes
+from sim.common.utils.worker_process import WorkerLostError, WorkerProcess
 from sim.output.plotting.options import DEFAULT_OPTIONS, FigureOptions
 
 if TYPE_CHECKING:
@@ -87,40 +87,40 @@ class ParallelFigureRenderer:
         stopped: Whether `stop` was called.
     """
 
-    def __init__(self, names: Sequence[str], workers: int | None = None, borrowed: WorkerPool | None = None) -> None:
-        """Start the worker processes, unless some are `borrowed`. `workers` includes the current process.
+    def __init__(self, names: Sequence[str], workers: int | None = None, *, is_early: bool = False) -> None:
+        """Start the worker processes.
 
-        By default there are no others, because starting one takes about as long as drawing all figures of a study.
-        The pipeline asks for one if it can start during a simulation. A borrowed worker first finishes its present job.
+        Args:
+            names: Names of the figures to draw.
+            workers: Number of processes, including the current one. By default there are no others, because starting
+                one takes about as long as drawing all figures of a study.
+            is_early: Whether the inputs are not loaded yet. The workers will then be ready in time, and may be forked.
         """
         from concurrent.futures import ThreadPoolExecutor
 
         self.names = tuple(names)
         self.stopped = False
+        self._is_early = is_early
         self._jobs: dict[str, Future[list[Path]]] = {}
-        self._is_borrowed = borrowed is not None
-        self._pool = borrowed
-        n_processes = min(workers or 1, len(self.names))
-        if borrowed is None and n_processes > 1 and can_start_processes():
-            self._pool = WorkerPool(n_processes - 1, _initialize_worker, self.names)
-
-        # A process pool commits to jobs ahead of time. Threads pass on one figure at a time, so that `finish` can take
-        # back all that no worker has begun.
-        self._dispatcher = ThreadPoolExecutor(self._pool.size if self._pool else 1)
-        if borrowed is not None:
-            self._dispatcher.submit(borrowed.executor.submit(_initialize_worker, self.names).result)
+        self._workers: list[WorkerProcess] = []
+        self._idle_workers: SimpleQueue[WorkerProcess] = SimpleQueue()
+        n_workers = min(workers or 1, len(self.names)) - 1
+        for _ in range(n_workers if n_workers > 0 and can_start_processes() else 0):
+            self._workers.append(WorkerProcess(_initialize_worker, self.names, may_fork=is_early))
+            self._idle_workers.put(self._workers[-1])
+        # Each thread passes on one figure at a time, so that `finish` can take back all that no worker has begun.
+        self._dispatcher = ThreadPoolExecutor(len(self._workers) or 1)
 
     def __enter__(self) -> Self:
         return self
 
-    def __exit__(self, exc_type: type[BaseException] | None, *exc_info: object) -> None:
+    def __exit__(self, *exc_info: object) -> None:
+        self._kill_workers()
+
+    def _kill_workers(self) -> None:
         self._dispatcher.shutdown(wait=False, cancel_futures=True)
-        if self._pool is None:
-            return
-        if exc_type is not None:
-            self._pool.kill()  # report the error without waiting for figures in progress
-        if not self._is_borrowed:
-            self._pool.executor.shutdown(wait=True, cancel_futures=True)
+        for worker in self._workers:
+            worker.kill()
 
     def start(
         self,
@@ -147,23 +147,18 @@ class ParallelFigureRenderer:
         held = [name for name in self.names if name not in self._results]
         names = [name for name in held if set(awaited).isdisjoint(get_figure_spec(name).deferred_tables)]
         self._results |= dict.fromkeys(names, results)
-        if self._pool is None or not names:
-            return
-        executor = self._pool.executor
-        pickled = pickle.dumps(replace(results))  # a copy has no cached properties
-        folder, options = self._folder, self._options
+        if self._workers and names:
+            pickled = pickle.dumps(replace(results))  # a copy has no cached properties
+            for name in names:
+                self._jobs[name] = self._dispatcher.submit(self._delegate, self._folder, name, pickled, self._options)
 
-        def draw_in_worker(name: str) -> list[Path]:
-            return executor.submit(_render_in_worker, folder, name, pickled, options).result()
-
-        self._jobs |= {name: self._dispatcher.submit(draw_in_worker, name) for name in names}
-        if self._is_borrowed:
-            self._pool.is_free.clear()
-            self._dispatcher.submit(self._return_worker_if_done)
-
-    def _return_worker_if_done(self) -> None:
-        if self._pool is not None and all(job.done() for job in self._jobs.copy().values()):
-            self._pool.is_free.set()
+    def _delegate(self, *arguments: object) -> list[Path]:
+        """Draw a figure in an idle worker, given the arguments of `_render_in_worker`."""
+        worker = self._idle_workers.get()
+        try:
+            return worker.call(_render_in_worker, *arguments)
+        finally:
+            self._idle_workers.put(worker)
 
     def finish(self, progress: RenderProgress | None = None) -> list[Path]:
         """Draw the figures that no worker has started, wait for the rest, and return the paths of all files."""
@@ -171,10 +166,8 @@ class ParallelFigureRenderer:
 
     def finish_by_figure(self, progress: RenderProgress | None = None) -> dict[str, list[Path]]:
         """Finish like `finish`, and return the paths by figure name. A figure that does not apply has none."""
-        from concurrent.futures.process import BrokenProcessPool
-
         n_waiting = sum(not (job.running() or job.done()) for job in self._jobs.values())
-        takes_back = not self._is_borrowed or n_waiting > _FIGURES_PER_IMPORT
+        takes_back = not self._is_early or n_waiting > _FIGURES_PER_IMPORT
 
         # The workers take figures from the front of the list, so this process takes them from the back.
         paths = {}
@@ -182,7 +175,7 @@ class ParallelFigureRenderer:
             if progress is not None:
                 progress(f"figure {name}", n_done, len(self.names))
             job = self._jobs.get(name)
-            with suppress(BrokenProcessPool):  # a worker was killed, so draw its figure here
+            with suppress(WorkerLostError):  # a worker was killed, so draw its figure here
                 if job is not None and not (takes_back and job.cancel()):
                     paths[name] = job.result()
             if name not in paths:
@@ -192,8 +185,7 @@ class ParallelFigureRenderer:
     def stop(self) -> None:
         """Kill the workers and delete the figure folder, which may contain incomplete files."""
         self.stopped = True
-        if self._pool is not None:
-            self._pool.kill()
+        self._kill_workers()
         rmtree(self._folder, ignore_errors=True)
 
 
@@ -211,7 +203,6 @@ def _initialize_worker(names: Sequence[str]) -> None:
     """Configure a new worker process and import the modules of the figures."""
     logging.getLogger("matplotlib").setLevel(logging.ERROR)
     gc.set_threshold(500_000, 20, 20)  # figures allocate many objects but leave little garbage
-    atexit.register(os._exit, 0)  # skip interpreter clean-up, which takes as long as drawing a figure
     for name in names:
         _load_draw_function(name)
     import_module("sim.output.plotting.files")

@@ -2,21 +2,24 @@
 
 from __future__ import annotations
 
+import os
+import sys
 import threading
 from collections.abc import Callable, Hashable, Mapping
-from concurrent.futures import BrokenExecutor, Future, wait
+from concurrent.futures import Future, ThreadPoolExecutor, wait
 from contextlib import suppress
 from typing import Any, Self
 
+from sim.common.utils import parallel
 from sim.common.utils.interrupts import shield_from_interrupts
-from sim.common.utils.parallel import WorkerPool, has_spare_core
+from sim.common.utils.worker_process import WorkerLostError, WorkerProcess
 from sim.policy.plugins import get_loaded_plugins
 from sim.studies.simulation.factory import ModelFactory
 from sim.studies.simulation.request import RunRequest
 from sim.studies.simulation.workers import MIN_PARALLEL_WORLDS, WorkerSetup, initialize_worker, run_job_in_worker
 
-MIN_BACKGROUND_RUNS = 500
-"""Smaller studies are finished before another process is of use."""
+_NICENESS = 5
+"""On two cores, the tasks give way to the figures, which only one process can draw."""
 
 _POLL_SECONDS = 0.1  # on Windows, Ctrl-C does not end a wait that has no timeout
 
@@ -37,9 +40,9 @@ def leaves_a_core_idle(request: RunRequest, n_worlds: int) -> bool:
 
     A user's rule or plugin stays in the main process.
     """
-    is_medium = MIN_BACKGROUND_RUNS <= n_worlds < MIN_PARALLEL_WORLDS / len(request.scenarios)
+    is_medium = parallel.MIN_RUNS_FOR_SPARE_CORE <= n_worlds < MIN_PARALLEL_WORLDS / len(request.scenarios)
     has_user_code = request.agent is not None or bool(get_loaded_plugins())
-    return request.workers is None and is_medium and not has_user_code and has_spare_core()
+    return request.workers is None and is_medium and not has_user_code and parallel.has_spare_core()
 
 
 class BackgroundTasks:
@@ -47,39 +50,33 @@ class BackgroundTasks:
 
     Tasks cannot be pickled, so each process defines them for itself, and only their keys are exchanged. When the main
     process needs some results, it does those that the other has not started.
-
-    Attributes:
-        worker: The other process. It starts no task while it is lent for other work.
     """
 
     def __init__(self, factory: ModelFactory, define_tasks: Callable[[ModelFactory], Mapping[Any, Task]]) -> None:
         """Start the process, which calls `define_tasks(factory)`. That function and the keys must be picklable."""
-        self.worker = WorkerPool(1, initialize_worker, WorkerSetup.from_factory(factory), may_fork=True)
+        self._worker = WorkerProcess(initialize_worker, WorkerSetup.from_factory(factory), may_fork=True)
         self._lock = threading.Lock()
         self._claims: dict[Hashable, Future[Any] | None] = {}  # None for the tasks of the main process
-        keys = self.worker.executor.submit(run_job_in_worker, _define_tasks_in_worker, define_tasks)
-        self._dispatcher = threading.Thread(target=self._hand_out_tasks, args=(keys,), daemon=True)
+        self._thread = ThreadPoolExecutor(1)
         with shield_from_interrupts():
-            self._dispatcher.start()
+            self._dispatch = self._thread.submit(self._hand_out_tasks, define_tasks)
 
     def __enter__(self) -> Self:
         return self
 
     def __exit__(self, *exc_info: object) -> None:
-        self.worker.kill()  # quicker than the process's own clean-up
-        self.worker.executor.shutdown(wait=True, cancel_futures=True)
-        self.worker.is_free.set()
-        self._dispatcher.join()
+        self._worker.kill()
+        self._thread.shutdown()
 
     def complete(self, tasks: Mapping[Any, Task]) -> Mapping[Any, Any]:
         """Return the results of some tasks, computing those that the other process has not started."""
-        results = {}
-        for key, task in tasks.items():
-            with self._lock:
-                future = self._claims.setdefault(key, None)
-            if future is None:
-                results[key] = task()
+        results = {key: task() for key, task in tasks.items() if self._claim(key, None) is None}
         return {key: results[key] if key in results else self._fetch_result(key, task) for key, task in tasks.items()}
+
+    def _claim(self, key: Hashable, future: Future[Any] | None) -> Future[Any] | None:
+        """Claim a task, and return the first claim to it."""
+        with self._lock:
+            return self._claims.setdefault(key, future)
 
     def _fetch_result(self, key: Hashable, task: Task) -> Any:
         """Wait for the other process. If it was killed, do its task here."""
@@ -87,20 +84,23 @@ class BackgroundTasks:
         assert future is not None
         while not future.done():
             wait([future], _POLL_SECONDS)
-        with suppress(BrokenExecutor):
+        with suppress(WorkerLostError):
             return future.result().result
         return task()
 
-    def _hand_out_tasks(self, keys: Future[Any]) -> None:
-        """Submit one task at a time, because a process pool cannot give back the jobs that it has queued."""
-        with suppress(Exception):  # `complete` raises the error of a task, and does those that are not handed out
-            for key in keys.result().result:
-                self.worker.is_free.wait()
-                with self._lock:
-                    if key in self._claims:
-                        continue
-                    future = self._claims[key] = self.worker.executor.submit(run_job_in_worker, _run_task, key)
-                future.result()
+    def _hand_out_tasks(self, define_tasks: Callable[[ModelFactory], Mapping[Any, Task]]) -> None:
+        """Pass on the unclaimed tasks one at a time. After an error, the main process does the rest."""
+        reply = self._worker.call(run_job_in_worker, _define_tasks_in_worker, define_tasks)
+        for key in reply.result if reply else ():
+            future: Future[Any] = Future()
+            if self._claim(key, future) is not future:
+                continue
+            try:
+                future.set_result(self._worker.call(run_job_in_worker, _run_task, key))
+            except Exception as error:
+                future.set_exception(error)
+                break
+        self._worker.kill()  # its memory is freed while the main process finishes
 
 
 _worker_tasks: dict[Hashable, Task] = {}
@@ -109,6 +109,8 @@ _worker_tasks: dict[Hashable, Task] = {}
 def _define_tasks_in_worker(
     factory: ModelFactory, define_tasks: Callable[[ModelFactory], Mapping[Any, Task]]
 ) -> list[Hashable]:
+    if sys.platform != "win32":
+        os.nice(_NICENESS)
     _worker_tasks.update(define_tasks(factory))
     return list(_worker_tasks)
 

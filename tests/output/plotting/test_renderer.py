@@ -47,10 +47,10 @@ def test_one_worker_starts_no_process(worlds, tmp_path, monkeypatch) -> None:
     def fail_to_start(*_: object, **__: object) -> None:
         raise AssertionError("a process was started")
 
-    monkeypatch.setattr("sim.common.utils.parallel.start_process_pool", fail_to_start)
+    monkeypatch.setattr("sim.output.plotting.renderer.WorkerProcess", fail_to_start)
     assert len(render_files(results, tmp_path / "figures", 1)) == 2 * len(NAMES)
-    assert ParallelFigureRenderer(NAMES)._pool is None
-    assert ParallelFigureRenderer(NAMES[:1], 8)._pool is None
+    assert ParallelFigureRenderer(NAMES)._workers == []
+    assert ParallelFigureRenderer(NAMES[:1], 8)._workers == []
     with pytest.raises(AssertionError):
         ParallelFigureRenderer(NAMES, 2)
 
@@ -84,7 +84,7 @@ def test_worker_error_is_raised_with_its_traceback(worlds, tmp_path) -> None:
 
 def test_early_error_kills_the_workers() -> None:
     renderer = ParallelFigureRenderer(NAMES, 3)
-    workers = set(renderer._pool._processes)
+    workers = {worker.process for worker in renderer._workers}
     assert len(workers) == 2  # in addition to this process
     renderer.__exit__(ValueError, ValueError(), None)
     kill_signal = signal.SIGTERM if sys.platform == "win32" else signal.SIGKILL

@@ -2,14 +2,13 @@
 
 from __future__ import annotations
 
-import json
 from multiprocessing import active_children
 from pathlib import Path
 
 import pytest
 
 import sim
-from sim.cli import main
+from sim.common.utils import parallel
 from sim.studies.simulation import background
 
 pytestmark = pytest.mark.end_to_end
@@ -17,8 +16,8 @@ pytestmark = pytest.mark.end_to_end
 
 @pytest.fixture(autouse=True)
 def small_studies_qualify(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(background, "MIN_BACKGROUND_RUNS", 1)
-    monkeypatch.setattr(background, "has_spare_core", lambda: True)
+    monkeypatch.setattr(parallel, "MIN_RUNS_FOR_SPARE_CORE", 1)
+    monkeypatch.setattr(parallel, "has_spare_core", lambda: True)
 
 
 def compare_pacts(workers: int | None) -> dict[str, bytes]:
@@ -34,9 +33,9 @@ def test_tables_are_those_of_a_single_process(monkeypatch: pytest.MonkeyPatch, o
 
     def record_tasks(job: background.BackgroundTasks, tasks: dict) -> object:
         if other_process == "finishes first":
-            job._dispatcher.join()
+            job._dispatch.result()
         if other_process == "is killed":
-            job.worker.kill()
+            job._worker.kill()
         asked.extend(tasks)
         return complete(job, {key: lambda key=key: done_here.append(key) or tasks[key]() for key in tasks})
 
@@ -46,18 +45,3 @@ def test_tables_are_those_of_a_single_process(monkeypatch: pytest.MonkeyPatch, o
     assert len(done_here) == len(set(done_here))
     assert other_process != "finishes first" or not done_here
     assert set(active_children()) <= other_children
-
-
-def test_figures_of_the_shared_process_are_those_of_a_single_process(
-    monkeypatch: pytest.MonkeyPatch, capsys, tmp_path
-) -> None:
-    monkeypatch.setattr("sim.pipeline.simulate.count_usable_cores", lambda: 2)
-
-    def draw(*options: str) -> dict[str, bytes]:
-        assert main(["compare", "status_quo", "asian_nato", "--runs", "30", "--until", "2029", "--json", *options]) == 0
-        folder = Path(json.loads(capsys.readouterr().out)["path"], "figures")
-        return {file.name: file.read_bytes() for file in folder.iterdir()}
-
-    shared = draw("--results", str(tmp_path / "shared"))
-    assert "overview.svg" in shared
-    assert shared == draw("--results", str(tmp_path / "single"), "--workers", "1")
