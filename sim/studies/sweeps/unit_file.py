@@ -60,7 +60,7 @@ def encode_unit(results: UnitResults, *, transposed: bool) -> bytes:
     pq.write_table(
         table.replace_schema_metadata(metadata),
         buffer,
-        compression="zstd",
+        compression="lz4" if transposed else "zstd",  # a ranking has few units, so speed matters more than size
         compression_level=1,
         use_dictionary=[ERROR_COLUMN],
         write_statistics=False,

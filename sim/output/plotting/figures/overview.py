@@ -132,8 +132,11 @@ def _draw_pact(axes: Axes, results: StudyResults, pact: PactPanel) -> None:
         add_text_annotation(
             axes, text, (0, 1), (2, 0), xycoords="axes fraction", va="top", size=8.5, color=MUTED_COLOUR
         )
-    on_left = year > (results.years[0] + 2 * results.years[-1]) / 3
+    first, last = results.years[0], results.years[-1]
+    position = (year - first) / (last - first)
     for end, share in pact.ends.items():
+        meets_curve = max(pact.shares.values()) < share < max(peaks) + 0.03 * y_max  # it rises to the right
+        on_left = position > (0.4 if meets_curve else 2 / 3)
         axes.plot(year, 100 * share, "o", markersize=4.5, color=UNCLEAR_COLOUR, clip_on=False)
         if all(abs(share - overall) > 0.09 * y_max or share < overall for overall in pact.shares.values()):
             style: Any = {"ha": "right" if on_left else "left", "size": 8.5, "color": MUTED_COLOUR}
@@ -147,8 +150,7 @@ def _draw_pact(axes: Axes, results: StudyResults, pact: PactPanel) -> None:
     format_value_axis(axes, ticks=4)
     axes.set_yticks([tick for tick in axes.get_yticks() if 0 <= tick <= min(100, (84 if pact.ends else 100) * y_max)])
     format_year_axis(axes, results.years)
-    first, last = results.years[0], results.years[-1]
-    ticks = sorted({first, last, year} if 0.25 < (year - first) / (last - first) < 0.75 else {first, last})
+    ticks = sorted({first, last, year} if 0.25 < position < 0.75 else {first, last})
     axes.set_xticks(ticks, [str(int(tick)) for tick in ticks])
     axes.set(xlabel="Year", ylabel="% of runs")
 
@@ -161,7 +163,8 @@ def _draw_countries(axes: Axes, results: StudyResults, rows: Sequence[Difference
     label_starts = [min(0.0, row.low) for row in rows if row.value > 0]
     label_starts += [max(0.0, row.high) for row in rows if row.value < 0]
     limits = (min(low, min([0.0, *label_starts]) - label_room), max(high, max([0.0, *label_starts]) + label_room))
-    directions = results.insert_power_names("\N{LEFTWARDS ARROW} {challenger}      {hub} \N{RIGHTWARDS ARROW}")
+    gap = "\N{NO-BREAK SPACE}" * 6  # SVG viewers collapse ordinary spaces
+    directions = results.insert_power_names("\N{LEFTWARDS ARROW} {challenger}" + gap + "{hub} \N{RIGHTWARDS ARROW}")
     format_difference_axis(axes, limits, f"{directions}\n(the full scale is \N{MINUS SIGN}1 to +1)")
     for y, row in enumerate(rows):
         is_visible = any(digit in row.text for digit in "123456789")
