@@ -148,7 +148,8 @@ def measure_rows(options: argparse.Namespace, folder: Path) -> Usage:
         for name in needed:
             if name != "tenfold" or number == 1:
                 usage[name].append(cost := measure_command(*jobs[name]))
-                sys.stderr.write(f"Round {number}, {name}: {cost.cpu:.1f} s of CPU, {cost.memory:.0f} MB\n")
+                times = f"{cost.wall:.2f} s, {cost.cpu:.1f} s of CPU"
+                sys.stderr.write(f"Round {number}, {name}: {times}, {cost.memory:.0f} MB\n")
     return {name: take_least(costs) for name, costs in usage.items()}
 
 
