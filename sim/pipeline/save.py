@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 from dataclasses import replace
+from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -153,7 +154,6 @@ def analyse_and_report_simulation(
     unsaved.clear()
 
     study = open_study(study_dir)
-    figure_files: list[Path] = []
     try:
         if reporter is not None:
             reporter.on_analysis_saved()
@@ -169,18 +169,16 @@ def analyse_and_report_simulation(
                     awaited.difference_update(compute_tables.names)
                     renderer.start_held_figures(load_stored_study_results(study), awaited)
                 _send_results_to_reporter(study, reporter, parts_left=n_deferred - step)
-        figure_files = renderer.finish(progress)
+        _write_summary_markdown(study_dir, load_stored_study_results(study), partial(renderer.finish, progress))
     except KeyboardInterrupt:
         if reporter is None or not reporter.shows_results:
             raise
         # The user has seen the results, so keep the study behind them.
         clear_interrupt()
         renderer.stop()
-        figure_files = []
         study = study.reopen()
         _send_results_to_reporter(study, reporter, parts_left=0)
-
-    _write_summary_markdown(study_dir, load_stored_study_results(study), figure_files)
+        _write_summary_markdown(study_dir, load_stored_study_results(study), tuple)
 
 
 def _analyse_new_study(study: StoredStudy, kept_worlds: InMemoryOutcomes | None) -> StudyResults:
@@ -227,7 +225,7 @@ def rebuild_figures_and_summary(study_dir: Path, *, figures: bool) -> None:
         renderer.start(results, study_dir / FIGURE_FOLDER)
         figure_files = renderer.finish()
     if kind in _KINDS_WITH_GENERATED_SUMMARY:
-        _write_summary_markdown(study_dir, results, figure_files)
+        _write_summary_markdown(study_dir, results, lambda: figure_files)
 
 
 def redraw_study_figures(
@@ -339,13 +337,13 @@ def _send_results_to_reporter(study: StoredStudy, reporter: ProgressReporter | N
         reporter.show_results(load_stored_study_results(study), parts_left)
 
 
-def _write_summary_markdown(study_dir: Path, results: StudyResults, figure_files: Sequence[Path]) -> None:
-    """Write `summary.md` for a simulation or sweep."""
+def _write_summary_markdown(study_dir: Path, results: StudyResults, list_figures: Callable[[], Sequence[Path]]) -> None:
+    """Write `summary.md` for a simulation or sweep. Its text is composed while the figures are still being drawn."""
     from sim.output.text.summary import format_study_summary_markdown
     from sim.output.text.sweep_page import render_sweep_summary
 
     if results.manifest.kind == "sweep":
-        text = render_sweep_summary(results) + format_figure_list(figure_files)
+        text = render_sweep_summary(results) + format_figure_list(list_figures())
     else:
-        text = format_study_summary_markdown(results, figure_files)
+        text = format_study_summary_markdown(results, list_figures)
     write_text_files(study_dir, {SUMMARY_FILE: text})

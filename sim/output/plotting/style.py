@@ -54,6 +54,7 @@ _RC_PARAMS: Any = {
     "font.family": [DEFAULT_FONT, "sans-serif"],  # the second is for SVG viewers that lack the first
     "font.sans-serif": [DEFAULT_FONT],
     "text.parse_math": False,  # dollar signs in users' titles are not formulas
+    "text.hinting": "no_hinting",  # faster, and gives the widths that the text has in SVG and PDF files
     "font.size": 9,
     "text.color": TEXT_COLOUR,
     "axes.labelcolor": MUTED_COLOUR,
