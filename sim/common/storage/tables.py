@@ -217,13 +217,14 @@ def read_study_table(
     Raises:
         InputError: If the file is missing, has the wrong checksum or does not match its schema.
     """
-    if record.rows > _LARGE_TABLE_ROWS:
+    is_large = record.rows > _LARGE_TABLE_ROWS  # threads would only slow a small table down
+    if is_large:
         pa.default_memory_pool().release_unused()  # Arrow holds on to freed memory, which the table may need.
     path = verify_table_file(folder, record)
     try:
-        table = _read_csv(path, name) if path.suffix == ".csv" else pq.ParquetFile(path).read()
+        table = _read_csv(path, name) if path.suffix == ".csv" else pq.ParquetFile(path).read(use_threads=is_large)
         table = conform_to_schema(name, table, replaced_columns)
-        frame: pd.DataFrame = table.to_pandas()
+        frame: pd.DataFrame = table.to_pandas(use_threads=is_large)
     except (pa.ArrowException, TableSchemaError, ValueError, OSError) as error:
         raise InputError.at(path, f"the table cannot be read: {str(error).splitlines()[0]}") from None
     return frame

@@ -55,14 +55,17 @@ def clear_interrupt() -> None:
 
 
 @contextmanager
-def shield_from_interrupts() -> Iterator[None]:
-    """Defer Ctrl-C until the block ends. Processes and threads started inside the block never receive it."""
+def shield_from_interrupts(*, spawns: bool = True) -> Iterator[None]:
+    """Defer Ctrl-C until the block ends. Processes and threads started inside the block never receive it.
+
+    Pass `spawns=False` if the block starts only threads or forked processes, which need no resource tracker.
+    """
     received: list[int] = []
     previous_handler = None
     if _is_main_thread():
         previous_handler = signal.signal(signal.SIGINT, lambda number, frame: received.append(number))
     try:
-        with _block_sigint():
+        with _block_sigint(spawns=spawns):
             yield
     finally:
         if previous_handler is not None:
@@ -72,15 +75,16 @@ def shield_from_interrupts() -> Iterator[None]:
 
 
 @contextmanager
-def _block_sigint() -> Iterator[None]:
+def _block_sigint(*, spawns: bool) -> Iterator[None]:
     """Block SIGINT in this thread and in everything it starts, on systems with signal masks."""
     if sys.platform == "win32" or not hasattr(signal, "pthread_sigmask"):
         yield
         return
-    from multiprocessing import resource_tracker
+    if spawns:
+        from multiprocessing import resource_tracker
 
-    # Starting the tracker unblocks SIGINT in the calling thread, so it must be running first.
-    resource_tracker.ensure_running()
+        # Starting the tracker unblocks SIGINT in the calling thread, so it must be running first.
+        resource_tracker.ensure_running()
     previous_mask = signal.pthread_sigmask(signal.SIG_BLOCK, {signal.SIGINT})
     try:
         yield

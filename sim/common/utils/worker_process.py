@@ -34,7 +34,7 @@ class WorkerProcess:
         self._kill_lock = threading.Lock()
         self._connection, worker_end = context.Pipe()
         self.process = context.Process(target=_serve_calls, args=(worker_end, initializer, initargs), daemon=True)
-        with worker_end, shield_from_interrupts():
+        with worker_end, shield_from_interrupts(spawns=context.get_start_method() == "spawn"):
             self.process.start()
 
     def call(self, function: Callable[..., Result], *args: object) -> Result:

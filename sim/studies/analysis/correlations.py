@@ -7,6 +7,7 @@ from statistics import NormalDist
 
 import numpy as np
 import pandas as pd
+from numpy.typing import NDArray
 
 from sim.common.schema.outcomes import ALL, Array
 from sim.studies.analysis.samples import (
@@ -74,10 +75,22 @@ def centred_unit_length_ranks(values: Array) -> Array:
 
     The dot product of two such rows is their Spearman correlation.
     """
+    order, has_ties = order_rows(values)
     ranks = np.empty(values.shape)
-    np.put_along_axis(ranks, np.argsort(values, axis=1), np.arange(1.0, values.shape[1] + 1), axis=1)
-    has_ties = ~(np.diff(np.sort(values), axis=1) > 0).all(axis=1)
+    np.put_along_axis(ranks, order, _standardise(np.arange(1.0, values.shape[1] + 1)), axis=1)
     if has_ties.any():  # pandas averages them, but is several times slower
-        ranks[has_ties] = pd.DataFrame(values[has_ties].T).rank().to_numpy().T
-    centred = ranks - ranks.mean(axis=1, keepdims=True)
-    return np.asarray(centred / np.linalg.norm(centred, axis=1, keepdims=True))
+        ranks[has_ties] = _standardise(pd.DataFrame(values[has_ties].T).rank().to_numpy().T)
+    return ranks
+
+
+def order_rows(values: Array) -> tuple[NDArray[np.intp], NDArray[np.bool_]]:
+    """Return the indices that sort each row, keeping ties in their order, and whether each row has ties."""
+    order = np.argsort(values, axis=1)
+    has_ties = ~(np.diff(np.sort(values), axis=1) > 0).all(axis=1)
+    order[has_ties] = np.argsort(values[has_ties], axis=1, kind="stable")  # several times slower
+    return order, has_ties
+
+
+def _standardise(ranks: Array) -> Array:
+    centred = ranks - ranks.mean(axis=-1, keepdims=True)
+    return np.asarray(centred / np.linalg.norm(centred, axis=-1, keepdims=True))

@@ -28,6 +28,7 @@ from sim.studies.analysis.assumptions import (
     make_draw_reader,
     read_outcome_by_scenario,
 )
+from sim.studies.analysis.correlations import order_rows
 from sim.studies.analysis.results import OutcomeAndScope, PerWorldOutcomeProvider, Row, dataframe_to_dicts
 from sim.studies.analysis.stored_worlds import StoredWorldTrajectories, open_outcome_source
 from sim.studies.analysis.trends import FALSE_DISCOVERY_RATE, assess_trends, correlate_with_parameter_ranks
@@ -214,7 +215,7 @@ def _screen_parameters(effects: Array, candidates: Sequence[Row], read_draws: Dr
     highest = -lowest
     for draws in iter_draw_chunks(candidates, read_draws, runs):
         correlations.append(correlate_with_parameter_ranks(effects, draws))
-        order = np.argsort(draws, axis=1, kind="stable")
+        order, _ = order_rows(draws)
         for end in (order[:, :size], order[:, -size:]):
             # All bounds must agree for a sign to hold, so they need no correction for their number.
             _, low, high = mean_with_confidence_interval(effects[:, end], 1 - 2 * _TEST_LEVEL)

@@ -58,7 +58,7 @@ class BackgroundTasks:
         self._lock = threading.Lock()
         self._claims: dict[Hashable, Future[Any] | None] = {}  # None for the tasks of the main process
         self._thread = ThreadPoolExecutor(1)
-        with shield_from_interrupts():
+        with shield_from_interrupts(spawns=False):
             self._dispatch = self._thread.submit(self._hand_out_tasks, define_tasks)
 
     def __enter__(self) -> Self:
