@@ -86,7 +86,7 @@ def centred_unit_length_ranks(values: Array) -> Array:
 def order_rows(values: Array) -> tuple[NDArray[np.intp], NDArray[np.bool_]]:
     """Return the indices that sort each row, keeping ties in their order, and whether each row has ties."""
     order = np.argsort(values, axis=1)
-    has_ties = ~(np.diff(np.sort(values), axis=1) > 0).all(axis=1)
+    has_ties = np.asarray(~(np.diff(np.sort(values), axis=1) > 0).all(axis=1))
     order[has_ties] = np.argsort(values[has_ties], axis=1, kind="stable")  # several times slower
     return order, has_ties
 
