@@ -32,6 +32,7 @@ class WorkerProcess:
         """Start the process, which calls `initializer(*initargs)`. For `may_fork`, see `choose_process_context`."""
         context = choose_process_context(may_fork)
         self._kill_lock = threading.Lock()
+        self._is_connected = False
         self._connection, worker_end = context.Pipe()
         self.process = context.Process(target=_serve_calls, args=(worker_end, initializer, initargs), daemon=True)
         with worker_end, shield_from_interrupts(spawns=context.get_start_method() == "spawn"):
@@ -44,6 +45,8 @@ class WorkerProcess:
             WorkerLostError: The worker was killed.
         """
         try:
+            if not self._is_connected:
+                self._wait_for_connection()
             self._connection.send((function, args))
             reply, formatted_traceback = self._connection.recv()
         except (EOFError, OSError) as error:
@@ -52,6 +55,15 @@ class WorkerProcess:
             raise reply from _WorkerTracebackError(formatted_traceback)
         result: Result = reply
         return result
+
+    def _wait_for_connection(self) -> None:
+        """Wait until the worker holds its end of the pipe. On Windows, an earlier death leaves the pipe open."""
+        from multiprocessing.connection import wait
+
+        if self.process.sentinel in wait([self._connection, self.process.sentinel]):
+            raise WorkerLostError
+        self._connection.recv()
+        self._is_connected = True
 
     def kill(self) -> None:
         """Kill the process and wait until it is gone. That is also quicker than its own clean-up."""
@@ -63,6 +75,7 @@ class WorkerProcess:
 def _serve_calls(connection: Any, initializer: Callable[..., object], initargs: Sequence[object]) -> None:
     initialise_worker_process(initializer, initargs)
     with suppress(EOFError, OSError):  # the parent has ended
+        connection.send("connected")
         while True:
             function, args = connection.recv()
             try:

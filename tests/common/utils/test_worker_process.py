@@ -7,6 +7,7 @@ import threading
 import time
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
+from multiprocessing.connection import _ConnectionBase
 
 import pytest
 
@@ -36,6 +37,19 @@ def test_killing_ends_a_call_and_refuses_later_ones(worker: WorkerProcess) -> No
         assert isinstance(call.exception(timeout=60), WorkerLostError)
     with pytest.raises(WorkerLostError):
         worker.call(int)
+
+
+@pytest.mark.parametrize("size", [1, 10**6])
+def test_a_worker_that_dies_while_it_starts_is_reported(monkeypatch: pytest.MonkeyPatch, size: int) -> None:
+    open_ends = []  # as on Windows, where the parent holds the worker's end of the pipe until the worker takes it
+    monkeypatch.setattr(_ConnectionBase, "__exit__", lambda end, *_: open_ends.append(end))
+    worker = WorkerProcess(int)
+    worker.kill()
+    thread = ThreadPoolExecutor(1)
+    try:
+        assert isinstance(thread.submit(worker.call, len, bytes(size)).exception(timeout=20), WorkerLostError)
+    finally:
+        open_ends.clear()
 
 
 def test_no_thread_is_started_that_would_prevent_a_fork() -> None:

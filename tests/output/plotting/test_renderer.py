@@ -76,7 +76,7 @@ def test_worker_error_is_raised_with_its_traceback(worlds, tmp_path) -> None:
     (folder / "sides.png").mkdir(parents=True)
     with ParallelFigureRenderer(("sides", "pact"), 2) as renderer:
         renderer.start(results, folder)
-        with pytest.raises(IsADirectoryError) as caught:
+        with pytest.raises((IsADirectoryError, PermissionError)) as caught:  # the latter on Windows
             renderer.finish()
     error = caught.value
     assert "in render_figure_to_folder" in str(error.__cause__)
