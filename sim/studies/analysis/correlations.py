@@ -75,6 +75,8 @@ def centred_unit_length_ranks(values: Array) -> Array:
 
     The dot product of two such rows is their Spearman correlation.
     """
+    if not len(values):  # nothing varies in a single run, whose rank cannot be scaled
+        return np.empty(values.shape)
     order, has_ties = order_rows(values)
     ranks = np.empty(values.shape)
     np.put_along_axis(ranks, order, _standardise(np.arange(1.0, values.shape[1] + 1)), axis=1)
