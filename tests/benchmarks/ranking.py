@@ -13,6 +13,7 @@ from __future__ import annotations
 import argparse
 import json
 import os
+import statistics
 import subprocess
 import sys
 import tempfile
@@ -26,8 +27,15 @@ from commands import ResourceUsage, install_checkout, install_commit, measure_co
 
 RELEASE = "db8e6e87"
 TENFOLD = 10
+ROUNDS = 3
 
-Usage = Mapping[str, ResourceUsage]
+
+class Usage(dict[str, ResourceUsage]):
+    """The least cost of each job, by name. `rounds` has its cost in every round."""
+
+    def __init__(self, rounds: Mapping[str, Sequence[ResourceUsage]]) -> None:
+        super().__init__({name: take_least(costs) for name, costs in rounds.items()})
+        self.rounds = rounds
 
 
 class Row(NamedTuple):
@@ -47,6 +55,18 @@ def format_list_memory(usage: Usage) -> str:
     now, earlier = usage["list"], usage.get("earlier list")
     memory = format_ratio(now.memory, earlier.memory, "MB") if earlier else f"{now.memory:,.0f} MB"
     return f"{memory}; CPU {format_ratio(now.cpu, earlier.cpu, 's') if earlier else f'{now.cpu:.0f} s'}"
+
+
+def format_comparison_time(usage: Usage) -> str:
+    """Format the ratio of the least times. With enough rounds, add its spread over sets of `ROUNDS` rounds."""
+    result = format_ratio(usage["comparison"].wall, usage["earlier comparison"].wall, "s")
+    now, earlier = usage.rounds["comparison"], usage.rounds["earlier comparison"]
+    sets = [slice(end - ROUNDS, end) for end in range(ROUNDS, len(now) + 1, ROUNDS)]
+    ratios = [take_least(now[rounds]).wall / take_least(earlier[rounds]).wall for rounds in sets]
+    if len(ratios) < 2:
+        return result
+    spread = f"{min(ratios):.2f} to {max(ratios):.2f}, median {statistics.median(ratios):.2f}"
+    return f"{result}; in sets of {ROUNDS} rounds {spread}"
 
 
 ROWS = {
@@ -76,7 +96,7 @@ ROWS = {
         "Default comparison with figures: wall clock against the earlier version",
         ("comparison", "earlier comparison"),
         "0.7",
-        lambda usage: format_ratio(usage["comparison"].wall, usage["earlier comparison"].wall, "s"),
+        format_comparison_time,
     ),
     "tenfold": Row(
         "A folder of ten times the scenarios, measured once, against `--all`",
@@ -150,14 +170,14 @@ def measure_rows(options: argparse.Namespace, folder: Path) -> Usage:
                 usage[name].append(cost := measure_command(*jobs[name]))
                 times = f"{cost.wall:.2f} s, {cost.cpu:.1f} s of CPU"
                 sys.stderr.write(f"Round {number}, {name}: {times}, {cost.memory:.0f} MB\n")
-    return {name: take_least(costs) for name, costs in usage.items()}
+    return Usage(usage)
 
 
 def main() -> None:
     """Measure the chosen rows and print their table."""
     parser = argparse.ArgumentParser(description="Time the ranking of scenarios.")
     parser.add_argument("rows", nargs="*", metavar="ROW", help=f"any of {', '.join(ROWS)}; by default all")
-    parser.add_argument("--rounds", type=int, default=3, help="repeats of each command")
+    parser.add_argument("--rounds", type=int, default=ROUNDS, help="repeats of each command")
     parser.add_argument("--runs", type=int, default=1000, help="runs of each ranked scenario")
     parser.add_argument("--against", default=RELEASE, help="the commit of the earlier version")
     parser.add_argument("--current", type=Path, help="an environment that has this checkout installed")
