@@ -14,6 +14,7 @@ import numpy as np
 from sim.common.schema.outcomes import ALL, Outcome
 from sim.common.schema.tables import REFUSAL_THRESHOLD
 from sim.common.utils.formatting import (
+    complement_share,
     format_count,
     format_fixed_decimals,
     format_outcome_difference,
@@ -341,7 +342,7 @@ def _describe_formation(results: StudyResults, pact: PactPanel) -> str:
         vote = min(votes, key=lambda vote: float(vote["signs"]), default=None)
         if vote and pact.shares[scenario] < MIN_HEADLINE_EFFECT and vote["signs"] < REFUSAL_THRESHOLD:
             country = format_country_name(results, vote["country"])
-            return f"{clause}; {country} refuses the first offer in {format_percent(1 - vote['signs'])}"
+            return f"{clause}; {country} refuses the first offer in {format_percent(complement_share(vote['signs']))}"
         return clause
     outcome, _ = get_pact_formation_outcome(results, scenario)
     before = format_percent(pact.shares[baseline])

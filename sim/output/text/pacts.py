@@ -11,7 +11,7 @@ from sim.common.schema.metadata import CURRENT_EDITION
 from sim.common.schema.outcomes import ALL, FIRST_YEARS
 from sim.common.schema.provenance import get_study_data_year
 from sim.common.schema.tables import AS_OFFERED, PACT_TERMS, REFUSAL_THRESHOLD
-from sim.common.utils.formatting import format_fixed_decimals, format_number, format_percent
+from sim.common.utils.formatting import complement_share, format_fixed_decimals, format_number, format_percent
 from sim.common.utils.messages import Message, join_clauses_with_and, join_list, make_sentence, translatable
 from sim.common.utils.statistics import wilson_interval
 from sim.output.text.effects import (
@@ -313,7 +313,7 @@ def _describe_country_pact_vote(results: StudyResults, vote: Row) -> str:
         return Message("{country} is willing to sign at first in {runs}", country=country, runs=runs)
 
     imposed, chosen = _REFUSAL_TEMPLATES["undecided" if lead >= -UNDECIDED_MARGIN else "opposed"]
-    runs = format_run_share(1 - vote["signs"])
+    runs = format_run_share(complement_share(vote["signs"]))
     reason = describe_refusal_reason(results, vote)
     if not is_voluntary_refusal(vote):
         return Message(imposed, country=country, runs=runs, reason=reason)

@@ -17,6 +17,7 @@ from matplotlib.lines import Line2D
 from sim.common.schema.tables import PACT_TERMS, REFUSAL_THRESHOLD
 from sim.common.utils.formatting import (
     NEGLIGIBLE_UTILITY,
+    complement_share,
     format_percent,
     format_signed,
     format_year,
@@ -167,7 +168,7 @@ def _draw_vote(axes: Axes, results: StudyResults, votes: Sequence[Row], vote: Ro
 
 def _describe_hub_consent(results: StudyResults, scenarios: Sequence[str]) -> list[str]:
     """Say for each scenario how often the hub refuses the first offer, unless it never does. It has no utility."""
-    refusals = {name: 1 - read_hub_share(results, name, "hub_consents") for name in scenarios}
+    refusals = {name: complement_share(read_hub_share(results, name, "hub_consents")) for name in scenarios}
     if not any(share > 0 for share in refusals.values()):
         return []
     hub = results.insert_power_names("{hub}")
@@ -185,7 +186,7 @@ def _describe_vote_after_change(results: StudyResults, before: Row, after: Row) 
     if before["signs"] >= REFUSAL_THRESHOLD:
         frequency = f"willing to sign in {format_run_share(after['signs'])}"
     else:
-        frequency = f"refuses in {format_run_share(1 - after['signs'])}"
+        frequency = f"refuses in {format_run_share(complement_share(after['signs']))}"
     term = max(PACT_TERMS, key=lambda term: abs(after[term] - before[term]))
     change = after[term] - before[term]
     if abs(change) < NEGLIGIBLE_UTILITY:
@@ -252,15 +253,14 @@ def describe_country_signing_frequency(results: StudyResults, vote: Row) -> str:
     if vote["signs"] >= REFUSAL_THRESHOLD:
         return f"willing to sign in {format_run_share(vote['signs'])}"
     reason = describe_refusal_reason(results, vote, most=1)
-    return f"refuses in {format_run_share(1 - vote['signs'])}, because {reason}"
+    return f"refuses in {format_run_share(complement_share(vote['signs']))}, because {reason}"
 
 
 def format_pact_votes_title(results: StudyResults, scenario: str, votes: Sequence[Row]) -> str:
     """State who refuses the first offer most often, of the invited countries and the hub."""
-    refusals = {name: 1 - share for name, share in _read_shares_willing(results, scenario, votes).items()}
-    ranked = sorted(
-        (name for name in refusals if refusals[name] >= _MIN_NAMED_REFUSAL), key=lambda name: -refusals[name]
-    )
+    willing = _read_shares_willing(results, scenario, votes)
+    refusals = {name: complement_share(share) for name, share in willing.items()}
+    ranked = sorted((name for name in willing if 1 - willing[name] >= _MIN_NAMED_REFUSAL), key=willing.__getitem__)
     clauses: list[str] = []
     for name in ranked[:_MAX_NAMED_COUNTRIES]:
         if clauses:
