@@ -19,6 +19,7 @@ import sys
 import tempfile
 from collections import defaultdict
 from collections.abc import Callable, Mapping, Sequence
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from typing import NamedTuple
 
@@ -28,6 +29,9 @@ from commands import ResourceUsage, install_checkout, install_commit, measure_co
 RELEASE = "db8e6e87"
 TENFOLD = 10
 ROUNDS = 3
+
+SIMULTANEOUS = {"all at once": "all", "sweep at once": "sweep", "earlier sweep at once": "earlier sweep"}
+"""Jobs that run at the same time, with the job that each repeats. They meet the same speed of the machine."""
 
 
 class Usage(dict[str, ResourceUsage]):
@@ -69,6 +73,16 @@ def format_comparison_time(usage: Usage) -> str:
     return f"{result}; in sets of {ROUNDS} rounds {spread}"
 
 
+def format_simultaneous_cpu(usage: Usage) -> str:
+    """Format the range over the rounds of the ranking's CPU time relative to each sweep that ran beside it."""
+    ranking, *sweeps = (usage.rounds[name] for name in SIMULTANEOUS)
+    ranges = []
+    for sweep in sweeps:
+        ratios = [first.cpu / second.cpu for first, second in zip(ranking, sweep, strict=True)]
+        ranges.append(f"{min(ratios):.2f} to {max(ratios):.2f}")
+    return "; against the earlier version's sweep ".join(ranges)
+
+
 ROWS = {
     "cpu": Row(
         "`compare --all --no-figures`: CPU against a sweep of as many runs",
@@ -78,6 +92,12 @@ ROWS = {
             f"{format_ratio(usage['all'].cpu, usage['sweep'].cpu, 's')}; "
             f"against the earlier version's sweep {usage['all'].cpu / usage['earlier sweep'].cpu:.2f}"
         ),
+    ),
+    "simultaneous": Row(
+        "The same ratio in each round, with the commands running at the same time",
+        tuple(SIMULTANEOUS),
+        "1.3",
+        format_simultaneous_cpu,
     ),
     "size": Row(
         "Its memory; its disk",
@@ -164,12 +184,18 @@ def measure_rows(options: argparse.Namespace, folder: Path) -> Usage:
             measure_command(environment, (*COMPARISON, "--runs", "5"))  # fills the font and file caches
 
     usage = defaultdict(list)
-    for number in range(1, options.rounds + 1):
+
+    def measure_job(name: str) -> None:
+        usage[name].append(cost := measure_command(*jobs[SIMULTANEOUS.get(name, name)]))
+        times = f"{cost.wall:.2f} s, {cost.cpu:.1f} s of CPU"
+        sys.stderr.write(f"Round {len(usage[name])}, {name}: {times}, {cost.memory:.0f} MB\n")
+
+    for number in range(options.rounds):
         for name in needed:
-            if name != "tenfold" or number == 1:
-                usage[name].append(cost := measure_command(*jobs[name]))
-                times = f"{cost.wall:.2f} s, {cost.cpu:.1f} s of CPU"
-                sys.stderr.write(f"Round {number}, {name}: {times}, {cost.memory:.0f} MB\n")
+            if name not in SIMULTANEOUS and (name != "tenfold" or number == 0):
+                measure_job(name)
+        with ThreadPoolExecutor(len(SIMULTANEOUS)) as threads:
+            list(threads.map(measure_job, [name for name in needed if name in SIMULTANEOUS]))
     return Usage(usage)
 
 
@@ -211,6 +237,7 @@ def write_section(header: Sequence[str], cells: Mapping[str, Sequence[str]], com
     method = (
         f"Measured by `python tests/benchmarks/ranking.py --write`, as the least of the rounds, in turns with {commit}."
         f"\n{describe_machine()}. Memory is the peak of the largest process."
+        "\nChanges in a machine's speed disturb a ratio less if both commands run at the same time."
     )
     TABLE.write_text(f"{before}{RANKING_SECTION}\n\n{method}\n\n{table}\n{heading}{after}", encoding="utf-8")
 
