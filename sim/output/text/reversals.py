@@ -55,6 +55,10 @@ _CONDITIONS = translatable(
     }
 )
 
+_PACT_BASES = translatable(
+    {WHERE_FORMED: "where the pact forms: {conclusion}", IF_IMPOSED: "if the pact is imposed: {conclusion}"}
+)
+
 
 @dataclass(frozen=True)
 class Conclusion:
@@ -118,10 +122,10 @@ class Conclusion:
 
     @property
     def qualified_phrase(self) -> str:
-        """The `phrase`, which also says if it is about an imposed pact."""
-        if self.row["basis"] != IF_IMPOSED:
+        """The `phrase`. A reversal of a pact's effect names its runs, because the turning point depends on them."""
+        if self.verdict != "reverses" or self.row["basis"] == ALL_RUNS:
             return self.phrase
-        return Message("if the pact is imposed: {conclusion}", conclusion=self.phrase)
+        return Message(_PACT_BASES[self.row["basis"]], conclusion=self.phrase)
 
     def name_assumption(self, path: str) -> str:
         """Name a parameter. If it differs between the two scenarios, say whose sampled value is meant."""

@@ -80,7 +80,7 @@ def test_reversal_is_marked_on_its_row_and_explained(pact) -> None:
     results = replace(pact.material, tables={**pact.material.tables, "reversals": [row]})
     assert [row.key for row in build_overview_chart(results).outcomes.rows if row.reversal] == ["crises.sum"]
     (figure,) = draw_figure_by_name("overview", results).values()
-    assert any("* More crises, unless provocation is below 0.5." in text.get_text() for text in figure.texts)
+    assert any("* Where the pact forms: more crises, unless provocation" in text.get_text() for text in figure.texts)
 
     # Where the runs with a pact are too few to tell, the reversal of the imposed pact is shown as such.
     rows = {"reversals": [row | {"verdict": "undecided"}], "pact_reversals": [row | {"basis": IF_IMPOSED}]}
