@@ -32,6 +32,7 @@ RANKING_SECTION = "\n## Ranking scenarios"
 
 Arguments = tuple[str, ...]
 Measurements = Mapping[Arguments, ResourceUsage]
+Rounds = Mapping[Arguments, Sequence[ResourceUsage]]
 
 LARGE_RUN_COUNT = 20_000
 MESA_RUN_COUNT = 20
@@ -51,7 +52,7 @@ COMPARED_COMMANDS = (CHECK, COMPARISON, LARGE_RUN)
 """The commands that are also measured in the version given by `--against`."""
 
 
-def measure_main_commands(current: Path, earlier: Path | None, repeats: int) -> tuple[Measurements, Measurements]:
+def measure_main_commands(current: Path, earlier: Path | None, repeats: int) -> tuple[Rounds, Rounds]:
     """Measure the commands in the current environment and in an earlier one, if any."""
     versions = [current] if earlier is None else [current, earlier]
     for environment in versions:
@@ -65,10 +66,18 @@ def measure_main_commands(current: Path, earlier: Path | None, repeats: int) -> 
             current_usage[arguments].append(measure_command(current, arguments))
             if earlier is not None and arguments in COMPARED_COMMANDS:
                 earlier_usage[arguments].append(measure_command(earlier, arguments))
-    return (
-        {arguments: take_least(usage) for arguments, usage in current_usage.items()},
-        {arguments: take_least(usage) for arguments, usage in earlier_usage.items()},
-    )
+    return current_usage, earlier_usage
+
+
+def take_least_of_each(rounds: Rounds) -> Measurements:
+    """Return the least cost of each command."""
+    return {arguments: take_least(costs) for arguments, costs in rounds.items()}
+
+
+def format_ratio_range(first: Sequence[ResourceUsage], second: Sequence[ResourceUsage], quantity: str) -> str:
+    """Format the range over the rounds of one command's cost relative to another's in the same round."""
+    ratios = [getattr(a, quantity) / getattr(b, quantity) for a, b in zip(first, second, strict=True)]
+    return f"{min(ratios):.2f} to {max(ratios):.2f}"
 
 
 def write_scenario_with_tenfold_countries(path: Path) -> Path:
@@ -105,14 +114,15 @@ def describe_machine() -> str:
     return f"{software}, {os.cpu_count()} cores ({processor})"
 
 
-def format_commands_section(usage: Measurements, repeats: int) -> str:
+def format_commands_section(rounds: Rounds, repeats: int) -> str:
     """Format the method and the table of the main commands."""
+    usage = take_least_of_each(rounds)
     rows = [
         (format_command(arguments), f"{cost.cpu:.1f}", f"{cost.wall:.1f}", f"{cost.memory:.0f}")
         for arguments, cost in usage.items()
     ]
-    speedup = usage[ONE_WORKER].wall / usage[TWO_WORKERS].wall
-    sweep_ratio = usage[PACT_SWEEP].cpu / usage[TRUST_SWEEP].cpu
+    speedup = format_ratio_range(rounds[ONE_WORKER], rounds[TWO_WORKERS], "wall")
+    sweep_ratio = format_ratio_range(rounds[PACT_SWEEP], rounds[TRUST_SWEEP], "cpu")
     return f"""\
 # Benchmarks
 
@@ -122,9 +132,9 @@ CPU time includes worker processes. Memory is the peak of the largest process. T
 
 {format_table(("Command", "CPU, s", "Wall clock, s", "Memory, MB"), rows)}
 
-The comparison prints its headline after {usage[COMPARISON].headline:.1f} s. Two workers are {speedup:.2f} times as fast as one.
+The comparison prints its headline after {usage[COMPARISON].headline:.1f} s. Two workers are {speedup} times as fast as one.
 Start-up and the final statistics are not shared among the workers; those statistics use two threads in either case.
-The sweep over a pact term takes {sweep_ratio:.2f} times the CPU time of the sweep over trust.
+The sweep over a pact term takes {sweep_ratio} times the CPU time of the sweep over trust. Both ranges are over the repeats.
 """  # noqa: E501
 
 
@@ -194,9 +204,10 @@ def main() -> None:
         folder = Path(name)
         current = install_checkout(ROOT, folder / "current")
         earlier = install_commit(ROOT, options.against, folder / "earlier") if options.against else None
-        usage, earlier_usage = measure_main_commands(current, earlier, options.runs)
+        rounds, earlier_rounds = measure_main_commands(current, earlier, options.runs)
+        usage = take_least_of_each(rounds)
         sections = [
-            format_commands_section(usage, options.runs),
+            format_commands_section(rounds, options.runs),
             measure_mesa_section(current, usage, options.runs),
             measure_scaling_section(current, usage, folder),
         ]
@@ -204,7 +215,7 @@ def main() -> None:
     text = "\n".join(sections)
     sys.stdout.write(text)
     if options.against:
-        sys.stdout.write(f"\n{format_ratios(usage, earlier_usage, options.against)}\n")
+        sys.stdout.write(f"\n{format_ratios(usage, take_least_of_each(earlier_rounds), options.against)}\n")
     if options.write:
         _, heading, other_sections = TABLE.read_text(encoding="utf-8").partition(RANKING_SECTION)
         TABLE.write_text(text + heading + other_sections, encoding="utf-8")

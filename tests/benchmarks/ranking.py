@@ -23,7 +23,7 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from typing import NamedTuple
 
-from bench import COMPARISON, RANKING_SECTION, ROOT, TABLE, describe_machine, format_table
+from bench import COMPARISON, RANKING_SECTION, ROOT, TABLE, describe_machine, format_ratio_range, format_table
 from commands import ResourceUsage, install_checkout, install_commit, measure_command, take_least
 
 RELEASE = "db8e6e87"
@@ -76,10 +76,7 @@ def format_comparison_time(usage: Usage) -> str:
 def format_simultaneous_cpu(usage: Usage) -> str:
     """Format the range over the rounds of the ranking's CPU time relative to each sweep that ran beside it."""
     ranking, *sweeps = (usage.rounds[name] for name in SIMULTANEOUS)
-    ranges = []
-    for sweep in sweeps:
-        ratios = [first.cpu / second.cpu for first, second in zip(ranking, sweep, strict=True)]
-        ranges.append(f"{min(ratios):.2f} to {max(ratios):.2f}")
+    ranges = [format_ratio_range(ranking, sweep, "cpu") for sweep in sweeps]
     return "; against the earlier version's sweep ".join(ranges)
 
 

@@ -209,7 +209,7 @@ def test_scenarios_are_compared_while_others_are_simulated(inside: Any, monkeypa
 
 @pytest.mark.end_to_end
 def test_a_ranking_runs_on_dask(inside: Any, folder: Path) -> None:
-    pytest.importorskip("distributed")
+    pytest.importorskip("distributed", reason="needs pip install '.[dask]'")
     command = ("compare", str(folder), *QUICK, "--json")
     assert read_json(inside(*command, "--executor", "dask"))["ranking"] == read_json(inside(*command))["ranking"]
 
