@@ -39,6 +39,12 @@ os.environ.pop("PYTHONDONTWRITEBYTECODE", None)
 gc.set_threshold(100_000, 20, 20)
 
 
+def pytest_configure(config: pytest.Config) -> None:
+    """Make warnings errors in the tests' helper modules too, whose names do not begin with `tests`."""
+    helpers = [file.stem for folder in config.getini("pythonpath") for file in folder.glob("*.py")]
+    config.addinivalue_line("filterwarnings", f"error:::({'|'.join(helpers)})$")
+
+
 Read = Callable[..., Scenario]
 Make = Callable[..., ModelFactory]
 
