@@ -108,7 +108,7 @@ def test_dashboard_refines_to_the_result_of_the_commands(served: str, page: Call
     assert headline == sim.answer({"scenario": "asian_nato", "worlds": 1000})["say"]["lines"][0]
     assert "1,000" in str(explorer.locator("#worlds").text_content())
     assert not explorer.locator("#restart").is_visible()
-    assert "provocation" in explorer.locator("#reversal").text_content()
+    assert "China is provoked" in explorer.locator("#reversal").text_content()
 
 
 def test_followed_world_gets_its_own_reasons(served: str, page: Callable[..., Any]) -> None:

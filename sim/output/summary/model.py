@@ -198,14 +198,16 @@ class Reversal:
         assumption: The assumption.
         side: Whether they reverse `below` or `above` the turning point.
         turning_point: The value beyond which all of them reverse.
-        clause: All of these in words.
+        threshold: The side and the turning point in words.
+        effects: The reversed changes in words.
     """
 
     outcomes: tuple[str, ...]
     assumption: Assumption
     side: str
     turning_point: float
-    clause: str
+    threshold: str
+    effects: str
 
 
 @dataclass(frozen=True)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import math
 from collections.abc import Collection, Sequence
 from typing import NamedTuple
 
@@ -9,7 +10,7 @@ from sim.common.schema.outcomes import ALL
 from sim.common.schema.tables import PACT_TERMS
 from sim.common.utils.formatting import format_percent
 from sim.common.utils.messages import Message, join_commas, join_sentences
-from sim.common.utils.statistics import MIN_RUNS_FOR_SHARE
+from sim.common.utils.statistics import CONFIDENCE_LEVEL, MIN_RUNS_FOR_SHARE, student_t_quantile
 from sim.output.summary.assumptions import describe_assumption
 from sim.output.summary.model import ChanceRange, Change, Pact, Vote
 from sim.output.summary.policies import (
@@ -135,15 +136,29 @@ def _list_examined_assumptions(results: StudyResults, scenario: str, outcome: st
 
 
 def _find_chance_range(results: StudyResults, rows: Sequence[Row]) -> ChanceRange | None:
-    if not rows or not rows[0]["significant"]:
+    if not rows or not _stands_out(rows):
         return None
     low, high = sorted((float(rows[0]["low_result"]), float(rows[0]["high_result"])))
     return ChanceRange(low, high, describe_assumption(results, rows[0]))
 
 
+def _stands_out(rows: Sequence[Row]) -> bool:
+    """Return whether the first assumption is significant, and clearly stronger than those that may be noise.
+
+    One that barely passes the test owes its place, and much of its apparent effect, to chance.
+    """
+    first, *others = rows
+    if not first["significant"]:
+        return False
+    freedom = first["worlds"] - 1
+    # Each correlation has a variance of about 1 / freedom.
+    margin = student_t_quantile((1 + CONFIDENCE_LEVEL) / 2, freedom) * math.sqrt(2 / freedom)
+    return all(abs(first["correlation"]) - abs(row["correlation"]) > margin for row in others if not row["significant"])
+
+
 def _describe_range(chance_range: ChanceRange | None) -> str:
     if chance_range is None:
-        return Message("These runs show no assumption that changes this chance; more runs might.")
+        return Message("These runs single out no assumption that changes this chance; more runs might.")
     return Message(
         "The chance is {low} to {high} as “{meaning}” varies.",
         low=format_percent(chance_range.low),

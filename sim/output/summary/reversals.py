@@ -8,7 +8,7 @@ from sim.common.schema.outcomes import ALL
 from sim.common.schema.tables import IF_IMPOSED
 from sim.common.utils.formatting import attach_unit, format_number, format_unit
 from sim.common.utils.messages import Message, join_list, join_semicolons, join_sentences
-from sim.output.summary.assumptions import describe_assumption, format_assumption_name
+from sim.output.summary.assumptions import describe_assumption, label_assumption
 from sim.output.summary.model import Reversal, SummaryRow
 from sim.output.summary.rows import rounds_to_zero
 from sim.output.text.reversals import Conclusion, find_effect_rows
@@ -41,14 +41,21 @@ def build_reversals(
 
     groups = sorted(by_end.values(), key=lambda rows: -max(float(row["reversed_share"]) for row in rows))
     reversals = tuple(_build_reversal(results, rows) for rows in groups)
-    described = reversals[:_MAX_DESCRIBED]
+    described = list(dict.fromkeys(reversal.assumption for reversal in reversals))[:_MAX_DESCRIBED]
+    clauses = [
+        _describe_reversals([reversal for reversal in reversals if reversal.assumption == assumption])
+        for assumption in described
+    ]
     sentence = Message(
-        "Reversals, with the pact imposed: {clauses}." if basis == IF_IMPOSED else "Reversals: {clauses}.",
-        clauses=join_semicolons([reversal.clause for reversal in described]),
+        "With the pact imposed, some changes can reverse: {clauses}."
+        if basis == IF_IMPOSED
+        else "Some changes can reverse: {clauses}.",
+        clauses=join_semicolons(clauses),
     )
-    named = {reversal.assumption.name for reversal in described}
-    if others := [name for name in _list_assumption_names(groups) if name not in named]:
-        return reversals, join_sentences([sentence, Message("Also decisive: {names}.", names=join_list(others))])
+    named = {assumption.meaning for assumption in described}
+    if others := [meaning for meaning in _list_meanings(results, groups) if meaning not in named]:
+        quoted = [Message("“{meaning}”", meaning=meaning) for meaning in others]
+        return reversals, join_sentences([sentence, Message("Also decisive: {names}.", names=join_list(quoted))])
     return reversals, sentence
 
 
@@ -57,28 +64,44 @@ def _build_reversal(results: StudyResults, rows: Sequence[Row]) -> Reversal:
     side = rows[0]["side"]
     turning_points = [float(row["turning_point"]) for row in rows]
     turning_point = min(turning_points) if side == "below" else max(turning_points)
-    assumption = describe_assumption(results, rows[0])
-    explanation = Message(
-        "“{meaning}”, range {span}" if assumption.span else "“{meaning}”",
-        meaning=assumption.meaning,
-        span=assumption.span,
-    )
-    clause = Message(
-        "{effects} if {name} is below about {value} ({explanation})"
-        if side == "below"
-        else "{effects} if {name} is above about {value} ({explanation})",
-        effects=join_list([Conclusion(results, {**row, "sign": -row["sign"]}).direction for row in rows]),
-        name=assumption.name,
+    threshold = Message(
+        "below about {value}" if side == "below" else "above about {value}",
         value=attach_unit(format_number(turning_point, 4), format_unit(rows[0]["unit"])),
-        explanation=explanation,
     )
-    return Reversal(tuple(row["outcome"] for row in rows), assumption, side, turning_point, clause)
+    return Reversal(
+        outcomes=tuple(row["outcome"] for row in rows),
+        assumption=describe_assumption(results, rows[0]),
+        side=side,
+        turning_point=turning_point,
+        threshold=threshold,
+        effects=join_list([Conclusion(results, {**row, "sign": -row["sign"]}).direction for row in rows]),
+    )
 
 
-def _list_assumption_names(groups: Sequence[Sequence[Row]]) -> list[str]:
+def _describe_reversals(reversals: Sequence[Reversal]) -> str:
+    """Say what reverses at one or both ends of an assumption, which is named once."""
+    first, *others = reversals
+    clause = Message(
+        "{effects} if “{meaning}” is {threshold} (range {span})"
+        if first.assumption.span
+        else "{effects} if “{meaning}” is {threshold}",
+        effects=first.effects,
+        meaning=first.assumption.meaning,
+        threshold=first.threshold,
+        span=first.assumption.span,
+    )
+    rest = [Message("{effects} if it is {threshold}", effects=end.effects, threshold=end.threshold) for end in others]
+    return join_semicolons([clause, *rest])
+
+
+def _list_meanings(results: StudyResults, groups: Sequence[Sequence[Row]]) -> list[str]:
     """Name every assumption that reverses one of the effects."""
+    numbers = {number["path"]: number for number in results.rows("numbers")}
     paths = []
     for rows in groups:
         for row in rows:
             paths += [row["parameter"], *row["other_parameters"].split()]
-    return [format_assumption_name(path) for path in dict.fromkeys(paths)]
+    return [
+        label_assumption(results, {"parameter": path, "meaning": numbers.get(path, {}).get("meaning", "")})
+        for path in dict.fromkeys(paths)
+    ]

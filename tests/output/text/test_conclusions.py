@@ -78,8 +78,8 @@ def test_differences_equal_those_of_the_runs_on_each_basis(pact: sim.Comparison)
 def test_reversal_appears_in_every_text(pact: sim.Comparison) -> None:
     results = replace(pact.material, tables={**pact.material.tables, "pact_reversals": [REVERSAL]})
     sentence = (
-        "Reversals, with the pact imposed: fewer crises if provocation is below about 0.5 "
-        "(“How easily China is provoked”, range 0 to 2)."
+        "With the pact imposed, some changes can reverse: "
+        "fewer crises if “How easily China is provoked” is below about 0.5 (range 0 to 2)."
     )
     assert build_summary(results).reversal_sentence == sentence
     assert sentence in format_study_summary_markdown(results)
@@ -99,7 +99,16 @@ def test_reversals_are_grouped_by_assumption_and_the_most_common_lead(pact: sim.
         ("home", ("effort.mean",), 0.5),
         ("provocation", ("crises.sum", "expected_wars.sum"), 0.3),
     ]
-    assert summary.reversal_sentence.endswith("Also decisive: pact_anger.")
+    assert summary.reversal_sentence.endswith("Also decisive: “Provocation caused by a pact”.")
+
+
+def test_assumption_that_reverses_at_both_ends_is_named_once(pact: sim.Comparison) -> None:
+    rows = [REVERSAL, {**REVERSAL, "outcome": "expected_wars.sum", "side": "above", "turning_point": 1.5}]
+    summary = build_summary(replace(pact.material, tables={**pact.material.tables, "pact_reversals": rows}))
+    assert summary.reversal_sentence.endswith(
+        "fewer crises if “How easily China is provoked” is below about 0.5 (range 0 to 2); "
+        "fewer wars if it is above about 1.5."
+    )
 
 
 def test_python_gives_every_basis(pact: sim.Comparison) -> None:

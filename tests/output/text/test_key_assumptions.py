@@ -20,7 +20,7 @@ from sim.output.text.terminal import study_to_dict
 from sim.pipeline.save import redraw_study_figures
 from sim.studies.analysis.results import StudyResults
 
-RUNS = 300
+RUNS = 600
 
 
 @pytest.fixture(scope="module")

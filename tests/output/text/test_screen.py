@@ -111,6 +111,20 @@ def test_range_of_the_chance_needs_20_runs_at_each_end(pact: sim.Comparison, run
     assert ("The chance is 8% to 41% as “Weight of domestic politics” varies." in text) == is_stated
 
 
+@pytest.mark.parametrize(("runner_up", "is_named"), [(0.15, True), (-0.25, False)])
+def test_assumption_is_named_only_if_it_stands_out(pact: sim.Comparison, runner_up: float, is_named: bool) -> None:
+    """In 100 runs, two correlations differ clearly from 1.66 * sqrt(2 / 99) = 0.24 on."""
+    first = {
+        "scenario": "asian_nato", "rank": 1, "outcome": "pact_in_force.ten_years", "measure": "level",
+        "parameter": "parameters.home", "unit": "", "meaning": "", "significant": True, "low_result": 0.55,
+        "high_result": 0.0, "worlds": 100, "correlation": -0.45,
+    }  # fmt: skip
+    second = {**first, "rank": 2, "parameter": "parameters.order", "significant": False, "correlation": runner_up}
+    text = read_text(with_tables(pact.material, assumptions=[first, second]))
+    assert ("Weight of domestic politics" in text) == is_named
+    assert ("single out no assumption" in text) != is_named
+
+
 def test_few_runs_are_counted_instead_of_stated_as_shares() -> None:
     war = "policies.war={type: war, start: 2029, flashpoints: [taiwan_strait]}"
     text = read_text(sim.run("asian_nato", sets=[SHORT, war], replicates=19, workers=1).material)
