@@ -8,7 +8,7 @@ from typing import Annotated, Any
 
 import numpy as np
 
-from sim.common.utils.formatting import format_with_thousands_separator, join_words
+from sim.common.utils.formatting import format_signed, format_with_thousands_separator, join_words
 from sim.common.utils.markdown import Markdown, format_markdown_heading
 from sim.common.utils.page import format_markdown_list, format_markdown_page
 from sim.common.utils.text_table import TextTable
@@ -43,7 +43,7 @@ PRIOR_KNOWLEDGE = (
     ("how often and how hard China sanctions, and the backlash", "the cases and polls of 2010 to 2025"),
     ("how far China's share of exports drifts", "the export shares of 2015 to 2024"),
     ("estimates in past editions of the evidence", "what followed, because they were written later"),
-    ("no parameter, but the model was developed", f"how well it predicts the years after {LAST_TRAINING_YEAR}"),
+    ("the model's rules in general", f"how well they predict the years after {LAST_TRAINING_YEAR}"),
 )
 """Groups of parameters, each with the observations that were known when they were set."""
 
@@ -78,7 +78,7 @@ def calibrate_posture_coefficients(
     costs matter (heed) and how readily countries leave treaties (treaty_exit).
     Values from wide ranges are weighted by how well they predict each country's
     postures from 1951 to 1990. The report compares the estimates with the ranges
-    in the evidence, and shows how well both predict the years after 1990.
+    in the evidence, and says how they change the score after 1990.
 
     The command takes under a minute and does not change the model. The built-in
     heed is an assumption, at the upper end of what history allows.
@@ -114,7 +114,7 @@ def calibrate_posture_coefficients(
             format_markdown_list(f"{name}: {evidence.law[name].meaning}." for name in PRIOR_RANGES),
             _describe_calibration_method(posterior),
             format_markdown_heading("What was known when parameters were set", 2),
-            TextTable(("parameter", "set with knowledge of"), PRIOR_KNOWLEDGE),
+            TextTable(("what was set", "what was known"), PRIOR_KNOWLEDGE),
         ]
     )
     return Answer(
@@ -193,13 +193,12 @@ def _format_calibration_headline(
     """Summarise the calibration, given the out-of-sample log scores of the evidence's ranges and of the estimates."""
     n_other = len(posterior.log_likelihood_ratios)
     n_uninformed = n_other - len(_describe_favoured_prior_halves(posterior))
-    comparison = "better" if posterior_score < evidence_score else "worse"
     low, _, high = posterior.quantiles("heed")
     return (
         f"History puts how much costs count (heed) between {low:.1f} and {high:.1f}; the model assumes "
         f"{evidence.law['heed'].value:g}. History says nothing about {n_uninformed} of the {n_other} other uncertain "
-        f"coefficients. Its estimates predict the years after {LAST_TRAINING_YEAR} {comparison} than the "
-        f"ranges of the evidence (log score {posterior_score:.3f} against {evidence_score:.3f})."
+        f"coefficients. Its estimates would change the log score for the years after {LAST_TRAINING_YEAR} by "
+        f"{format_signed(posterior_score - evidence_score, 3)} (lower is better)."
     )
 
 

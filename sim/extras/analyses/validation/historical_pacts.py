@@ -217,9 +217,7 @@ def score_pact_signing_forecasts(
     }
     model_losses = losses.pop(MODEL_FORECASTER)
     note = (
-        "log score; new states: those that the model's parameters were set "
-        "without; friends side with the United States; "
-        "two rules were revised after this backtest was run"
+        "log score; new states: those that the model's parameters were set without; friends side with the United States"
     )
     subsets = {"answers": np.ones(len(pacts), np.bool_), "new states": out_of_sample_pact_response_mask(pacts)}
     for label, mask in subsets.items():

@@ -110,20 +110,15 @@ def format_validation_page(
         evidence: The evidence that was used.
         method_note: Sentences on the number of runs, the seed and the intervals.
     """
-    movement = [finding for finding in findings if finding.test == alignment_index.MOVEMENT_TEST]
-    notes = [
-        Markdown(f"{_format_test_title(finding.test)}: {label_validation_text(finding.note)}.")
-        for finding in (*select_benchmark_comparisons(findings), *movement)
-        if finding.note
-    ]
+    table, notes = _format_table_with_notes(findings)
     return format_markdown_page(
         [
             format_markdown_heading("Validation against historical data and surveys"),
             format_markdown_list(format_validation_summary(findings)),
-            format_model_vs_benchmark_table(findings),
+            table,
             COMPARISON_LEGEND,
             method_note,
-            format_markdown_list(dict.fromkeys(notes)),
+            format_markdown_list(notes),
             format_markdown_heading("Backtest: does NATO form?", 2),
             *backtest,
             format_markdown_heading(_format_test_title(hindcast.TEST_NAME), 2),
@@ -134,6 +129,20 @@ def format_validation_page(
             *_format_essay_statistics_check(findings),
         ]
     )
+
+
+def _format_table_with_notes(findings: Sequence[ValidationTestStatistic]) -> tuple[TextTable, list[Markdown]]:
+    """Return the table of tests, with the number of each row's note in a last column, and the notes."""
+    table = format_model_vs_benchmark_table(findings)
+    movement = [finding for finding in findings if finding.test == alignment_index.MOVEMENT_TEST]
+    numbers: dict[str, int] = {}
+    rows = []
+    for row, finding in zip(table.rows, (*select_benchmark_comparisons(findings), *movement), strict=True):
+        note = f"{_format_test_title(finding.test)}: {label_validation_text(finding.note)}."
+        number = str(numbers.setdefault(note, len(numbers) + 1)) if finding.note else ""
+        rows.append((*row, number))
+    notes = [Markdown(f"Note {number}. {note}") for note, number in numbers.items()]
+    return TextTable((*table.headers, "note"), rows), notes
 
 
 def _format_test_title(test: str) -> str:
@@ -148,7 +157,6 @@ def format_pact_backtest_section(
 ) -> list[Block]:
     """Format the part of validation.md on NATO and the other pacts of 1949 to 1955."""
     return [
-        format_nato_backtest_rates(**historical_pacts.summarise_nato_and_pacific_pact_rates(findings)),
         "Share of runs in which a pact on NATO's terms of 1949 is in force within "
         f"{historical_pacts.FORMATION_YEARS} years. The terms are the same within "
         "each column. Eleven states are invited in Europe, four in the Pacific, and three today: "
