@@ -8,8 +8,8 @@ from typing import TYPE_CHECKING, Any
 import numpy as np
 
 from sim.common.schema.tables import RUN_TABLES
-from sim.model.inputs import get_category_labels
 from sim.model.recorder import COUNTRY_COLUMNS, FLASHPOINT_COLUMNS, THEATRE_COLUMNS
+from sim.scenario.schedule import get_category_labels
 
 if TYPE_CHECKING:
     from sim.model.numerics import Floats

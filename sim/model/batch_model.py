@@ -10,6 +10,7 @@ from sim.model.batch import WorldBatch
 from sim.model.event_log import EventLog
 from sim.model.inputs import ScenarioArrays, ValuesByName
 from sim.model.mechanisms.parameter_changes import apply_parameter_changes
+from sim.model.mechanisms.reactions import BatchReactions
 from sim.model.parameters import ParameterValues, sample_scenario_overrides
 from sim.model.phases import iter_year_phases
 from sim.model.recorder import BatchResultRecorder, RecordedColumns
@@ -49,11 +50,16 @@ class BatchModel(WorldBatch):
             columns: the built-in columns to record.
             rule_columns: the values that a custom rule records.
         """
-        self.start_scenario(parameters, policies or WorldPolicies.combine([self.inputs]))
+        policies = policies or WorldPolicies.combine([self.inputs])
+        self.start_scenario(parameters, policies)
+        if policies.reactions:
+            self.reactions = BatchReactions(self, policies.reactions)
         apply_parameter_changes(self)
         initialise_state(self)
         self.extend_residual()
         self.record = BatchResultRecorder(self, rule_columns, columns)
+        if self.reactions is not None:
+            self.record.reaction_steps = self.reactions.first_steps
 
     def record_events(self) -> None:
         """Keep a log of the events from now on, in `record.events`."""

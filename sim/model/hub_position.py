@@ -16,6 +16,7 @@ from sim.model.mechanisms.reliability import (
     compute_noise_free_hub_reliability,
     compute_promise_credibility,
     find_main_claimants,
+    follow_script,
     mask_free_before_wars,
 )
 from sim.model.mechanisms.war import (
@@ -24,6 +25,7 @@ from sim.model.mechanisms.war import (
     war_support_probabilities,
 )
 from sim.model.numerics import Floats, select_by_posture, sum_in_order
+from sim.model.subset import EVERYTHING
 
 if TYPE_CHECKING:
     from sim.model.batch import WorldBatch
@@ -45,6 +47,7 @@ def compute_expected_hub_wars(batch: WorldBatch) -> Floats:
     targets = disputes.subset
     credibility = compute_promise_credibility(batch, compute_noise_free_hub_reliability(batch, targets), targets)
     fights = hub_fighting_probability(batch, targets, targets.take(promise) * credibility)
+    supports, fights = follow_script(batch, EVERYTHING, supports), follow_script(batch, targets, fights)
 
     was_free = mask_free_before_wars(batch)
     joins = find_main_claimants(batch) * supports  # shape (flashpoints, countries, worlds)

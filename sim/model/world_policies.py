@@ -14,6 +14,7 @@ from sim.policy.levers import Levers
 if TYPE_CHECKING:
     from sim.model.equations import Coefficients
     from sim.model.inputs import PactOffer, ScenarioArrays, ValuesByName
+    from sim.scenario.reactions import ReactionSchedule
 
 
 @dataclass(frozen=True)
@@ -92,12 +93,14 @@ class WorldPolicies:
         pact_terms: the numeric terms of the pact.
         settings: for each step, the parameter values that policies set.
         overrides: the values of country parameters in which the scenarios differ.
+        reactions: each scenario that has policies with a condition, and whether each world follows it.
     """
 
     levers: Levers
     pact_terms: PactTermsByWorld
     settings: Sequence[ValuesByName]
     overrides: ValuesByName
+    reactions: Sequence[tuple[ReactionSchedule, Flags]] = ()
 
     @classmethod
     def combine(cls, scenarios: Sequence[ScenarioArrays], scenario_of_world: Ints = ONE_SCENARIO) -> WorldPolicies:
@@ -110,6 +113,11 @@ class WorldPolicies:
                 for settings in zip(*(scenario.settings for scenario in scenarios), strict=True)
             ],
             overrides=_combine_differing_values([scenario.overrides for scenario in scenarios], scenario_of_world),
+            reactions=[
+                (scenario.reactions, scenario_of_world == index)
+                for index, scenario in enumerate(scenarios)
+                if scenario.reactions is not None
+            ],
         )
 
 

@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 import datetime
+import inspect
+import math
 import re
 from abc import ABC, abstractmethod
 from collections.abc import Collection, Iterator, Mapping, Sequence
-from typing import Annotated, Any, ClassVar, Literal
+from typing import TYPE_CHECKING, Annotated, Any, ClassVar, Literal, NamedTuple
 
 from pydantic import (
     AfterValidator,
@@ -15,12 +17,14 @@ from pydantic import (
     ConfigDict,
     Field,
     ValidationInfo,
+    create_model,
     field_validator,
     model_validator,
 )
 from pydantic.fields import FieldInfo
 
 from sim.common.parsing.country_names import suggest_country, to_country_code
+from sim.common.parsing.flashpoint_names import find_flashpoint
 from sim.common.parsing.scalars import to_decimal_year
 from sim.errors import suggest_similar_name
 from sim.evidence.canonical_names import canonicalize_setting_path
@@ -30,6 +34,13 @@ from sim.policy.levers import Levers, TimeGrid
 
 DEFAULT_YEARS = 20
 """Length of the horizon unless a scenario sets it."""
+
+MAX_CONDITION_LENGTH = 500
+"""The most characters in the condition of a policy."""
+
+CONDITION_KEYWORDS = ("when", "while")
+TIMING_FIELDS = (*CONDITION_KEYWORDS, "duration")
+"""The fields of every policy type, unless a custom type gives one of these names its own meaning."""
 
 ALL = "countries affected; all by default"
 """Standard description of a field of type `Countries`."""
@@ -54,6 +65,8 @@ def make_known_name_validator(kind: str) -> Any:
             return name
         if kind == "countries" and to_country_code(name) in valid_names:
             return to_country_code(name)
+        if kind == "flashpoints" and name not in valid_names and (flashpoint := find_flashpoint(name, valid_names)):
+            return flashpoint
         if name in valid_names or describe_deprecated_parameter(name):
             return name
 
@@ -149,7 +162,42 @@ def bounded_number_field(
     )
 
 
-class Policy(BaseModel, ABC):
+def _check_condition_text(text: Any) -> Any:
+    """Require a line of text within the limit. `sim.scenario.step_conditions` parses it."""
+    if text is None:
+        return None
+    if not isinstance(text, str) or re.fullmatch(r"[\d\s-]*", text):
+        raise ValueError("must be a condition, such as member or alignment < 0.5; a year belongs under 'start'")
+    if len(text) > MAX_CONDITION_LENGTH:
+        raise ValueError(f"has {len(text):,} characters; a condition may have at most {MAX_CONDITION_LENGTH}")
+    return " ".join(text.split())
+
+
+_ConditionText = Annotated[str | None, BeforeValidator(_check_condition_text)]
+
+
+class _PolicyFields(BaseModel):
+    """The fields of every policy that come before `while`."""
+
+    model_config = ConfigDict(extra="forbid", frozen=True, defer_build=True)
+
+    type: str
+    id: str | None = Field(None, description="name by which a child scenario or --set refers to this policy")
+    start: When = Field(description="first year or day in force")
+    end: When | None = Field(None, description="last year or day in force; the end of the run by default")
+    when: _ConditionText = Field(None, description="condition: the policy starts once, in the step after it holds")
+
+
+if TYPE_CHECKING:
+    _PolicyFieldsWithWhile = _PolicyFields
+else:  # a class body cannot declare a Python keyword
+    _WHILE = Field(None, description="condition: the policy is in force in each step after one in which it holds")
+    _PolicyFieldsWithWhile = create_model(
+        "_PolicyFieldsWithWhile", __base__=_PolicyFields, **{"while": (_ConditionText, _WHILE)}
+    )
+
+
+class Policy(_PolicyFieldsWithWhile, ABC):
     """Base class of all policies. A subclass declares its fields and implements `apply`, which sets the levers.
 
     Attributes:
@@ -161,19 +209,29 @@ class Policy(BaseModel, ABC):
         one_time: Whether the policy is a single event at `start`, so that `end` has no effect.
     """
 
-    model_config = ConfigDict(extra="forbid", frozen=True, defer_build=True)
-
     example: ClassVar[str]
     claims: ClassVar[tuple[str, ...]] = ()
     group: ClassVar[str] = "Your own"
     either: ClassVar[tuple[str, ...]] = ()
     numbers: ClassVar[Mapping[str, str]] = {}
     one_time: ClassVar[bool] = False
+    _timing_fields: ClassVar[tuple[str, ...]] = TIMING_FIELDS
 
-    type: str
-    id: str | None = Field(None, description="name by which a child scenario or --set refers to this policy")
-    start: When = Field(description="first year or day in force")
-    end: When | None = Field(None, description="last year or day in force; the end of the run by default")
+    duration: float | None = Field(
+        None, gt=0, le=400, json_schema_extra=unit("years"), description="time for which the policy is in force"
+    )
+
+    def __init_subclass__(cls, **options: Any) -> None:
+        """Leave a name in `TIMING_FIELDS` to a custom type that has its own field, property or method of that name."""
+        super().__init_subclass__(**options)
+        own_fields: set[str] = set()
+        own_attributes: set[str] = set()
+        for ancestor in set(cls.__mro__).difference(Policy.__mro__):
+            own_fields.update(inspect.get_annotations(ancestor))
+            own_attributes.update(vars(ancestor))
+        cls._timing_fields = tuple(name for name in TIMING_FIELDS if name not in own_fields | own_attributes)
+        for name in own_attributes.intersection(TIMING_FIELDS) - own_fields:
+            cls.__annotations__[name] = ClassVar[Any]  # or pydantic would take it for the default of the field
 
     @field_validator("end")
     @classmethod
@@ -189,6 +247,20 @@ class Policy(BaseModel, ABC):
             raise ValueError(message)
         return self
 
+    @model_validator(mode="after")
+    def _check_timing(self) -> Policy:
+        given = {name for name in self._timing_fields if vars(self)[name] is not None}
+        if given >= {"when", "while"}:
+            raise ValueError("has both 'when' (start once) and 'while' (follow the condition); keep one of them")
+        if self.one_time and (lasting := sorted(given - {"when"})):
+            advice = "use 'when' instead" if lasting == ["while"] else "remove it"
+            raise ValueError(f"{self.type} is a single event, so it cannot have '{lasting[0]}'; {advice}")
+        if given >= {"while", "duration"}:
+            raise ValueError("with 'while', the condition decides how long it lasts; use 'when', or remove 'duration'")
+        if given == {"duration"} and self.end is not None:
+            raise ValueError("has both 'end' and 'duration'; keep one of them")
+        return self
+
     @classmethod
     def undecided(cls, given: Mapping[str, Any]) -> str:
         """Return an error message unless an entry sets exactly one of the fields in `either`; else an empty string."""
@@ -200,9 +272,15 @@ class Policy(BaseModel, ABC):
 
     @property
     def span(self) -> tuple[float, float]:
-        """The period in force, in decimal years. The end is exclusive, and infinite if the policy never ends."""
-        end = float("inf") if self.end is None else to_decimal_year(self.end, closing=True)
-        return to_decimal_year(self.start), end
+        """The period in force, in decimal years. The end is exclusive, and infinite if the policy never ends.
+
+        With a condition, it is the period in which the policy can act. `apply` then gets a copy with a run's dates.
+        """
+        start = to_decimal_year(self.start)
+        if self.end is not None:
+            return start, to_decimal_year(self.end, closing=True)
+        duration = get_duration(self)
+        return start, math.inf if duration is None or get_condition(self) else start + duration
 
     def in_words(self, names: DisplayNames) -> tuple[str, str]:
         """Describe the start and the end of the policy, each as a news headline in the present tense.
@@ -264,24 +342,63 @@ class Policy(BaseModel, ABC):
 
     def _split_around(self, overriding: Sequence[Policy], code: str) -> Iterator[Policy]:
         """Yield copies of this policy for one country that cover the gaps between the overriding policies."""
-        remainder = self.model_copy(update={"countries": (code,)})
+        part = self.model_copy(update={"countries": (code,)})
+        start, end = self.span
         for other in overriding:
-            if remainder.span[0] < other.span[0]:
-                yield remainder.model_copy(update={"end": _shift_date(other.start, -1)})
-            if other.end is None or other.span[1] >= self.span[1]:
+            other_start, other_end = other.span
+            if start < other_start:
+                yield copy_with_span(part, start, other_start)
+            if other_end >= end:
                 return
-            if other.span[1] > remainder.span[0]:  # overriding policies may overlap
-                remainder = remainder.model_copy(update={"start": _shift_date(other.end, 1)})
-        yield remainder
+            start = max(start, other_end)  # overriding policies may overlap
+        yield copy_with_span(part, start, end)
 
     @abstractmethod
     def apply(self, levers: Levers, grid: TimeGrid) -> None:
         """Write this policy's effect into the levers of each step."""
 
 
-def _shift_date(date: int | datetime.date, offset: int) -> int | datetime.date:
-    """Shift a year by `offset` years, or a date by `offset` days."""
-    return date + offset if isinstance(date, int) else date + datetime.timedelta(days=offset)
+# These are functions, because an attribute of `Policy` would hide a custom type's field of the same name.
+class WrittenCondition(NamedTuple):
+    """The condition of a policy: `when` or `while`, and its text."""
+
+    keyword: str
+    text: str
+
+
+def get_condition(policy: Policy) -> WrittenCondition | None:
+    """Return the condition of a policy that reacts, or None for a dated policy."""
+    for keyword in CONDITION_KEYWORDS:
+        if keyword in policy._timing_fields and (text := vars(policy)[keyword]):
+            return WrittenCondition(keyword, text)
+    return None
+
+
+def get_duration(policy: Policy) -> float | None:
+    """Return the `duration` of a policy in years, or None."""
+    return policy.duration if "duration" in policy._timing_fields else None
+
+
+def list_timing_fields(policy_class: type[Policy]) -> tuple[str, ...]:
+    """Return those of `TIMING_FIELDS` to which a policy type has not given its own meaning."""
+    return policy_class._timing_fields
+
+
+def copy_with_span(policy: Policy, start: float, end: float) -> Policy:
+    """Return a policy that is in force for a period, given as its `span`, and has no condition or duration."""
+    dates = {"start": _to_date(start), "end": None if math.isinf(end) else _to_date(end, closing=True)}
+    return policy.model_copy(update=dict.fromkeys(policy._timing_fields) | dates)
+
+
+def _to_date(time: float, *, closing: bool = False) -> int | datetime.date | float:
+    """Invert `to_decimal_year`. A step may begin within a day, and such a time stays a decimal year."""
+    year = int(time)
+    if time == year:
+        return year - closing
+    new_year = datetime.date(year, 1, 1)
+    days = round((time - year) * (datetime.date(year + 1, 1, 1) - new_year).days)
+    day = new_year + datetime.timedelta(days=days - closing)
+    return day if to_decimal_year(day, closing=closing) == time else time
 
 
 def find_policy_index(name: str, ids: Sequence[str | None], types: Sequence[str | None]) -> int | None:

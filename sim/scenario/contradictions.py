@@ -12,7 +12,7 @@ from pydantic import ValidationError
 from sim.common.parsing.yaml_tree import YamlNode, yaml_node_from_data
 from sim.errors import InputProblem, SourceLocation
 from sim.evidence.loader import Evidence
-from sim.policy.base import Policy
+from sim.policy.base import Policy, get_condition
 from sim.policy.builtin import FormalPact, Minilateral, find_policy_class
 from sim.scenario.error_messages import validate_yaml_node
 from sim.scenario.models import MAX_STEPS, Horizon, Scenario, ScenarioFileSchema, describe_year_outside_horizon
@@ -187,7 +187,8 @@ def _check_policy_dates(entries: Sequence[_PolicyEntry], horizon: Horizon | Scen
 
 
 def _check_conflicting_policies(entries: Sequence[_PolicyEntry]) -> Iterator[InputProblem]:
-    """Reject two policies that fix the same variable at the same time."""
+    """Reject two dated policies that fix the same variable at the same time."""
+    entries = [entry for entry in entries if entry.policy is not None and not get_condition(entry.policy)]
     for index, entry in enumerate(entries):
         for earlier in entries[:index]:
             if entry.policy is None or earlier.policy is None:

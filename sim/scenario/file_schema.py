@@ -49,7 +49,7 @@ def build_policy_pydantic_context(evidence: Evidence) -> dict[str, Collection[st
         "countries": tuple(evidence.countries),
         "powers": {power.iso3: power.role for power in (evidence.hub, evidence.challenger)},
         "postures": tuple(evidence.postures),
-        "flashpoints": tuple(evidence.flashpoints),
+        "flashpoints": {key: flashpoint.name for key, flashpoint in evidence.flashpoints.items()},
         "institutions": tuple(evidence.bodies),
         "parameters": list_settable_parameters(evidence),
     }

@@ -10,9 +10,10 @@ from itertools import groupby
 import numpy as np
 from numpy.typing import NDArray
 
+from sim.common.schema.tables import CONQUERED
 from sim.errors import InputError, InputProblem, suggest_similar_name
 from sim.evidence.loader import Evidence
-from sim.policy.base import Policy
+from sim.policy.base import Policy, copy_with_span, get_condition, get_duration
 from sim.policy.builtin import TARIFF_LIMITS, Decision
 from sim.policy.levers import LEVER_SHAPES, Floats, Levers, SecurityInstitution, TimeGrid
 from sim.policy.plugins import find_plugin_defining_policy
@@ -53,8 +54,31 @@ def list_security_institutions(
     return tuple(institutions)
 
 
+def get_category_labels(grid: TimeGrid) -> dict[str, Sequence[str]]:
+    """Return the labels of the categorical columns, which the model records as indices."""
+    return {"posture": (*grid.postures, CONQUERED), "administration": ADMINISTRATIONS}
+
+
+def list_dated_policies(policies: Sequence[Policy]) -> list[Policy]:
+    """Return the policies without a condition, which are in force in every run."""
+    return [policy for policy in policies if not get_condition(policy)]
+
+
+def assume_condition_holds(policy: Policy, grid: TimeGrid) -> Policy:
+    """Return a policy with a condition as if it were in force whenever it can be. A dated policy stays as it is."""
+    if not get_condition(policy):
+        return policy
+    start, end = policy.span
+    return copy_with_span(policy, max(start, float(grid.starts[1])), end)
+
+
+def apply_possible_policies(policies: Sequence[Policy], grid: TimeGrid) -> Levers:
+    """Return the levers if every condition held throughout. They show what may happen, not what does."""
+    return apply_policies_to_neutral_levers([assume_condition_holds(policy, grid) for policy in policies], grid)
+
+
 def apply_policies_to_neutral_levers(policies: Sequence[Policy], grid: TimeGrid) -> Levers:
-    """Apply policies to neutral levers and return the result. Sums beyond a lever's limits are clipped.
+    """Apply the dated policies to neutral levers and return the result. Sums beyond a lever's limits are clipped.
 
     Raises:
         InputError: If a custom policy raises an exception or leaves the levers in an invalid state.
@@ -93,9 +117,11 @@ def _find_added_tariff_limits(grid: TimeGrid) -> tuple[Floats, Floats]:
 
 
 def _sum_policies(policies: Sequence[Policy], grid: TimeGrid) -> Levers:
+    # A custom type may read `end`, so a duration is converted to one.
+    dated = [copy_with_span(each, *each.span) if get_duration(each) else each for each in list_dated_policies(policies)]
     levers = Levers.neutral(grid)
-    for policy in _sort_policies(policies):
-        for part in policy.except_for(policies, grid.countries):
+    for policy in _sort_policies(dated):
+        for part in policy.except_for(dated, grid.countries):
             _apply_policy(part, levers, grid)
     levers.settle()
     return levers
@@ -129,7 +155,7 @@ def _sort_policies(policies: Sequence[Policy]) -> Iterator[Policy]:
 
 
 def _policy_sort_key(policy: Policy) -> tuple[tuple[float, float], str]:
-    return policy.span, policy.model_dump_json(exclude={"id"})
+    return policy.span, policy.model_dump_json(exclude={"id", "start", "end"})
 
 
 def _check_lever_arrays(levers: Levers, grid: TimeGrid) -> tuple[str, str | None] | None:
@@ -161,13 +187,14 @@ def find_impossible_decisions(evidence: Evidence, scenario: Scenario) -> Iterato
         return
     grid = build_time_grid(evidence, scenario)
     levers = apply_policies_to_neutral_levers(scenario.policies, grid)
+    possible = apply_possible_policies(scenario.policies, grid)
     for index, decision in decisions.items():
-        for field, message in _check_decision_is_possible(decision, levers, grid, evidence):
+        for field, message in _check_decision_is_possible(decision, levers, possible, grid, evidence):
             yield index, field, message
 
 
 def _check_decision_is_possible(
-    decision: Decision, levers: Levers, grid: TimeGrid, evidence: Evidence
+    decision: Decision, levers: Levers, possible: Levers, grid: TimeGrid, evidence: Evidence
 ) -> Iterator[tuple[str, str]]:
     """Yield the field and an error message for each part of a decision that is impossible."""
     if decision.country not in grid.countries:
@@ -178,13 +205,13 @@ def _check_decision_is_possible(
     needs_treaty = decision.posture and evidence.postures[decision.posture].needs == "treaty"
     if levers.conquered[steps, row].all():
         yield "country", f"{decision.country} is conquered by then and cannot make decisions"
-    elif needs_treaty and not levers.treaty[steps, row].any():
+    elif needs_treaty and not (levers.treaty[steps, row].any() or possible.treaty[steps, row].any()):
         alternatives = ", ".join(name for name, posture in evidence.postures.items() if posture.needs == "none")
         reason = f"'{decision.posture}' needs a treaty, but the treaty of {decision.country} has ended"
         yield "posture", f"{reason}; use {alternatives}"
 
     if decision.signs:
-        offers = _find_pact_offers(levers)[: steps[-1] + 1]
+        offers = _find_pact_offers(possible)[: steps[-1] + 1]
         signatories = [("posture" if decision.sign is None else "sign", decision.country)]
         signatories += [("only_if", code) for code in decision.only_if]
         for field, code in signatories:
@@ -194,7 +221,7 @@ def _check_decision_is_possible(
 
 
 def list_pact_candidates(scenario: Scenario) -> list[str]:
-    """Return the countries to which a scenario offers a pact or a new alliance at some time."""
+    """Return the countries to which a scenario offers a pact or a new alliance at some time, in every run."""
     grid = build_time_grid(scenario.evidence, scenario)
     offers = _find_pact_offers(apply_policies_to_neutral_levers(scenario.policies, grid))
     return [code for row, code in enumerate(grid.countries) if offers[:, row].any()]

@@ -14,7 +14,8 @@ from sim.evidence.custom_actors import entry_adds_country, iter_added_countries
 from sim.evidence.loader import Evidence
 from sim.evidence.retired import describe_deprecated_parameter
 from sim.evidence.what_if import WHAT_IF
-from sim.policy.builtin import SetParameter
+from sim.policy.base import get_condition
+from sim.policy.builtin import SetParameter, offers_pact
 from sim.scenario.contradictions import find_scenario_contradictions
 from sim.scenario.defaults import complete_scenario_tree, expand_allies_entry
 from sim.scenario.effective import EffectiveValues
@@ -26,6 +27,7 @@ from sim.scenario.file_schema import (
 )
 from sim.scenario.lookup import find_entry_before_override
 from sim.scenario.models import DEPRECATED_DRAWS, OVERRIDE_SECTIONS, Scenario, ScenarioFileSchema
+from sim.scenario.reaction_checks import find_invalid_reactions
 from sim.scenario.schedule import find_impossible_decisions, list_pact_candidates
 from sim.scenario.unit_warnings import find_likely_unit_mistakes
 
@@ -74,6 +76,7 @@ def validate_scenario(tree: YamlNode, name: str, evidence: Evidence, problems: l
     # Unit warnings need the uncoerced tree, in which "0.25%" is still distinct from 0.25.
     notes = [*coerced.notes, *find_likely_unit_mistakes(tree, evidence)]
     scenario = _build_scenario(result, name, evidence, notes)
+    _reject_invalid_reactions(scenario, coerced)
     _reject_impossible_decisions(scenario, coerced, evidence)
     _reject_members_without_pact(scenario, coerced)
     return scenario
@@ -85,6 +88,16 @@ def _may_stem_from_missing_parent(problem: InputProblem) -> bool:
         return True
     names_entry = re.fullmatch(r"(countries|powers|flashpoints|postures)\.[^.]+", problem.path) is not None
     return names_entry and problem.sentence.startswith(("unknown", "is not in"))
+
+
+def _reject_invalid_reactions(scenario: Scenario, tree: YamlNode) -> None:
+    """Raise an `InputError` if a condition is invalid, or if its policy cannot follow it."""
+    problems = []
+    for index, field, message, suggestion in find_invalid_reactions(scenario):
+        entry = tree.get(("policies", index, field)) or tree
+        problems.append(InputProblem(entry.value_location, f"policies[{index}].{field}", message, suggestion))
+    if problems:
+        raise InputError(problems)
 
 
 def _reject_impossible_decisions(scenario: Scenario, tree: YamlNode, evidence: Evidence) -> None:
@@ -109,6 +122,8 @@ def _reject_members_without_pact(scenario: Scenario, tree: YamlNode) -> None:
         if code not in offered:
             entry = find_entry_before_override(tree, ("countries", code, "posture")) or tree
             reason = f"the pact is not offered to {code}" if offered else "the scenario has no pact"
+            if any(get_condition(policy) and offers_pact(policy) for policy in scenario.policies):
+                reason = "the pact depends on a condition"
             message = f"cannot be that of a pact member, because {reason}"
             problem = InputProblem(entry.value_location, f"countries.{code}.posture", f"{message}; use {alternatives}")
             problems.setdefault(entry.value_location, problem)

@@ -7,8 +7,8 @@ from typing import Any, NamedTuple
 import numpy as np
 
 from sim.model.batch_model import BatchModel
-from sim.model.inputs import get_category_labels
 from sim.model.utility import TERM_NAMES
+from sim.scenario.schedule import get_category_labels
 
 from .adapter import RunReader, build_engine
 from .model import reporters

@@ -36,10 +36,15 @@ def to_builtin_types(value: Any) -> Any:
     return value
 
 
-def to_decimal_year(moment: int | datetime.date, *, closing: bool = False) -> float:
-    """Return the start of a year or day as a fractional year, or its end if `closing` is true."""
+def to_decimal_year(moment: float | datetime.date, *, closing: bool = False) -> float:
+    """Return the start of a year or day as a fractional year, or its end if `closing` is true.
+
+    A fractional year is an instant, and is returned as it is.
+    """
     if isinstance(moment, int):
         return float(moment + 1 if closing else moment)
+    if isinstance(moment, float):
+        return moment
     day = moment + datetime.timedelta(days=1) if closing else moment
     new_year = datetime.date(day.year, 1, 1)
     days_in_year = (datetime.date(day.year + 1, 1, 1) - new_year).days

@@ -30,6 +30,8 @@ EVENT_KINDS: Mapping[str, str] = MappingProxyType(
         "hub_response": "the hub supports the country in a serious crisis or war, or stays out",
         "war_support": "the country fights in another's war, or lends its bases",
         "nuclear": "the country acquires nuclear weapons, or gives them up",
+        "policy_start": "a policy with a condition starts, for the country if one is given",
+        "policy_end": "such a policy is no longer in force",
     }
 )
 """What each value of the column `event` means."""

@@ -30,6 +30,8 @@ OPERATORS: Mapping[str, tuple[Callable[[Any, Any], Any], str]] = MappingProxyTyp
         "<=": (operator.le, "at most"),
         ">": (operator.gt, "above"),
         ">=": (operator.ge, "at least"),
+        "==": (operator.eq, "equal to"),
+        "!=": (operator.ne, "other than"),
     }
 )
 """The function and the English phrase for each comparison operator."""
@@ -37,7 +39,8 @@ OPERATORS: Mapping[str, tuple[Callable[[Any, Any], Any], str]] = MappingProxyTyp
 _TOKEN = re.compile(
     r"(?P<number>[+-]?(?:\d+\.?\d*|\.\d+)(?:[eE][+-]?\d+)?)(?![\w.])"
     r"|(?P<operator><=|>=|<|>)"
-    r"|(?P<name>[^\W\d][^\s()<>=,%]*)"
+    r"|(?P<equality>==|!=)"
+    r"|(?P<name>[^\W\d][^\s()<>=!,%]*)"
     r"|(?P<mark>[(),%])"
     r"|(?P<other>[+-]?[\w.]+|\S)"
 )
@@ -61,7 +64,7 @@ class ComparisonWithConstant:
         return f"{self.operator} {self.value!r}"
 
     def is_met_by(self, values: Any) -> Any:
-        """Return whether a number, or each element of an array, meets the threshold. NaN never does."""
+        """Return whether a number, or each element of an array, meets the threshold. NaN meets only `!=`."""
         compare, _ = OPERATORS[self.operator]
         return compare(snap_to_threshold(values, self.value), self.value)
 
@@ -90,7 +93,7 @@ class ExpressionToken(NamedTuple):
     """One token of an expression.
 
     Attributes:
-        kind: `number`, `name`, `operator`, `mark` (punctuation), `other` or `end`.
+        kind: `number`, `name`, `operator`, `equality`, `mark` (punctuation), `other` or `end`.
         text: The token as written.
         column: Position of its first character, counted from 1.
     """
@@ -176,10 +179,7 @@ class ExpressionParser:
     def parse_threshold(self, *, allow_percent: bool) -> ComparisonWithConstant:
         """Parse an operator and a number, which may be followed by `%` if `allow_percent` is true."""
         symbol = self.consume("operator", "one of <, <=, > and >=").text
-        number = self.consume("number", "a number")
-        value = float(number.text)
-        if not math.isfinite(value):
-            self.fail(number.column, f"{number.text} is too large")
+        value = self.parse_number()
         if self.next_token.text == "%":
             if not allow_percent:
                 message = "'%' is allowed only for shares; write the number in the unit of the outcome"
@@ -187,6 +187,14 @@ class ExpressionParser:
             self.consume("mark", "%")
             return ComparisonWithConstant(symbol, value / 100)
         return ComparisonWithConstant(symbol, value, is_bare_share=allow_percent)
+
+    def parse_number(self) -> float:
+        """Parse a finite number."""
+        number = self.consume("number", "a number")
+        value = float(number.text)
+        if not math.isfinite(value):
+            self.fail(number.column, f"{number.text} is too large")
+        return value
 
     def location_at(self, column: int) -> SourceLocation:
         """Return the source location of a column of the expression."""

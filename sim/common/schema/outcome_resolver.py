@@ -11,6 +11,7 @@ from collections.abc import Callable, Collection, Iterable, Mapping
 from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING, NoReturn
 
+from sim.common.parsing.flashpoint_names import find_flashpoint
 from sim.common.schema.outcomes import ALL, UNIT_COLUMNS, YEAR_SEPARATOR, Outcome
 from sim.common.schema.replaceable import REPLACEABLE_OUTCOMES
 from sim.common.utils.formatting import join_words
@@ -162,7 +163,7 @@ class OutcomeResolver:
         members: tuple[str, ...]
         if group == ALL:
             return self._check_measured(regional, location)
-        if is_by_flashpoint and (flashpoint := self._find_flashpoint(text)):
+        if is_by_flashpoint and (flashpoint := find_flashpoint(text, self.flashpoints)):
             scope, name, members = flashpoint, self.flashpoints[flashpoint], (flashpoint,)
         elif is_by_country and group and self.countries.groups[group]:
             scope, name, members = group, f"mean of the {group}", tuple(self.countries.groups[group])
@@ -170,7 +171,7 @@ class OutcomeResolver:
             scope, name, members = code, self.countries.countries[code], (code,)
         elif suffix := suggest_similar_name(text, suffixes):
             _fail(location, f"{_strip_suffix(outcome.name)} has no suffix '{text}'", suffix)
-        elif is_by_country and not self._find_flashpoint(text):
+        elif is_by_country and (self.countries.find_actor(text) or not find_flashpoint(text, self.flashpoints)):
             _fail(location, *self.countries.explain(text))
         elif is_by_country:
             _fail(location, f"{outcome.name} is measured by country, not for the flashpoint '{text}'")
@@ -181,13 +182,6 @@ class OutcomeResolver:
             _fail(location, f"{outcome.name} is measured only for the whole region; remove '{text}'")
         scoped = replace(regional, outcome=_define_for_scope(outcome), scope=scope, scope_name=name, members=members)
         return self._check_measured(scoped, location)
-
-    def _find_flashpoint(self, text: str) -> str | None:
-        wanted = standardise_outcome_spelling(text).removeprefix("the_")
-        for key, name in self.flashpoints.items():
-            if wanted in (standardise_outcome_spelling(key), standardise_outcome_spelling(name).removeprefix("the_")):
-                return key
-        return None
 
     def _add_year(self, names: list[str], year: str, location: SourceLocation) -> list[str]:
         """Return the names of outcomes that are measured only up to a year."""

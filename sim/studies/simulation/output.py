@@ -16,8 +16,8 @@ from sim.common.schema.measurement import BatchTableArrays, YearlyTableArrays
 from sim.common.schema.outcome_columns import OutcomeColumns
 from sim.common.schema.outcomes import ALL
 from sim.model.event_log import EVENT_DTYPE, EventArray
-from sim.model.inputs import get_category_labels
 from sim.model.recorder import BatchResultRecorder
+from sim.scenario.schedule import get_category_labels
 from sim.studies.simulation.factory import ModelFactory, WorldIds
 
 Floats = NDArray[np.float64]

@@ -21,9 +21,9 @@ from sim.common.schema.tables import RUN_TABLES, list_custom_country_columns
 from sim.common.storage.chunked_table import ROWS_PER_CHUNK, ChunkedTable
 from sim.model.event_log import TEXT_FIELDS
 from sim.model.events import get_event_labels
-from sim.model.inputs import get_category_labels
 from sim.model.recorder import recorded_columns
 from sim.policy.levers import TimeGrid
+from sim.scenario.schedule import get_category_labels
 from sim.studies.simulation.factory import ModelFactory, WorldIds
 from sim.studies.simulation.output import AccumulatedRunResults, BatchResult, Floats, WorldFailure
 

@@ -1,0 +1,159 @@
+"""Give each world of a batch the levers of its own dates for the policies that react.
+
+Policies are applied once for each distinct history of dates, not once for each world. A condition that is tested for
+each country gives almost every world another history. Such a policy changes only that country's levers, so these are
+kept by country, and a country has few distinct histories.
+"""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterable, Mapping
+from itertools import zip_longest
+from typing import TYPE_CHECKING, Any, NamedTuple
+
+import numpy as np
+from numpy.typing import NDArray
+
+from sim.model.events import Cells
+from sim.model.numerics import Ints
+from sim.policy.levers import COUNTRY_LEVERS
+from sim.scenario.reactions import ReactionSchedule, Spell
+
+if TYPE_CHECKING:
+    from sim.model.batch import WorldBatch
+
+REGION = -1
+"""Stands in place of a country's row for the policies that start for all their countries at once."""
+
+History = tuple[Spell, ...]
+
+
+class _Situation(NamedTuple):
+    """All that decides the levers of one country, or of the `REGION` apart from its countries' own spells."""
+
+    regional: History
+    row: int = REGION
+    own: History = ()
+
+
+class WorldLevers:
+    """The spells of one scenario's policies in some worlds of a batch, and the levers that follow from them.
+
+    Attributes:
+        schedule: the scenario's policies.
+        worlds: the positions in the batch of the worlds that follow it.
+    """
+
+    def __init__(self, schedule: ReactionSchedule, worlds: Ints, own_levers: set[str]) -> None:
+        """Start without spells. `own_levers` lists the arrays that the batch has copied, for all its scenarios."""
+        self.schedule = schedule
+        self.worlds = worlds
+        self._own_levers = own_levers
+        self._dated_levers = schedule.apply()
+        self._varying: set[str] = set()
+        self._histories: dict[tuple[int, int], History] = {}  # by row and world
+        self._changed: set[tuple[int, int]] = set()
+        self._arrays: dict[_Situation, Mapping[str, NDArray[Any]]] = {}  # those that differ from the dated levers
+        self._has_lasting_effect: dict[Spell, bool] = {}
+
+    # --- Spells ---------------------------------------------------------------------------------------------------
+    def start_spells(self, spell: Spell, cells: Cells) -> None:
+        """Add a spell for some countries, or the `REGION`, in some worlds."""
+        for cell in zip(cells.rows.tolist(), cells.worlds.tolist(), strict=True):
+            self._histories[cell] = (*self._histories.get(cell, ()), spell)
+            self._changed.add(cell)
+
+    def end_spells(self, policy: int, cells: Cells, step: int) -> None:
+        """End the latest spell of a policy before a step."""
+        ended: dict[History, History] = {}
+        for cell in zip(cells.rows.tolist(), cells.worlds.tolist(), strict=True):
+            history = self._histories[cell]
+            if history not in ended:
+                ended[history] = self._end_latest_spell(history, policy, step)
+            self._histories[cell] = ended[history]
+            self._changed.add(cell)
+
+    def _end_latest_spell(self, history: History, policy: int, step: int) -> History:
+        """Return a history in which a spell has ended. It is forgotten unless it still has an effect."""
+        grid = self.schedule.grid
+        position = max(index for index, spell in enumerate(history) if spell.policy == policy)
+        spell = history[position]._replace(end=float(grid.starts[step - 1]) + grid.step)
+        if spell not in self._has_lasting_effect:
+            changed = self.schedule.apply([(spell, None)]).find_changed_arrays(self._dated_levers)
+            self._has_lasting_effect[spell] = any(
+                (values[step:] != getattr(self._dated_levers, name)[step:]).any() for name, values in changed.items()
+            )
+        kept = (spell,) if self._has_lasting_effect[spell] else ()
+        return (*history[:position], *kept, *history[position + 1 :])
+
+    # --- Levers ---------------------------------------------------------------------------------------------------
+    def reset(self, batch: WorldBatch, names: Iterable[str]) -> None:
+        """Give some levers the values that they have before any policy has reacted."""
+        for name in names:
+            self._open_lever(batch, name)[..., self.worlds] = getattr(self._dated_levers, name)[..., None]
+
+    def write_changes(self, batch: WorldBatch) -> None:
+        """Write the levers of the current and all later steps, wherever a spell has started or ended."""
+        worlds_by_situation = self._group_changed_worlds()
+        self._compute_arrays([situation for situation in worlds_by_situation if situation not in self._arrays])
+        for situation, worlds in worlds_by_situation.items():
+            arrays = self._arrays[situation]
+            self._varying.update(arrays)
+            for name in self._varying:
+                dated = getattr(self._dated_levers, name)
+                lever = self._open_lever(batch, name)
+                if situation.row == REGION:
+                    lever[batch.t :, ..., worlds] = arrays.get(name, dated)[batch.t :, ..., None]
+                elif name in COUNTRY_LEVERS:
+                    values = arrays.get(name, dated[..., situation.row])
+                    lever[..., situation.row, :][batch.t :, ..., worlds] = values[batch.t :, ..., None]
+
+    def _group_changed_worlds(self) -> dict[_Situation, list[int]]:
+        """Return the worlds that have entered each situation. Those of the region come first, and cover all rows."""
+        regional: dict[_Situation, list[int]] = defaultdict(list)
+        by_country: dict[_Situation, list[int]] = defaultdict(list)
+        rows = range(len(self.schedule.grid.countries))
+        cells = {cell for cell in self._changed if cell[0] != REGION}
+        for _, world in self._changed - cells:
+            regional[_Situation(self._histories[REGION, world])].append(world)
+            cells.update((row, world) for row in rows if self._histories.get((row, world)))
+        for row, world in cells:
+            situation = _Situation(self._histories.get((REGION, world), ()), row, self._histories[row, world])
+            by_country[situation].append(world)
+        self._changed = set()
+        return {**regional, **by_country}
+
+    def _compute_arrays(self, situations: Iterable[_Situation]) -> None:
+        """Apply the policies of some situations. Those of different countries share one application."""
+        by_regional_history: dict[History, dict[int, list[_Situation]]] = defaultdict(lambda: defaultdict(list))
+        for situation in situations:
+            if situation.row == REGION:
+                self._arrays[situation] = self._apply(situation.regional, ())
+            else:
+                by_regional_history[situation.regional][situation.row].append(situation)
+        for regional, by_row in by_regional_history.items():
+            for padded in zip_longest(*by_row.values()):
+                group = [situation for situation in padded if situation is not None]
+                changed = self._apply(regional, group)
+                for situation in group:
+                    self._arrays[situation] = {
+                        name: changed[name][..., situation.row].copy() for name in changed.keys() & COUNTRY_LEVERS
+                    }
+
+    def _apply(self, regional: History, of_countries: Iterable[_Situation]) -> dict[str, NDArray[Any]]:
+        """Return the levers that some spells change."""
+        codes = self.schedule.grid.countries
+        spells: list[tuple[Spell, str | None]] = [(spell, None) for spell in regional]
+        for situation in of_countries:
+            spells += [(spell, codes[situation.row]) for spell in situation.own]
+        return self.schedule.apply(spells).find_changed_arrays(self._dated_levers)
+
+    def _open_lever(self, batch: WorldBatch, name: str) -> NDArray[Any]:
+        """Return a lever of the batch for writing. On first use it is copied, with an entry for each world."""
+        lever: NDArray[Any] = getattr(batch.levers, name)
+        if name not in self._own_levers:
+            lever = np.broadcast_to(lever, (*lever.shape[:-1], batch.worlds)).copy()
+            setattr(batch.levers, name, lever)
+            self._own_levers.add(name)
+        return lever

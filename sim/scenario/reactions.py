@@ -1,0 +1,142 @@
+"""Policies that react: ordinary policies whose dates follow from a condition, and therefore differ between runs."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass
+from typing import NamedTuple
+
+import numpy as np
+from numpy.typing import NDArray
+
+from sim.common.schema.step_resolver import StepValueResolver
+from sim.errors import SourceLocation
+from sim.policy.base import Policy, copy_with_span, get_condition, get_duration
+from sim.policy.levers import Levers, TimeGrid
+from sim.scenario.country_resolvers import build_scenario_resolver
+from sim.scenario.models import Scenario
+from sim.scenario.schedule import apply_policies_to_neutral_levers, get_category_labels
+from sim.scenario.step_conditions import StepCondition, parse_step_condition
+
+MAX_REACTIONS = 20
+"""The most policies with a condition in one scenario."""
+
+
+class Spell(NamedTuple):
+    """A period in which a policy with a condition is in force.
+
+    Attributes:
+        policy: The position of the policy in its scenario.
+        start: Its start, in decimal years.
+        end: Its exclusive end. While a `while` policy is in force, this is the latest end that it can have.
+    """
+
+    policy: int
+    start: float
+    end: float
+
+
+@dataclass(frozen=True)
+class Reaction:
+    """A policy with a condition.
+
+    Attributes:
+        index: Its position among the scenario's policies.
+        policy: The policy. Its `span` is the period in which it can act.
+        keyword: `when` or `while`.
+        condition: The parsed condition.
+    """
+
+    index: int
+    policy: Policy
+    keyword: str
+    condition: StepCondition
+
+    @property
+    def is_by_country(self) -> bool:
+        """Whether the condition is tested for each of the policy's countries."""
+        return any(value.is_for_each_country for value in self.condition.iter_values())
+
+    def find_open_steps(self, grid: TimeGrid) -> NDArray[np.bool_]:
+        """Return the steps in which the policy can act, shape (T,). No step is recorded before the first."""
+        steps = grid.cover(self.policy.span) > 0
+        steps[0] = False
+        return steps
+
+    def start_spell(self, grid: TimeGrid, step: int) -> Spell:
+        """Return the period in force if the policy starts in a step."""
+        earliest, latest = self.policy.span
+        start = max(float(grid.starts[step]), earliest)
+        return Spell(self.index, start, min(start + (get_duration(self.policy) or math.inf), latest))
+
+
+@dataclass(frozen=True)
+class ReactionSchedule:
+    """The policies of a scenario of which some have a condition.
+
+    Attributes:
+        policies: All its policies.
+        reactions: Those with a condition.
+        grid: Its steps.
+    """
+
+    policies: tuple[Policy, ...]
+    reactions: tuple[Reaction, ...]
+    grid: TimeGrid
+
+    def write_out(self, spells: Iterable[tuple[Spell, str | None]]) -> list[Policy]:
+        """Return the dated policies of one run, given its spells, each with its country or with None for all."""
+        dated: dict[int, list[Policy]] = {reaction.index: [] for reaction in self.reactions}
+        for spell, code in spells:
+            policy = copy_with_span(self.policies[spell.policy], spell.start, spell.end)
+            dated[spell.policy].append(policy if code is None else select_countries(policy, [code]))
+        return [entry for index, policy in enumerate(self.policies) for entry in dated.get(index, [policy])]
+
+    def apply(self, spells: Iterable[tuple[Spell, str | None]] = ()) -> Levers:
+        """Return the levers of a run with the given spells."""
+        return apply_policies_to_neutral_levers(self.write_out(spells), self.grid)
+
+
+def build_reaction_schedule(scenario: Scenario, grid: TimeGrid) -> ReactionSchedule | None:
+    """Parse the conditions of a valid scenario. Return None if it has none."""
+    reactions = tuple(iter_reactions(scenario, grid))
+    return ReactionSchedule(scenario.policies, reactions, grid) if reactions else None
+
+
+def iter_reactions(scenario: Scenario, grid: TimeGrid) -> Iterator[Reaction]:
+    """Yield the policies of a scenario that have a condition."""
+    for index, policy in enumerate(scenario.policies):
+        if get_condition(policy):
+            yield parse_reaction(scenario, index, grid)
+
+
+def parse_reaction(scenario: Scenario, index: int, grid: TimeGrid) -> Reaction:
+    """Parse the condition of one of a scenario's policies, or raise `InputError`."""
+    policy = scenario.policies[index]
+    written = get_condition(policy)
+    assert written is not None
+    flashpoints = {key: scenario.evidence.flashpoints[key].name for key in grid.flashpoints}
+    resolver = StepValueResolver(build_scenario_resolver(scenario), flashpoints)
+    location = SourceLocation(f"policies[{index}].{written.keyword}")
+    condition = parse_step_condition(written.text, resolver, get_category_labels(grid), location)
+    return Reaction(index, policy, written.keyword, condition)
+
+
+def list_policy_countries(policy: Policy, grid: TimeGrid) -> list[str] | None:
+    """Return the simulated countries under a policy's `countries` or `country`; None if it has neither field."""
+    fields = type(policy).model_fields
+    named = vars(policy).get("countries")
+    if "countries" in fields and isinstance(named, list | tuple | None):
+        return [grid.countries[row] for row in grid.rows(named)]
+    if "country" in fields:
+        return [code for code in grid.countries if code == vars(policy)["country"]]
+    return None
+
+
+def select_countries(policy: Policy, codes: Iterable[str]) -> Policy:
+    """Return a policy that applies only to some of its `countries`. One with a single `country` stays as it is."""
+    if "countries" not in type(policy).model_fields:
+        return policy
+    is_list = isinstance(vars(policy)["countries"], list)
+    return policy.model_copy(update={"countries": list(codes) if is_list else tuple(codes)})
