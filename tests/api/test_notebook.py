@@ -27,11 +27,11 @@ def test_example_notebook_displays_tables_and_figures(tmp_path):
     outputs = [output for cell in cells for output in cell.get("outputs", ())]
     displayed = [output["data"] for output in outputs if output["output_type"] == "execute_result"]
     printed = "".join("".join(output["text"]) for output in outputs if output.get("name") == "stdout")
-    assert sum("image/png" in data for data in displayed) == 4
+    assert sum("image/png" in data for data in displayed) == 3
     assert sum("<table" in "".join(data.get("text/html", "")) for data in displayed) == 2
     extras = "".join(str(output["data"]) for output in outputs if output["output_type"] == "display_data")
     assert "paired runs" not in extras  # printing a study must not display it a second time
     assert "Warning" not in extras
     assert "The pact forms by 2035" in printed
-    assert "trade_dependence" in printed
+    assert "A wider pact with lower tariffs" in printed
     assert (tmp_path / "heatmap.pdf").read_bytes().startswith(b"%PDF")

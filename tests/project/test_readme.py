@@ -1,6 +1,7 @@
-"""The README's pictures, numbers and overrides agree with the commands beside them.
+"""The README's pictures and findings agree with what the model prints.
 
-`test_manual_examples.py` runs its commands, and compares their output with its `text` blocks.
+`test_manual_examples.py` runs the commands of the README and the tutorial, and compares their output with the `text`
+blocks. Most findings are therefore checked against those blocks, without another simulation.
 """
 
 from __future__ import annotations
@@ -11,11 +12,20 @@ from pathlib import Path
 import manual
 import pytest
 
+import sim
+from sim.evidence.loader import Evidence
 from sim.extras.gallery import GALLERY_PARTS
-from sim.scenario.loader import load_scenario
 
-README = manual.read_page("README.md")
+README = manual.read_page("README.md").replace("\N{MINUS SIGN}", "-")
 FIRST_SCREEN, _, _ = README.partition("\n## ")
+PROSE = " ".join(manual.strip_fenced_blocks(README).split())
+MAIN_COMPARISON = " ".join(manual.read_page("sim/docs/tutorial.md").split("```text")[1].partition("```")[0].split())
+
+
+def read_matrix_row(scenario: str) -> dict[str, int]:
+    """Return each country's change in a row of the README's matrix that has no blank."""
+    header, row = (re.search(rf"^{name} (.*)", README, re.MULTILINE)[1] for name in ("Scenario", scenario))
+    return dict(zip(header.split(), map(int, row.split()), strict=True))
 
 
 def find_gallery_command(picture: str) -> str:
@@ -37,17 +47,42 @@ def test_picture_comes_from_the_command_in_its_section(picture: str) -> None:
     assert f"pactsim {find_gallery_command(picture)}" in section
 
 
-def test_shares_of_runs_stand_only_in_checked_output() -> None:
-    assert "% of runs" in README
-    assert not re.findall(r"\d+% of (?:[\d,]+ )?runs", manual.strip_fenced_blocks(README))
+def test_the_model_is_described_with_all_its_countries() -> None:
+    listed = re.search(r"The countries are (.*?)\.", PROSE)[1].replace("the ", "")
+    assert sorted(re.split(", | and ", listed)) == sorted(sim.countries()["name"])
 
 
-def test_overrides_in_the_table_are_valid() -> None:
-    table = README.partition("| To change | `--set` |")[2].partition("\n\n")[0]
-    overrides = re.findall(r"`([^`]+)`", table)
-    assert len(overrides) > 10
-    for override in overrides:
-        assert load_scenario("asian_nato", [override]).resolved() != load_scenario("asian_nato").resolved()
+def test_chance_of_the_pact_is_as_printed() -> None:
+    chance = re.search(r"it (forms by 2035 in \d+% of runs)", PROSE)[1]
+    highest, lowest = re.search(r"(\d+%) where that `readiness` is low, and (\d+%) where it is high", PROSE).groups()
+    assert f"The pact {chance}" in MAIN_COMPARISON
+    assert f"The chance is {lowest} to {highest} as “Allied readiness" in MAIN_COMPARISON
+    assert re.search(r"Australia \d+% \(trade with China\), Japan \d+% \(article 9\)", MAIN_COMPARISON)
+
+
+def test_effects_of_the_imposed_pact_are_as_printed(evidence: Evidence) -> None:
+    for outcome in ("Defenders win a clash, mean to 2045, %", "Crises by 2045"):
+        assert re.search(rf"{outcome} \S+ \S+ \+[\d.]+ ", MAIN_COMPARISON), "the imposed pact must clearly raise it"
+    threshold = re.search(r"Below ([\d.]+), the pact brings fewer crises", PROSE)[1]
+    assert re.search(rf"fewer crises[a-z ]* if provocation is below about {threshold} ", MAIN_COMPARISON)
+    provocation = evidence.law["provocation"]
+    assert f"from {provocation.low:g} to {provocation.high:g}, around {provocation.value:g}." in PROSE
+
+
+def test_tariffs_push_every_country_away_in_the_matrix() -> None:
+    changes = read_matrix_row("tariffs_rise")
+    assert max(changes.values()) < 0
+    assert f"Japan's {changes['JPN']} becomes" in PROSE
+
+
+@pytest.mark.slow
+def test_tariffs_that_leave_trust_intact_hardly_move_allies() -> None:
+    study = sim.compare("status_quo", "tariffs_rise", sets={"tariff_trust": 0}, replicates=300, workers=1)
+    with_distrust = read_matrix_row("tariffs_rise")
+    changes = {code: 100 * study.difference("alignment.end", of=code).value for code in with_distrust}
+    assert f"becomes {changes['JPN']:.0f}, but Malaysia, Thailand and Vietnam still move by over 10" in PROSE
+    assert max(changes[code] for code in ("MYS", "THA", "VNM")) < -10
+    assert all(changes[code] > with_distrust[code] / 2 for code in ("AUS", "JPN", "KOR", "PHL"))
 
 
 def test_readme_stays_short() -> None:
