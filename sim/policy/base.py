@@ -384,6 +384,15 @@ def list_timing_fields(policy_class: type[Policy]) -> tuple[str, ...]:
     return policy_class._timing_fields
 
 
+def list_exclusive_fields(policy_class: type[Policy], given: Collection[str]) -> list[tuple[str, ...]]:
+    """Return the groups of fields of which a policy can have only one, given the fields that it has."""
+    timing = {"end", *policy_class._timing_fields}
+    pairs = [("when", "while"), ("while", "duration")]
+    if timing.intersection(given).isdisjoint(CONDITION_KEYWORDS):
+        pairs.append(("end", "duration"))
+    return [policy_class.either, *(pair for pair in pairs if timing.issuperset(pair))]
+
+
 def copy_with_span(policy: Policy, start: float, end: float) -> Policy:
     """Return a policy that is in force for a period, given as its `span`, and has no condition or duration."""
     dates = {"start": _to_date(start), "end": None if math.isinf(end) else _to_date(end, closing=True)}

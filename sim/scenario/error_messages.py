@@ -50,6 +50,8 @@ _POLICY_FIELD_SYNONYMS = {
     **dict.fromkeys(("members", "countries", "invite", "invitees"), "invited"),
     **dict.fromkeys(("begin", "from", "year"), "start"),
     **dict.fromkeys(("until", "stop"), "end"),
+    **dict.fromkeys(("if", "condition", "trigger", "once", "after"), "when"),
+    **dict.fromkeys(("for", "lasts", "length", "years"), "duration"),
     **dict.fromkeys(("obligation", "obligations", "commitment"), "duty"),
 }
 """Fields that authors expect in a policy, and the actual fields."""

@@ -9,7 +9,7 @@ from sim.scenario.effective import EffectiveValues
 from sim.scenario.held_values import describe_one_sided_ranges
 from sim.scenario.ineffective import describe_ineffective_settings
 from sim.scenario.ineffective.coefficients import explain_ineffective_coefficient
-from sim.scenario.ineffective.context import IneffectiveSettingContext
+from sim.scenario.ineffective.context import iter_possible_contexts
 from sim.scenario.models import Scenario
 from sim.scenario.shadowing import describe_shadowed_scenarios
 from sim.scenario.value_warnings import describe_combined_values
@@ -36,7 +36,7 @@ def _warn_one_sided_coefficients(scenario: Scenario, other: Scenario) -> Iterato
         value = values[path]
         if name in other.parameters or path in overridden:
             continue
-        if not explain_ineffective_coefficient(name, value.high, IneffectiveSettingContext(other)):
+        if not all(explain_ineffective_coefficient(name, value.high, each) for each in iter_possible_contexts(other)):
             advice = "give both the same range" if value.is_range else f"add --set {path}={value.value:g}"
             yield (
                 f"only {scenario.name} sets {path}, which also affects {other.name}; "

@@ -14,6 +14,7 @@ from sim.common.schema.parameter_names import to_display_path
 from sim.common.utils.formatting import format_year, join_words
 from sim.evidence.records import ALL_COUNTRIES
 from sim.evidence.retired import VALUELESS_PARAMETERS
+from sim.policy.base import get_condition
 from sim.policy.builtin import SetParameter, Tariff
 from sim.scenario.defaults import complete_scenario_tree
 from sim.scenario.effective import (
@@ -195,7 +196,7 @@ class _EffectRecorder:
             case ["countries", code, name] if code in self.scenario.include and name in evidence.definitions:
                 return self._compare_parameters(override, {code: override.path})
             case ["policies", name, *fields] if set(fields) <= set(Tariff.either):
-                if isinstance(tariff := self.scenario.find_policy(name), Tariff):
+                if isinstance(tariff := self.scenario.find_policy(name), Tariff) and not get_condition(tariff):
                     return self._compare_tariffs(override, tariff)
         return None
 

@@ -17,6 +17,7 @@ from sim.scenario.reactions import (
     MAX_REACTIONS,
     Reaction,
     ReactionSchedule,
+    find_open_steps,
     list_policy_countries,
     parse_reaction,
 )
@@ -61,7 +62,7 @@ def _explain_refusal(reaction: Reaction, schedule: ReactionSchedule, without: Le
     """Return why a policy cannot follow its condition, or an empty string."""
     grid = schedule.grid
     name = reaction.policy.type
-    open_steps = np.flatnonzero(reaction.find_open_steps(grid))
+    open_steps = np.flatnonzero(find_open_steps(reaction.policy, grid))
     if not open_steps.size:
         return "the policy can never act, because it ends with the first step; give it a later 'end'"
     step = int(open_steps[len(open_steps) // 2])

@@ -58,17 +58,23 @@ class Reaction:
         """Whether the condition is tested for each of the policy's countries."""
         return any(value.is_for_each_country for value in self.condition.iter_values())
 
-    def find_open_steps(self, grid: TimeGrid) -> NDArray[np.bool_]:
-        """Return the steps in which the policy can act, shape (T,). No step is recorded before the first."""
-        steps = grid.cover(self.policy.span) > 0
-        steps[0] = False
-        return steps
-
     def start_spell(self, grid: TimeGrid, step: int) -> Spell:
         """Return the period in force if the policy starts in a step."""
-        earliest, latest = self.policy.span
-        start = max(float(grid.starts[step]), earliest)
-        return Spell(self.index, start, min(start + (get_duration(self.policy) or math.inf), latest))
+        return Spell(self.index, *find_span_from_step(self.policy, grid, step))
+
+
+def find_open_steps(policy: Policy, grid: TimeGrid) -> NDArray[np.bool_]:
+    """Return the steps in which a policy with a condition can act, shape (T,). None is recorded before the first."""
+    steps = grid.cover(policy.span) > 0
+    steps[0] = False
+    return steps
+
+
+def find_span_from_step(policy: Policy, grid: TimeGrid, step: int) -> tuple[float, float]:
+    """Return the longest period for which a policy with a condition is in force if it starts in a step."""
+    earliest, latest = policy.span
+    start = max(float(grid.starts[step]), earliest)
+    return start, min(start + (get_duration(policy) or math.inf), latest)
 
 
 @dataclass(frozen=True)

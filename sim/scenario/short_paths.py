@@ -21,9 +21,12 @@ from sim.evidence.records import (
 from sim.evidence.region_builder import MAP_PARAMETERS
 from sim.policy.base import (
     COEFFICIENT_NAME_PREFIX,
+    CONDITION_KEYWORDS,
     IMPLIED_TARIFF_ID,
+    TIMING_FIELDS,
     Policy,
     find_policy_index,
+    list_timing_fields,
     parameter_name_to_path,
 )
 from sim.policy.builtin import registry
@@ -111,7 +114,10 @@ def _expand_bare_name(name: str, evidence: Evidence, policies: PolicyEntries) ->
     if name in evidence.law:
         return ["parameters", name]
     owners = [index for index, policy in enumerate(policies) if name in _list_policy_fields(policy.get("type"))]
-    if len(owners) == 1 and name not in Policy.model_fields:
+    if name in TIMING_FIELDS:  # every type has these: a custom type's own comes first, then one that is set
+        own = [index for index in owners if name not in list_timing_fields(registry()[policies[index]["type"]])]
+        owners = own or [index for index in owners if policies[index].get(name) is not None]
+    if len(owners) == 1 and (name in TIMING_FIELDS or name not in Policy.model_fields):
         return ["policies", _name_policy(owners[0], policies), name]
     return []
 
@@ -198,7 +204,7 @@ def _name_general_tariff(policies: PolicyEntries) -> str:
     """
     tariffs = {index: policy for index, policy in enumerate(policies) if policy.get("type") == TARIFF}
     on_all_goods = {index: policy for index, policy in tariffs.items() if policy.get("coverage", 1) == 1}
-    general = [index for index, policy in on_all_goods.items() if policy.get("countries") is None]
+    general = [index for index, policy in on_all_goods.items() if _is_always_on_all_countries(policy)]
     has_implied_tariff = any(IMPLIED_TARIFF_ID.fullmatch(str(policy.get("id"))) for policy in tariffs.values())
     if not tariffs or (len(tariffs) == 1 and on_all_goods and not has_implied_tariff):
         return TARIFF
@@ -214,7 +220,11 @@ def _has_at_most_general_tariff(policies: PolicyEntries) -> bool:
         for policy in policies
         if policy.get("type") == TARIFF and policy.get("coverage", 1) == 1 and not policy.get("exclusive")
     ]
-    return len(tariffs) < 2 and all(policy.get("countries") is None for policy in tariffs)
+    return len(tariffs) < 2 and all(map(_is_always_on_all_countries, tariffs))
+
+
+def _is_always_on_all_countries(tariff: Mapping[str, Any]) -> bool:
+    return all(tariff.get(field) is None for field in ("countries", *CONDITION_KEYWORDS))
 
 
 def _name_policy(index: int, policies: PolicyEntries) -> str:

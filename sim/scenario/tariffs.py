@@ -9,7 +9,7 @@ import numpy as np
 
 from sim.policy.builtin import Tariff
 from sim.scenario.models import Scenario
-from sim.scenario.schedule import apply_policies_to_neutral_levers, build_time_grid
+from sim.scenario.schedule import apply_policies_to_neutral_levers, build_time_grid, list_dated_policies
 
 _DECIMALS = 9  # so that 13.1 + (10 - 13.1) is 10
 
@@ -17,13 +17,15 @@ _DECIMALS = 9  # so that 13.1 + (10 - 13.1) is 10
 class EffectiveTariffs:
     """The hub's tariff on each simulated country in each step, read from the levers that the model runs with.
 
+    Tariffs with a condition are left out.
+
     Attributes:
         grid: The steps and the countries.
         rates: The rates in per cent, before exemptions by posture; shape (steps, countries).
     """
 
     def __init__(self, scenario: Scenario) -> None:
-        self._policies = scenario.policies
+        self._policies = list_dated_policies(scenario.policies)
         self.grid = build_time_grid(scenario.evidence, scenario)
         levers = apply_policies_to_neutral_levers(scenario.policies, self.grid)
         self.rates = (np.array(self.grid.duties) + levers.tariff).round(_DECIMALS) + 0.0

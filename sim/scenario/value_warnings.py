@@ -8,12 +8,13 @@ from sim.common.schema.parameter_names import to_display_parameter_name
 from sim.common.utils.formatting import join_words
 from sim.evidence.loader import Evidence
 from sim.evidence.records import ALL_COUNTRIES
+from sim.policy.base import get_condition
 from sim.policy.builtin import SetParameter, Tariff
 from sim.scenario.effective import EffectiveValues
 from sim.scenario.ineffective.caveats import find_caveats
 from sim.scenario.ineffective.context import IneffectiveSettingContext
 from sim.scenario.models import Scenario
-from sim.scenario.schedule import build_time_grid, find_clipped_levers
+from sim.scenario.schedule import assume_condition_holds, build_time_grid, find_clipped_levers, list_dated_policies
 from sim.scenario.tariffs import EffectiveTariffs
 
 _EXPORT_SHARES = ("export_share_challenger", "export_share_hub")
@@ -57,8 +58,13 @@ def _find_value_in_year(
 def warn_about_clipped_policies(scenario: Scenario) -> Iterator[str]:
     """Yield a warning for each quantity that policies together would push beyond its limit."""
     grid = build_time_grid(scenario.evidence, scenario)
-    for limit, codes in find_clipped_levers(scenario.policies, grid).items():
-        yield f"{limit} for {_list_countries(scenario, dict.fromkeys(codes, ''))}"
+    certain = find_clipped_levers(scenario.policies, grid)
+    possible = certain
+    if any(map(get_condition, scenario.policies)):
+        possible = find_clipped_levers([assume_condition_holds(policy, grid) for policy in scenario.policies], grid)
+    for limit, codes in (possible | certain).items():
+        proviso = "" if limit in certain else "if the conditions hold, "
+        yield f"{proviso}{limit} for {_list_countries(scenario, dict.fromkeys(codes, ''))}"
 
 
 def warn_about_added_tariffs(scenario: Scenario) -> Iterator[str]:
@@ -66,7 +72,7 @@ def warn_about_added_tariffs(scenario: Scenario) -> Iterator[str]:
     overridden = {path.split(".")[1] for path in scenario.effects if path.startswith("policies.")}
     rates = [
         policy
-        for policy in scenario.policies
+        for policy in list_dated_policies(scenario.policies)
         if isinstance(policy, Tariff) and policy.rate is not None and overridden.isdisjoint((policy.id, policy.type))
     ]
     if not rates:

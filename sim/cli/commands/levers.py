@@ -21,7 +21,7 @@ if TYPE_CHECKING:
 
 EXAMPLES = {"levers": ("pactsim levers", "pactsim levers formal_pact", "pactsim levers --levers my_levers.py blockade")}
 
-_COMMON_FIELDS = ("start", "end", "id")
+_COMMON_FIELDS = ("start", "end", "when", "while", "duration", "id")
 """Fields that every policy has. They are listed last."""
 _JSON_TYPE_NAMES = {"object": "mapping of names to numbers", "integer": "whole number", "string": "name"}
 _CLAIM_TABLE_MARGIN = 12
@@ -124,16 +124,24 @@ def _build_policy_types_table(policy_types: Mapping[str, type[Policy]], name_pow
 
 def _build_policy_fields_table(policy_type: type[Policy], name_powers: Callable[[str], str]) -> TextTable:
     """Build a table of a policy type's fields from its JSON Schema."""
+    from sim.policy.base import CONDITION_KEYWORDS, list_timing_fields
+
     properties: Mapping[str, Mapping[str, Any]] = policy_type.model_json_schema()["properties"]
+    common_fields = [name for name in _COMMON_FIELDS if name in properties]  # a custom type may reuse a name
+    if policy_type.one_time:
+        lasting = set(list_timing_fields(policy_type)) - {"when"}
+        common_fields = [name for name in common_fields if name not in lasting]
     skipped = (*_COMMON_FIELDS, "type")
     specific_fields = [
         name for name, field in properties.items() if name not in skipped and not field.get("deprecated")
     ]
     rows = []
-    for name in (*specific_fields, *_COMMON_FIELDS):
+    for name in (*specific_fields, *common_fields):
         field = policy_type.model_fields[name]
         field_schema = properties[name]
         allowed = _describe_allowed_values(field_schema)
+        if name in CONDITION_KEYWORDS and name in list_timing_fields(policy_type):
+            allowed = "condition"
         if field_schema.get("unit"):
             allowed += f", {field_schema['unit']}"
         default = "required" if field.is_required() else field.get_default(call_default_factory=True)

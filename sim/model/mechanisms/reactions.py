@@ -18,7 +18,7 @@ from sim.model.numerics import Flags, Floats, Ints, is_zero, sum_in_order
 from sim.model.recorder import BatchResultRecorder, RecordedColumns
 from sim.model.world_levers import REGION, WorldLevers
 from sim.policy.levers import PACT_LEVERS
-from sim.scenario.reactions import Reaction, ReactionSchedule, list_policy_countries
+from sim.scenario.reactions import Reaction, ReactionSchedule, find_open_steps, list_policy_countries
 
 if TYPE_CHECKING:
     from sim.model.batch import WorldBatch
@@ -103,7 +103,7 @@ class _ReactionState:
         self._is_by_country = reaction.is_by_country
         rows = grid.rows(list_policy_countries(reaction.policy, grid)) if self._is_by_country else [REGION]
         self._rows = np.array(rows, np.intp)
-        self._is_open = reaction.find_open_steps(grid)
+        self._is_open = find_open_steps(reaction.policy, grid)
 
         # The first step in which the latest spell is over, or 0 if the policy has never started.
         self._end_steps = np.zeros((len(rows), len(levers.worlds)), np.intp)

@@ -26,7 +26,7 @@ from sim.scenario.description import build_great_power_metadata
 from sim.scenario.effective import EffectiveValues
 from sim.scenario.files import find_scenario_files
 from sim.scenario.models import Scenario
-from sim.scenario.schedule import list_pact_candidates
+from sim.scenario.schedule import list_dated_policies, list_pact_candidates
 from sim.scenario.short_paths import TARIFF
 from sim.scenario.tariffs import EffectiveTariffs
 
@@ -98,7 +98,7 @@ def _describe_tariff(scenario: Scenario) -> dict[str, str]:
 
 def format_tariff_changes(scenario: Scenario, codes: Collection[str]) -> list[str]:
     """Format the base-year and the new rate of some countries, for each year in which a tariff takes full effect."""
-    policies = [policy for policy in scenario.policies if isinstance(policy, Tariff)]
+    policies = [policy for policy in list_dated_policies(scenario.policies) if isinstance(policy, Tariff)]
     if not policies:
         return []
     tariffs = EffectiveTariffs(scenario)

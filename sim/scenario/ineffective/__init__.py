@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Sequence
 
-from sim.scenario.ineffective.context import IneffectiveSetting, IneffectiveSettingContext
+from sim.scenario.ineffective.context import IneffectiveSetting, iter_possible_contexts
 from sim.scenario.ineffective.parameters import find_ineffective_parameters
 from sim.scenario.ineffective.policies import find_ineffective_policies
 from sim.scenario.models import Scenario
@@ -20,10 +20,14 @@ def find_ineffective_settings(scenario: Scenario, changed: Collection[str] = ())
         scenario: A valid scenario.
         changed: Paths that the user set or varies. These are reported even if they hold their default value.
     """
-    context = IneffectiveSettingContext(scenario)
     paths = (*changed, *(override.path for override in scenario.overrides))
     explicit = {resolve_setting_path_aliases(path, scenario) for path in paths}
-    findings = (*find_ineffective_parameters(context), *find_ineffective_policies(context))
+    findings, *under_conditions = (
+        (*find_ineffective_parameters(context), *find_ineffective_policies(context))
+        for context in iter_possible_contexts(scenario)
+    )
+    for others in under_conditions:
+        findings = tuple(finding for finding in findings if finding in others)
     return [finding for finding in findings if not finding.is_default or finding.path in explicit]
 
 

@@ -13,10 +13,10 @@ from numpy.typing import NDArray
 from sim.common.schema.parameter_names import to_display_path
 from sim.common.utils.formatting import add_article_to_country_name, join_words
 from sim.evidence.records import SANCTIONING_POWER, Projections
-from sim.policy.base import path_to_parameter_name
+from sim.policy.base import Policy, get_condition, path_to_parameter_name
 from sim.scenario.effective import EffectiveValues
 from sim.scenario.models import Scenario
-from sim.scenario.schedule import apply_policies_to_neutral_levers, build_time_grid
+from sim.scenario.schedule import apply_policies_to_neutral_levers, assume_condition_holds, build_time_grid
 
 
 @dataclass(frozen=True)
@@ -52,11 +52,13 @@ class IneffectiveSettingContext:
     The properties read the levers instead of the policies, so that custom policy types count as well.
     """
 
-    def __init__(self, scenario: Scenario) -> None:
+    def __init__(self, scenario: Scenario, acting: Sequence[Policy] = ()) -> None:
+        """Apply the dated policies, and those with a condition that are assumed to be `acting` throughout."""
         self.scenario = scenario
         self.evidence = scenario.evidence
         self.grid = build_time_grid(self.evidence, scenario)
-        self.levers = apply_policies_to_neutral_levers(scenario.policies, self.grid)
+        policies = [assume_condition_holds(each, self.grid) if each in acting else each for each in scenario.policies]
+        self.levers = apply_policies_to_neutral_levers(policies, self.grid)
         self.values = EffectiveValues(scenario)
 
     def _list_dated_values(self, path: str) -> list[float]:
@@ -195,3 +197,16 @@ class IneffectiveSettingContext:
         """Codes of the countries that can be conquered in a war."""
         threshold = min([self.coefficient("conquest"), *self._list_dated_values("parameters.conquest")])
         return {code for code in self.grid.countries if self.country_range(code, "dispute")[1] >= threshold}
+
+
+def iter_possible_contexts(scenario: Scenario) -> Iterator[IneffectiveSettingContext]:
+    """Yield a scenario as it runs if no condition holds, if all do, and if each one does alone.
+
+    A setting has no effect only if it has none in any of these.
+    """
+    yield IneffectiveSettingContext(scenario)
+    reacting = [policy for policy in scenario.policies if get_condition(policy)]
+    if len(reacting) > 1:
+        yield IneffectiveSettingContext(scenario, reacting)
+    for policy in reacting:
+        yield IneffectiveSettingContext(scenario, [policy])

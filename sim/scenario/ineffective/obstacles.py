@@ -16,6 +16,7 @@ from sim.policy.base import Policy
 from sim.policy.levers import TimeGrid
 from sim.scenario.ineffective.context import FieldMessages, IneffectiveSetting, IneffectiveSettingContext
 from sim.scenario.paths import get_policy_path_in_scenario
+from sim.scenario.schedule import assume_condition_holds
 
 Steps = NDArray[np.bool_]
 """A mask of time steps, shape (T,)."""
@@ -225,7 +226,8 @@ def _can_gain_treaty(code: str, context: IneffectiveSettingContext) -> bool:
 
 def find_obstructed_policies(context: IneffectiveSettingContext) -> Iterator[IneffectiveSetting]:
     """Yield a finding for each policy that acts never, only in part or only later, or whose pact cannot form."""
-    for index, policy in enumerate(context.scenario.policies):
+    for index, written in enumerate(context.scenario.policies):
+        policy = assume_condition_holds(written, context.grid)
         path = get_policy_path_in_scenario(context.scenario, index)
         by_start = f"by {int(max(policy.span[0], context.scenario.start))}"
         messages = {field: text.replace("by then", by_start) for field, text in _explain_obstacles(policy, context)}

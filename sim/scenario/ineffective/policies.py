@@ -9,7 +9,7 @@ from functools import singledispatch
 import numpy as np
 
 from sim.policy import builtin
-from sim.policy.base import IMPLIED_TARIFF_ID, Policy
+from sim.policy.base import IMPLIED_TARIFF_ID, Policy, copy_with_span, get_condition, get_duration
 from sim.policy.levers import Levers
 from sim.scenario.ineffective.coefficients import NO_PACT
 from sim.scenario.ineffective.context import (
@@ -21,7 +21,7 @@ from sim.scenario.ineffective.context import (
 from sim.scenario.ineffective.obstacles import find_obstructed_policies
 from sim.scenario.ineffective.parameters import explain_ineffective_institution, explain_ineffective_parameter
 from sim.scenario.paths import get_policy_path_in_scenario
-from sim.scenario.schedule import apply_policies_to_neutral_levers
+from sim.scenario.schedule import apply_policies_to_neutral_levers, assume_condition_holds
 
 MAX_COMPARED = 30
 """Largest number of policies of one type that are tested for overriding each other; the cost is quadratic."""
@@ -36,6 +36,10 @@ def find_ineffective_policies(context: IneffectiveSettingContext) -> Iterator[In
         if any(finding.path == policy_path for finding in obstructed):
             continue
         messages = [*_find_ineffective_dates(policy, context), *_find_ineffective_fields(policy, context)]
+        if get_condition(policy):  # its dates only limit when it can act
+            messages = [(field, message) for field, message in messages if field not in ("start", "end")]
+        elif get_duration(policy):
+            messages = [("duration" if field == "end" else field, message) for field, message in messages]
         if not any(field in ("", "start") for field, _ in messages):
             messages += _check_policy_changes_levers(index, context)
 
@@ -59,6 +63,8 @@ def _has_default_value(policy: Policy, field: str) -> bool:
 
 def _find_ineffective_dates(policy: Policy, context: IneffectiveSettingContext) -> FieldMessages:
     """Check a policy's dates against the base year, which is evaluated but not simulated."""
+    if get_condition(policy):
+        return
     base_year = context.scenario.start
     second_step = float(context.grid.starts[1])
     start, end = policy.span
@@ -102,7 +108,13 @@ def _check_policy_changes_levers(index: int, context: IneffectiveSettingContext)
     if isolated.absent(context.evidence.countries):
         return
 
-    if not _policy_changes_any_lever(policy, (), context):
+    # A policy with a condition is tried from the first and from the last step in which it can start.
+    tried = [assume_condition_holds(policy, context.grid)]
+    if get_condition(policy):
+        last_start = float(context.grid.starts[context.grid.cover(policy.span) > 0][-1])
+        tried.append(copy_with_span(policy, max(last_start, policy.span[0]), policy.span[1]))
+
+    if not _policy_changes_any_lever(tried[0], (), context):
         yield "", format_no_effect_warning("with these values it changes nothing")
         return
     others = [*policies[:index], *policies[index + 1 :]]
@@ -111,7 +123,7 @@ def _check_policy_changes_levers(index: int, context: IneffectiveSettingContext)
         for other in others
         if other.type == policy.type or isinstance(other, builtin.HubExit | builtin.GrandBargain)
     ]
-    if 0 < len(rivals) <= MAX_COMPARED and not _policy_changes_any_lever(policy, rivals, context):
+    if 0 < len(rivals) <= MAX_COMPARED and not any(_policy_changes_any_lever(each, rivals, context) for each in tried):
         yield "", format_no_effect_warning("other policies already have the same effect, or override it")
 
 
@@ -216,7 +228,12 @@ def _check_arms_policy_has_effect(
 @_find_ineffective_fields.register
 def _check_government_has_effect(policy: builtin.Government, context: IneffectiveSettingContext) -> FieldMessages:
     drift_end = policy.drift_end(context.scenario.start)
-    if policy.to is not None and policy.end is None and drift_end != context.scenario.end + 1:
+    if (
+        policy.to is not None
+        and policy.end is None
+        and not get_duration(policy)
+        and drift_end != context.scenario.end + 1
+    ):
         yield "to", f"is reached in {int(drift_end) - 1}, whatever the horizon; give the policy an 'end' to change that"
 
 

@@ -13,7 +13,7 @@ from sim.errors import InputError
 from sim.evidence.loader import Evidence
 from sim.evidence.records import country_pair_key
 from sim.model.utility import HOME_PARTS
-from sim.policy.base import Policy
+from sim.policy.base import Policy, get_condition
 from sim.policy.builtin import registry
 from sim.scenario.description import build_great_power_metadata
 from sim.scenario.effective import EffectiveValues
@@ -271,14 +271,13 @@ def _iter_policy_intervention(
 ) -> Iterator[CounterfactualIntervention]:
     """Yield an intervention that changes the country's policies of a type or adds one; nothing if it has no effect."""
     existing = _find_country_policies(context, policy_type)
-    if existing:
-        overrides = []
-        for path, policy in existing.items():
-            overrides += [
-                f"{path}.{field}={value}" for field, value in fields.items() if getattr(policy, field) != value
-            ]
-    else:
-        overrides = _overrides_to_add_policy(context, policy_type, fields)
+    dated = {path: policy for path, policy in existing.items() if not get_condition(policy)}
+    overrides = []
+    # An intervention holds in every run. Only the end of all tariffs concerns those that react too.
+    for path, policy in (existing if policy_type == "tariff" else dated).items():
+        overrides += [f"{path}.{field}={value}" for field, value in fields.items() if getattr(policy, field) != value]
+    if not dated:
+        overrides += _overrides_to_add_policy(context, policy_type, fields)
     if overrides:
         yield CounterfactualIntervention(name, description, tuple(overrides))
 
@@ -292,7 +291,8 @@ def _overrides_to_add_policy(
 
     # If other countries already have such a policy, this country needs a separate one with its own id.
     if any(policy.type == policy_type for policy in context.scenario.policies):
-        entries |= {"countries": f"[{context.code}]", "type": policy_type, "start": str(context.scenario.start + 1)}
+        entries |= {"countries": f"[{context.code}]"} if "countries" in schema else {}
+        entries |= {"type": policy_type, "start": str(context.scenario.start + 1)}
         mapping = ", ".join(f"{field}: {value}" for field, value in entries.items())
         return [f"policies.{policy_type}_{context.code}={{{mapping}}}"]
 

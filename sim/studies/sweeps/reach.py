@@ -10,6 +10,7 @@ from sim.errors import InputError
 from sim.evidence.posture_levels import find_level_path
 from sim.evidence.records import ALL_COUNTRIES, ALLIES, COUNTRY_GROUPS
 from sim.evidence.what_if import list_countries_without_override
+from sim.policy.base import get_condition
 from sim.policy.builtin import Tariff
 from sim.scenario.country_resolvers import build_scenario_resolver
 from sim.scenario.effective import EffectiveValues
@@ -149,7 +150,8 @@ def _list_countries_with_other_tariff(
             scenario = override_resolved_scenario(resolved, overrides, base.evidence)
         except InputError:  # the field is not a tariff's
             continue
-        if isinstance(tariff := scenario.find_policy(dimension.path.split(".")[1]), Tariff):
+        tariff = scenario.find_policy(dimension.path.split(".")[1])
+        if isinstance(tariff, Tariff) and not get_condition(tariff):
             named.update(tariff.select_countries(scenario.include))
             payers[base.name] = EffectiveTariffs(scenario).list_payers(tariff)
     return {
