@@ -45,6 +45,13 @@ pact_after_deepening:
     pact_in_force.ten_years: down, because an offer made in 2033 leaves little time to ratify
     pact_in_force.end: unclear, because habits of cooperation ease a treaty but also make it less needed
     mean_tie.end: up, because the partnerships deepen whether or not the pact follows
+pact_after_crisis:  # added in version 0.6.0
+  baseline: asian_nato
+  effects:
+    pact_in_force.ten_years: down, because the offer comes later, and in some futures never
+    pact_in_force.end: unclear, because alarm eases a treaty, but fewer years are left to ratify it
+    deterrence.mean AUS JPN PHL: down, because the allies spend more years without joint planning
+    coercion_loss.mean AUS JPN PHL: down, because China has a bloc to punish for fewer years
 pact_instead_of_treaties:
   baseline: asian_nato
   effects:
@@ -267,6 +274,12 @@ november_2026_tariffs:  # added in version 0.6.0; a trial of its effects on Viet
     trust.mean IDN IND VNM: down, because a patron that coerces its friends seems less likely to defend them
     alignment.mean VNM: down, because it depends most on the US market, and has no close security ties to hold it
     alignment.mean IND: unclear, because the tariffs are an affront, but its dispute with China remains
+us_punishes_drift:  # added in version 0.6.0; a trial of a similar tariff on all countries was known
+  baseline: status_quo
+  effects:
+    tariff_loss.mean AUS JPN KOR PHL THA: up, because some allies drift and pay the tariff
+    trust.mean AUS JPN KOR PHL THA: down, because a patron that coerces its allies seems less likely to defend them
+    alignment.end AUS JPN KOR PHL THA: down, because a penalty that nobody foresees alienates without deterring
 cptpp_return:
   baseline: status_quo
   effects:
@@ -305,6 +318,12 @@ chinese_coercion:
     coercion_loss.mean: up, because reprisals are harsher
     export_share.end AUS JPN KOR PHL: down, because targets diversify, as Australia did after 2020
     alignment.end: unclear, because coercion silences some states and hardens others
+china_punishes_members:  # added in version 0.6.0; a trial showed little effect on whether the pact lasts
+  baseline: asian_nato
+  effects:
+    coercion_loss.mean AUS JPN PHL: up, because members lose exports for three years
+    export_share.mean AUS JPN PHL: down, because targets diversify, as Australia did after 2020
+    pact_in_force.end: unclear, because a boycott makes membership dearer, but also shows why it is needed
 chinese_wooing:
   baseline: status_quo
   effects:

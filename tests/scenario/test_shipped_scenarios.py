@@ -15,12 +15,13 @@ from sampling import slow_except_every
 from sim.errors import InputError
 from sim.evidence.loader import Evidence
 from sim.model.inputs import ScenarioArrays
-from sim.policy.base import Policy
+from sim.policy.base import Policy, get_condition
 from sim.policy.levers import Levers
 from sim.scenario.catalogue import list_scenarios
 from sim.scenario.files import is_built_in_scenario_file
 from sim.scenario.loader import load_scenario, scenario_from_resolved_dict
 from sim.scenario.models import Scenario
+from sim.scenario.schedule import list_dated_policies
 from sim.scenario.study import load_and_harmonise_scenarios
 from sim.studies.simulation.batches import simulate_world_batch
 from sim.studies.simulation.factory import ModelFactory
@@ -63,8 +64,9 @@ def test_bundled_scenario_has_narrative_without_jargon(path: Path, evidence: Evi
     narrative = " ".join([question, label, sentence, *events.values()])
     assert not re.search(r"\b(hub|spokes?|core four|challenger|minilaterals?)\b", narrative, re.IGNORECASE)
     assert not re.search(r"\b(hub|spokes?|challenger)\b", f"{scenario.title} {scenario.description}", re.IGNORECASE)
-    starts = {int(policy.span[0]) for policy in scenario.policies}
-    assert set(events) <= {year for policy in scenario.policies for year in _turns(policy)}
+    dated = list_dated_policies(scenario.policies)
+    starts = {int(policy.span[0]) for policy in dated}
+    assert set(events) <= {year for policy in dated for year in _turns(policy)}
     assert path in HISTORY or starts <= set(events)
     years = {int(year) for year in re.findall(r"\b(?:19|20)\d\d\b", sentence)}
     assert path in HISTORY or starts <= years
@@ -81,19 +83,24 @@ def _turns(policy: Policy) -> set[int]:
 
 def test_bundled_scenarios_are_distinct(evidence: Evidence) -> None:
     read = {path.stem: load_scenario(path, (), evidence) for path in SHIPPED}
-    levers = {
-        name: ScenarioArrays.from_scenario(evidence.for_scenarios(scenario), scenario).levers
+    arrays = {
+        name: ScenarioArrays.from_scenario(evidence.for_scenarios(scenario), scenario)
         for name, scenario in read.items()
     }
     pairs = [
         (a, b)
-        for a in levers
-        for b in levers
+        for a in arrays
+        for b in arrays
         if a < b
         and (read[a].countries, read[a].parameters) == (read[b].countries, read[b].parameters)
-        and _alike(levers[a], levers[b])
+        and _alike(arrays[a].levers, arrays[b].levers)
+        and _list_reacting(read[a]) == _list_reacting(read[b])
     ]
     assert pairs == []
+
+
+def _list_reacting(scenario: Scenario) -> list[Policy]:
+    return [policy for policy in scenario.policies if get_condition(policy)]
 
 
 def _alike(first: Levers, second: Levers) -> bool:
