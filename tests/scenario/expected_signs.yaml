@@ -322,7 +322,7 @@ china_punishes_members:  # added in version 0.6.0; a trial showed little effect 
   baseline: asian_nato
   effects:
     coercion_loss.mean AUS JPN PHL: up, because members lose exports for three years
-    export_share.mean AUS JPN PHL: down, because targets diversify, as Australia did after 2020
+    export_share.end AUS JPN PHL: down, because targets diversify, as Australia did after 2020
     pact_in_force.end: unclear, because a boycott makes membership dearer, but also shows why it is needed
 chinese_wooing:
   baseline: status_quo
