@@ -64,7 +64,9 @@ def test_effects_of_the_imposed_pact_are_as_printed(evidence: Evidence) -> None:
     for outcome in ("Defenders win a clash, mean to 2045, %", "Crises by 2045"):
         assert re.search(rf"{outcome} \S+ \S+ \+[\d.]+ ", MAIN_COMPARISON), "the imposed pact must clearly raise it"
     threshold = re.search(r"Below ([\d.]+), the pact brings fewer crises", PROSE)[1]
-    assert re.search(rf"fewer crises[a-z ]* if provocation is below about {threshold} ", MAIN_COMPARISON)
+    assert re.search(
+        rf"fewer crises[a-z ]* if “How easily China is provoked” is below about {threshold} ", MAIN_COMPARISON
+    )
     provocation = evidence.law["provocation"]
     assert f"from {provocation.low:g} to {provocation.high:g}, around {provocation.value:g}." in PROSE
 
