@@ -11,11 +11,12 @@ import numpy as np
 from numpy.typing import NDArray
 
 from sim.common.schema.step_resolver import StepValueResolver
-from sim.errors import SourceLocation
+from sim.errors import InputError, SourceLocation
 from sim.policy.base import Policy, copy_with_span, get_condition, get_duration
 from sim.policy.levers import Levers, TimeGrid
 from sim.scenario.country_resolvers import build_scenario_resolver
 from sim.scenario.models import Scenario
+from sim.scenario.paths import get_policy_path_in_scenario
 from sim.scenario.schedule import apply_policies_to_neutral_levers, get_category_labels
 from sim.scenario.step_conditions import StepCondition, parse_step_condition
 
@@ -127,6 +128,14 @@ def parse_reaction(scenario: Scenario, index: int, grid: TimeGrid) -> Reaction:
     location = SourceLocation(f"policies[{index}].{written.keyword}")
     condition = parse_step_condition(written.text, resolver, get_category_labels(grid), location)
     return Reaction(index, policy, written.keyword, condition)
+
+
+def reject_conditions(scenario: Scenario, reason: str) -> None:
+    """Raise an `InputError` if a scenario has a policy with a condition. `reason` says what cannot handle one."""
+    for index, policy in enumerate(scenario.policies):
+        if condition := get_condition(policy):
+            path = f"{get_policy_path_in_scenario(scenario, index)}.{condition.keyword}"
+            raise InputError.at(scenario.name, f"{path} is a condition, but {reason}; give the policy dates instead")
 
 
 def list_policy_countries(policy: Policy, grid: TimeGrid) -> list[str] | None:

@@ -35,7 +35,8 @@ from sim.extras.classroom.deck_schema import (
     GameRoundSchema,
     PlayerGoalSchema,
 )
-from sim.policy.builtin import registry
+from sim.policy.base import get_condition, list_timing_fields
+from sim.policy.builtin import find_policy_class, registry
 from sim.scenario.country_resolvers import build_evidence_resolver
 from sim.scenario.files import find_scenario_files
 from sim.scenario.loader import load_inline_scenario
@@ -47,6 +48,8 @@ MIN_COUNTRIES = 2
 """The number of countries that a pact needs."""
 
 MAX_SEATS = 12
+
+ROUNDS_SET_DATES = "the rounds of a class game decide when its policies apply"
 
 _FIRST_CHECK_YEAR = 2027
 
@@ -489,15 +492,25 @@ def _replace_policy_index_by_deck_path(problem: InputProblem, policies: Mapping[
     return replace(problem, path=format_key_path(paths_by_start[start]) + dot + field)
 
 
+def _reject_timing_fields(file: YamlMappingValidator, path: KeyPath, policy: YamlNode) -> YamlNode:
+    """Report a policy's condition or duration, and return the policy without them."""
+    policy_class = find_policy_class(policy)
+    names = [name for name in list_timing_fields(policy_class) if policy.child(name)] if policy_class else []
+    for name in names:
+        file.report(f"cannot be used, because {ROUNDS_SET_DATES}; remove it", *path, name, at_key=True)
+    return policy.without_keys(*names)
+
+
 def _validate_deck_scenario(file: YamlMappingValidator, deck: ClassroomGameMaterials, evidence: Evidence) -> None:
     """Validate the pact and all policies as one scenario. Each policy gets its own year, so that none conflict."""
     policies: dict[KeyPath, YamlNode] = {}
-    for year, (path, policy) in enumerate(_collect_deck_policies(file, evidence).items(), start=_FIRST_CHECK_YEAR):
+    for year, (path, entry) in enumerate(_collect_deck_policies(file, evidence).items(), start=_FIRST_CHECK_YEAR):
+        policy = _reject_timing_fields(file, path, entry)
         year_node = yaml_node_from_data(year, policy.value_location)
         policies[path] = policy.with_child("start", year_node).with_child("end", year_node)
     last_year = max([_FIRST_CHECK_YEAR + len(policies), *(game_round.last for game_round in deck.rounds)])
     if len(deck.countries) >= MIN_COUNTRIES:
-        policies[("pact",)] = _build_pact_node(file, deck)
+        policies[("pact",)] = _reject_timing_fields(file, ("pact",), _build_pact_node(file, deck))
 
     location = (file.node.child("extends") or file.node).value_location
     settings = {"extends": deck.extends, "horizon": {"end": last_year}, "add": list(deck.countries)}
@@ -508,5 +521,7 @@ def _validate_deck_scenario(file: YamlMappingValidator, deck: ClassroomGameMater
     except InputError as error:
         file.problems.extend(_replace_policy_index_by_deck_path(problem, policies) for problem in error.problems)
         return
+    if any(map(get_condition, scenario.policies)):
+        file.report(f"has a policy with a condition, but {ROUNDS_SET_DATES}", "extends")
     if deck.rounds and 0 < deck.rounds[0].first < scenario.start:
         file.report(f"must not begin before {scenario.start}, the first year of {deck.extends}", "rounds", 0, "years")

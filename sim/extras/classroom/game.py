@@ -6,19 +6,22 @@ rounds played so far.
 
 from __future__ import annotations
 
+import math
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cache, cached_property
 from typing import Any
 
 from sim.common.schema.tables import CONQUERED
-from sim.extras.classroom.deck import ActionCard, ClassroomGameMaterials, policy_has_countries_field
+from sim.extras.classroom.deck import ROUNDS_SET_DATES, ActionCard, ClassroomGameMaterials, policy_has_countries_field
 from sim.extras.classroom.rollout import ScoredClassroomSimulation, simulate_classroom_game_points
 from sim.extras.web.endpoint import drop_policy_defaults
+from sim.policy.base import get_duration
 from sim.policy.builtin import registry
 from sim.scenario.file_schema import build_policy_pydantic_context
 from sim.scenario.loader import load_scenario
 from sim.scenario.models import Scenario
+from sim.scenario.reactions import reject_conditions
 
 LOOKAHEAD_YEARS = 6
 """Number of years for which a card is assumed to stay in effect when advice is computed."""
@@ -291,7 +294,12 @@ def make_decision_override_policy(country: str, first: int, last: int, **setting
 @cache
 def _load_great_power_policies(scenario: str) -> list[PolicyEntry]:
     """Load the policies of a power's scenario, except pacts, because the game has its own."""
-    policies: list[PolicyEntry] = load_scenario(scenario).resolved()["policies"]
+    loaded = load_scenario(scenario)
+    reject_conditions(loaded, ROUNDS_SET_DATES)
+    policies: list[PolicyEntry] = loaded.resolved()["policies"]
+    for entry, policy in zip(policies, loaded.policies, strict=True):
+        if get_duration(policy):  # rounds consist of whole years
+            entry.update(duration=None, end=math.ceil(policy.span[1]) - 1)
     return [policy for policy in policies if policy["type"] != "formal_pact"]
 
 

@@ -106,6 +106,7 @@ def _serve_dashboard_page(
     from sim.policy.plugins import load_plugins
     from sim.scenario.country_resolvers import build_scenario_resolver
     from sim.scenario.input_warnings import describe_scenario_warnings
+    from sim.scenario.reactions import reject_conditions
     from sim.scenario.study import load_and_harmonise_scenarios
     from sim.studies.simulation.request import check_scenarios_comparable
 
@@ -117,6 +118,7 @@ def _serve_dashboard_page(
 
     url_fragment = ""
     if player_country:
+        reject_conditions(scenario, "the game tells its story by dates")
         code = build_scenario_resolver(scenario).resolve_country(player_country, "COUNTRY")
         url_fragment = f"#seat={code}"
 

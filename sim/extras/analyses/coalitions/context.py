@@ -17,6 +17,7 @@ from sim.model.mechanisms.offers import negotiate_pact
 from sim.model.numerics import Flags, Ints
 from sim.model.phases import iter_year_phases, record_year
 from sim.scenario.models import Scenario, describe_year_outside_horizon
+from sim.scenario.reactions import reject_conditions
 from sim.studies.simulation.factory import ModelFactory, WorldIds
 from sim.studies.simulation.provenance import extract_evidence_for_analysis
 
@@ -120,8 +121,9 @@ def build_pact_negotiation_context(
         in_force: Whether the pact is already in force.
 
     Raises:
-        InputError: If the year or the candidates are invalid.
+        InputError: If the year or the candidates are invalid, or if a policy has a condition.
     """
+    reject_conditions(scenario, "coalitions are compared in a year whose policies are known")
     if not stochastic:
         scenario = scenario.model_copy(update={"draws": "central"})
     (arrays,) = ModelFactory(evidence, (scenario,)).validate().scenario_arrays
