@@ -22,6 +22,7 @@ from sim.common.utils.formatting import (
 )
 from sim.common.utils.page import Block, Section, drop_empty_sections
 from sim.common.utils.quoting import requote_for_this_shell
+from sim.common.utils.statistics import MIN_RUNS_FOR_SHARE
 from sim.common.utils.text_table import RowStyle, TextTable
 from sim.output.summary.policies import find_offered_pact, find_year_of_offer
 from sim.output.text.drift import (
@@ -177,7 +178,13 @@ def _describe_response_to_offer(results: StudyResults, choice: ChoiceKey) -> lis
     total_gain = term_gains.sum(axis=1)
     refused = (total_gain <= 0) & (held[worlds] != offer)
     agreement = "pact" if offer == pact else "treaty"
-    sentences = [_describe_willingness_to_sign(results, country, agreement, float(refused.mean()))]
+    sentences = []
+    if len(worlds) < len(held):
+        share = format_run_share(len(worlds) / len(held))
+        if len(worlds) < MIN_RUNS_FOR_SHARE:
+            return [f"The {agreement} is on offer to it in {len(worlds)} of the runs, too few to say whether it signs."]
+        sentences.append(f"The {agreement} is on offer to it in {share}; what follows on signing concerns these runs.")
+    sentences.append(_describe_willingness_to_sign(results, country, agreement, float(refused.mean())))
     if not refused.any():
         return sentences
 
