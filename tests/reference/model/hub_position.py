@@ -29,8 +29,8 @@ def joining_probability(flashpoint: Flashpoint, country: Country) -> float:
     if country.is_conquered:
         return 0.0
     if flashpoint.endangers(country):
-        return hub.fighting_probability(country, country.trust.mean_reliability)
-    return hub.support_probability(country) if country in flashpoint.main_claimants else 0.0
+        return hub.follow_script(country, hub.fighting_probability(country, country.trust.mean_reliability))
+    return hub.follow_script(country, hub.support_probability(country)) if country in flashpoint.main_claimants else 0.0
 
 
 def compute_allied_forces(model: Region) -> float:

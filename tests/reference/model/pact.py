@@ -150,8 +150,7 @@ class Pact:
                 country.has_treaty = True
 
     def was_ever_invited(self, country: Country) -> bool:
-        years_so_far = self.model.inputs.years[: self.model.steps + 1]
-        return any(year.countries[country.code].policy.is_invited for year in years_so_far)
+        return any(year.countries[country.code].policy.is_invited for year in self.model.years)
 
     # --- Lasting and lapsing --------------------------------------------------------------------------------------
     def grow_older(self) -> None:
