@@ -199,7 +199,12 @@ class _JoinedTables(ExitStack):
             arrays = study.factory.scenario_arrays[own]
             factory = replace(study.factory, scenarios=(scenario,), prebuilt_arrays=arrays)
             own_batch = BatchResult(
-                batch.replicates, batch.countries[own], batch.theatre[own], batch.flashpoints[own], batch.events[own]
+                batch.replicates,
+                batch.countries[own],
+                batch.theatre[own],
+                batch.flashpoints[own],
+                batch.events[own],
+                batch.reaction_steps[own],
             )
             self._unwritten[scenario.name] = build_yearly_tables(factory, own_batch)
             if index > 0:

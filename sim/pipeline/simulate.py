@@ -58,6 +58,7 @@ from sim.studies.simulation.diagnostics import (
 from sim.studies.simulation.factory import ModelFactory, WorldIds
 from sim.studies.simulation.output import AccumulatedRunResults, BatchResult, get_result_tables_of_scenario
 from sim.studies.simulation.provenance import extract_evidence_for_analysis, list_plugin_dependencies
+from sim.studies.simulation.reaction_counts import build_reaction_rows
 from sim.studies.simulation.request import RunRequest, check_same_flashpoints, check_scenarios_comparable
 from sim.studies.simulation.runner import ProgressCallback, choose_batch_size, run_worlds
 from sim.studies.simulation.tables import build_draws_and_failures_tables, prepare_yearly_tables
@@ -124,7 +125,8 @@ class UnsavedStudy:
         if has_ranking(self.manifest) or is_single_run(self.manifest):
             return None  # it has no headline
         outcomes = self.read_kept_worlds()
-        war_rows = ScriptedWarStatistics(outcomes.panel("countries"), outcomes.panel("theatre")).build_rows()
+        wars = ScriptedWarStatistics(outcomes.panel("countries"), outcomes.panel("theatre"), self.manifest)
+        war_rows = wars.build_rows()
         all_worlds = np.ones(self.output.n_kept, np.bool_)
         years = tuple(outcomes.years.tolist())
         return StudyResults(self.manifest, {**self.extra_tables, "wars": war_rows}, outcomes, all_worlds, years)
@@ -282,6 +284,8 @@ def _run_scenarios(
             dated_outcomes=list_dated_outcomes(request.rank, request.scenarios[0]),
         )
 
+        if output.reactions:
+            extra_tables["reactions"] = build_reaction_rows(output.reactions)
         world_ids = np.concatenate([np.empty(0, np.int64), *output.replicates])
         has_pact_offer = any(map(scenario_offers_pact, request.scenarios))
         recorded = RecordedWorlds(factory, output.merge_batches()) if has_pact_offer else None

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Collection, Iterator, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import dataclass
 from functools import lru_cache
 from itertools import chain
@@ -44,11 +45,14 @@ from sim.evidence.custom_actors import entry_adds_country
 from sim.evidence.loader import Evidence, get_builtin_evidence
 from sim.evidence.records import ALL_COUNTRIES, ALLIES
 from sim.evidence.what_if import WHAT_IF, apply_what_if_values_to_evidence
-from sim.policy.base import DisplayNames, Policy, find_policy_index
+from sim.policy.base import CONDITION_KEYWORDS, TIMING_FIELDS, DisplayNames, Policy, find_policy_index, get_condition
 from sim.policy.builtin import Decision, FormalPact, Minilateral, offers_pact, registry
 from sim.policy.levers import Levers, TimeGrid
 from sim.scenario.ineffective.context import IneffectiveSettingContext
 from sim.scenario.models import DESCRIPTIVE_KEYS, MAX_LABEL_LENGTH, OVERRIDE_SECTIONS, Horizon
+from sim.scenario.reaction_texts import describe_reaction
+from sim.scenario.reactions import Reaction, list_policy_countries, parse_reaction
+from sim.scenario.schedule import list_dated_policies
 from sim.scenario.short_paths import build_implied_policy
 from sim.scenario.timeline import PolicyChange, build_timeline
 from sim.scenario.validation import validate_scenario
@@ -76,7 +80,7 @@ class ScenarioDescription:
         question: The question it asks, for example `What if Asia were offered its own NATO?`
         label: A short name for a button, of at most 24 characters.
         sentence: A summary of what happens.
-        events: What happens in which year, in chronological order.
+        events: What happens in which year, in chronological order. A policy with a condition has no year.
     """
 
     question: str
@@ -93,11 +97,12 @@ def get_or_generate_scenario_texts(resolved: Mapping[str, Any]) -> ScenarioDescr
     """
     names = _get_display_names(resolved)
     changes = list_policy_changes(resolved)
-    starts = [(int(change.year), clause) for change, clause in changes if change.is_start]
+    reactions = _describe_reactions(resolved)
+    starts = [clause for change, clause in changes if change.is_start]
     overrides = list(_describe_overrides(resolved, names))
     title = capitalize_first(str(resolved.get("title") or resolved.get("name") or "").replace("_", " "))
-    if starts or overrides:
-        question = _compose_what_if_question(starts, title)
+    if starts or reactions or overrides:
+        question = _compose_what_if_question([] if reactions else starts, title)
         label = _shorten_title_to_label(title)
     else:
         question = Message("What if nothing changes?")
@@ -108,7 +113,7 @@ def get_or_generate_scenario_texts(resolved: Mapping[str, Any]) -> ScenarioDescr
     return ScenarioDescription(
         question=resolved.get("question") or question,
         label=resolved.get("label") or label,
-        sentence=resolved.get("sentence") or _compose_scenario_summary(dated, overrides),
+        sentence=resolved.get("sentence") or _compose_scenario_summary(dated, reactions, overrides),
         events=tuple(sorted(events, key=lambda event: event[0])),
     )
 
@@ -116,7 +121,7 @@ def get_or_generate_scenario_texts(resolved: Mapping[str, Any]) -> ScenarioDescr
 def list_policy_changes(
     resolved: Mapping[str, Any], events: Sequence[RunEvent] | None = None
 ) -> list[tuple[PolicyChange, str]]:
-    """List the starts and ends of a scenario's policies as they are simulated, in order, with a clause for each.
+    """List the starts and ends of a scenario's dated policies as they are simulated, in order, with a clause for each.
 
     Args:
         resolved: The scenario.
@@ -124,20 +129,42 @@ def list_policy_changes(
     """
     if not resolved.get("policies"):
         return []
-    evidence = _load_scenario_evidence(resolved)
-    names = _build_display_names(evidence) if evidence else {}
-    context = _load_scenario_context(resolved, evidence) if evidence else None
+    names = _get_display_names(resolved)
+    context = _find_context(resolved)
     described = []
-    for change in build_timeline(list(_iter_policies(resolved)), _build_bare_time_grid(resolved), context, events):
+    policies = list_dated_policies(list(_iter_policies(resolved)))
+    for change in build_timeline(policies, _build_bare_time_grid(resolved), context, events):
         start_clause, end_clause = change.policy.in_words(names)
         if change.is_start or end_clause:
             described.append((change, start_clause if change.is_start else end_clause))
     return described
 
 
+def _describe_reactions(resolved: Mapping[str, Any]) -> list[str]:
+    """Return a clause for each policy that has a condition."""
+    return [_describe_reaction(resolved, policy) for policy in find_reacting_policies(resolved).values()]
+
+
+def _describe_reaction(resolved: Mapping[str, Any], policy: Policy) -> str:
+    context = _find_context(resolved)
+    grid = context.grid if context else _build_bare_time_grid(resolved)
+    reaction = _parse_reaction(policy, context)
+    countries = None
+    if reaction and reaction.is_by_country:
+        countries = list_policy_countries(policy, grid) or list(getattr(policy, "countries", None) or grid.countries)
+    return describe_reaction(policy, _get_display_names(resolved), grid, countries)
+
+
+def find_reacting_policies(resolved: Mapping[str, Any]) -> dict[int, Policy]:
+    """Return the policies of a scenario that have a condition, by their position in it."""
+    return {index: policy for index, policy in _enumerate_policies(resolved) if get_condition(policy)}
+
+
 def describe_policy_start(resolved: Mapping[str, Any], policy_id: str) -> str:
     """Describe the start of the policy with the given id. Return an empty string if the scenario has none."""
     for policy in _iter_policies(resolved):
+        if policy.id == policy_id and get_condition(policy):
+            return _describe_reaction(resolved, policy)
         if policy.id == policy_id:
             return policy.in_words(_get_display_names(resolved))[0]
     return ""
@@ -147,7 +174,7 @@ def describe_imposed_decision(resolved: Mapping[str, Any], country: str, year: f
     """Describe the posture or signature that a scenario imposes on a country in a year. Empty if it imposes none."""
     names = _get_display_names(resolved)
     clauses = []
-    for policy in _iter_policies(resolved):
+    for policy in list_dated_policies(list(_iter_policies(resolved))):
         if not isinstance(policy, Decision) or policy.country != country:
             continue
         start, end = policy.span
@@ -166,6 +193,8 @@ def describe_missing_invitation(resolved: Mapping[str, Any], country: str, year:
         return ""
     name = capitalize_first(_get_display_names(resolved).get(country, country))
     invited, later = (pact.invited, pact.open_to) if isinstance(pact, FormalPact) else (pact.members, None)
+    if country in invited and (condition := get_condition(pact)):
+        return f"{name} is invited to the pact only {condition.keyword} “{condition.text}” holds."
     if country in invited:
         is_early = year + resolved.get("step", 1) <= pact.span[0]
         return f"{name} is not invited to the pact until {int(pact.span[0])}." if is_early else ""
@@ -184,9 +213,9 @@ def _join_policy_clauses(clauses: Sequence[str]) -> str:
     return Message("{change}, {other_changes}", change=first, other_changes=_join_policy_clauses(others))
 
 
-def _compose_what_if_question(starts: Sequence[Event], title: str) -> str:
+def _compose_what_if_question(starts: Sequence[str], title: str) -> str:
     """Ask what would happen if the policies began, or ask by title if there are none or too many."""
-    clauses = [clause for _, clause in starts if clause]
+    clauses = [clause for clause in starts if clause]
     text = _join_policy_clauses(clauses)
     # Other languages cannot put several sentences into one condition.
     question = Message("What if {changes}?" if len(clauses) > 1 else "What if {change}?", change=text, changes=text)
@@ -203,8 +232,8 @@ def _shorten_title_to_label(title: str) -> str:
     return f"{whole_words or title[: MAX_LABEL_LENGTH - 1]}\N{HORIZONTAL ELLIPSIS}"
 
 
-def _compose_scenario_summary(events: Sequence[Event], overrides: Sequence[str]) -> str:
-    """Summarise which policies begin or end in which year, and which parameters differ from the evidence."""
+def _compose_scenario_summary(events: Sequence[Event], reactions: Sequence[str], overrides: Sequence[str]) -> str:
+    """Summarise which policies begin or end in which year or on which condition, and which parameters are set."""
     clauses_by_year: dict[int, list[str]] = {}
     for year, clause in events[:MAX_LISTED_CHANGES]:
         clauses = clauses_by_year.setdefault(year, [])
@@ -215,7 +244,9 @@ def _compose_scenario_summary(events: Sequence[Event], overrides: Sequence[str])
         for year, clauses in clauses_by_year.items()
     ]
     changes += _format_omitted_count(len(events), _MORE_CHANGES)
-    sentences = [make_sentence(join_semicolons(changes) if changes else Message("no new policy begins"))]
+    conditional = [*reactions[:MAX_LISTED_CHANGES], *_format_omitted_count(len(reactions), _MORE_CHANGES)]
+    sentences = [make_sentence(join_semicolons(clauses)) for clauses in (changes, conditional) if clauses]
+    sentences = sentences or [make_sentence(Message("no new policy begins"))]
     if overrides:
         assumptions = [*overrides[:MAX_LISTED_CHANGES], *_format_omitted_count(len(overrides), _MORE_OVERRIDES)]
         sentences.append(Message("Assumed: {numbers}.", numbers=join_semicolons(assumptions)))
@@ -243,10 +274,35 @@ class _PlaceholderPolicy(Policy):
         """Do nothing: this policy is only described."""
 
 
+def _load_placeholder(entry: Mapping[str, Any], resolved: Mapping[str, Any]) -> Policy:
+    """Load an entry without its type, whose `when`, `while` or `duration` may be a field of its own.
+
+    They count only with a valid condition.
+    """
+    if any(keyword in entry for keyword in CONDITION_KEYWORDS):
+        with suppress(ValidationError):
+            policy = _PlaceholderPolicy.model_validate(entry)
+            if get_condition(policy) and _parse_reaction(policy, _find_context(resolved)):
+                return policy
+    return _PlaceholderPolicy.model_validate({key: entry[key] for key in entry if key not in TIMING_FIELDS})
+
+
+def _parse_reaction(policy: Policy, context: IneffectiveSettingContext | None) -> Reaction | None:
+    """Parse a policy's condition. Return None if it is invalid, or if the scenario cannot be loaded any more."""
+    if context is not None:
+        with suppress(InputError):
+            return parse_reaction(context.scenario.model_copy(update={"policies": (policy,)}), 0, context.grid)
+    return None
+
+
 def _iter_policies(resolved: Mapping[str, Any]) -> Iterator[Policy]:
+    return (policy for _, policy in _enumerate_policies(resolved))
+
+
+def _enumerate_policies(resolved: Mapping[str, Any]) -> Iterator[tuple[int, Policy]]:
     """Yield a scenario's policies without the countries that it excludes, skipping policies that affect nobody."""
     included = set(resolved.get("include") or ())
-    for entry in resolved.get("policies") or ():
+    for index, entry in enumerate(resolved.get("policies") or ()):
         lists = {}
         for key, value in entry.items():
             if isinstance(value, list | tuple):
@@ -255,17 +311,23 @@ def _iter_policies(resolved: Mapping[str, Any]) -> Iterator[Policy]:
         if lost_all_countries or _is_excluded_country(entry.get("country"), included):
             continue
         try:
-            policy = registry().get(entry["type"], _PlaceholderPolicy).model_validate(entry)
-        except ValidationError:  # the entry was written by an older version
-            policy = _PlaceholderPolicy.model_validate(entry)
+            policy = registry()[entry["type"]].model_validate(entry)
+        except (KeyError, ValidationError):  # its type is not loaded, or it was written by an older version
+            policy = _load_placeholder(entry, resolved)
+            lists = {key: value for key, value in lists.items() if key not in TIMING_FIELDS}
         if isinstance(policy, FormalPact):
             policy = policy.model_copy(update={"quorum": policy.needed})  # it counts excluded countries too
-        yield policy.model_copy(update=lists)
+        yield index, policy.model_copy(update=lists)
 
 
 def _is_excluded_country(value: object, included: Collection[str]) -> bool:
     """Return whether a value is the code of a country that the scenario does not include."""
     return bool(included) and isinstance(value, str) and value.isupper() and value not in included
+
+
+def _find_context(resolved: Mapping[str, Any]) -> IneffectiveSettingContext | None:
+    evidence = _load_scenario_evidence(resolved)
+    return _load_scenario_context(resolved, evidence) if evidence else None
 
 
 def _load_scenario_context(resolved: Mapping[str, Any], evidence: Evidence) -> IneffectiveSettingContext | None:

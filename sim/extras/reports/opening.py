@@ -15,6 +15,7 @@ from sim.extras.reports.templating import REPORT_PACKAGE, read_template_asset, r
 from sim.output.plotting.figures.overview import has_overview
 from sim.output.summary.blocks import tabulate_summary
 from sim.output.summary.build import build_summary, warn_of_few_runs
+from sim.output.summary.reactions import describe_all_reactions
 from sim.output.summary.simulated import describe_scenarios, describe_study_size, list_change_notes
 from sim.output.summary.title import describe_finding
 from sim.output.text.pages import list_scenarios_needing_own_answer
@@ -61,7 +62,7 @@ def build_opening(results: StudyResults) -> Opening:
             first, _, rest = paragraph.partition(". ")
             answer.append(rest if f"{first}." in finding else paragraph)
     return Opening(
-        happens=[*summary.simulated, *summary.changes],
+        happens=[*summary.simulated, *summary.changes, *summary.reactions],
         answer=list(filter(None, answer)),
         figure="overview",
         outcomes=tabulate_summary(replace(summary, alignment=replace(summary.alignment, countries=()))),
@@ -81,6 +82,7 @@ def _open_several_scenarios(results: StudyResults) -> Opening:
         for name in scenarios:
             happens += [f"{labels[name]}: {sentence}" for sentence in describe_scenarios(results, name)[:1]]
             answer.append(f"{labels[name]}: {describe_finding(results, build_summary(results, name))}")
+        happens += describe_all_reactions(results)
     has_matrix = "ranking" in results.tables  # older studies have none
     return Opening(
         happens=[*happens, *list_change_notes(results)],

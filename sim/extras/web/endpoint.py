@@ -329,11 +329,14 @@ def _build_comparison_results(
     postures = [posture.name for posture in manifest.facts.postures]
     outcomes = InMemoryOutcomes(names, np.arange(count), [run.tables for run in runs], postures)
 
-    tables: dict[str, list[dict[str, Any]]] = {"pact_votes": [], "politics": []}
+    tables: dict[str, list[dict[str, Any]]] = {"pact_votes": [], "politics": [], "reactions": []}
     for name, run in zip(names, runs, strict=True):
         tables["pact_votes"] += [{**row, "scenario": name} for row in run.pact_votes]
         tables["politics"] += [{**row, "scenario": name} for row in run.politics]
-    tables["wars"] = ScriptedWarStatistics(outcomes.panel("countries"), outcomes.panel("theatre")).build_rows()
+        tables["reactions"] += [{**row, "scenario": name} for row in run.reactions]
+    tables["wars"] = ScriptedWarStatistics(
+        outcomes.panel("countries"), outcomes.panel("theatre"), manifest
+    ).build_rows()
     return StudyResults(manifest, tables, outcomes, np.ones(count, np.bool_), tuple(outcomes.years.tolist()))
 
 

@@ -26,7 +26,7 @@ def serialize_overview(summary: ScenarioSummary) -> dict[str, Any]:
     """Return the parts of a summary that are the same for every subset of the runs; see `Overview`."""
     bases = [column.basis for column in summary.columns]
     return {
-        "simulated": [*summary.simulated, *summary.changes],
+        "simulated": [*summary.simulated, *summary.changes, *summary.reactions],
         "pactNote": PACT_MOVES_NOTE if summary.pact else "",
         "heading": summary.alignment.heading,
         "columns": [column.heading for column in summary.columns],

@@ -26,11 +26,11 @@ def build_paired_model(factory: ModelFactory, baseline_factory: ModelFactory, id
         ids: World ids.
 
     Returns:
-        The model, or None if the baseline has a pact or the two scenarios cannot share a batch.
+        The model, or None if the baseline has a pact, either has a condition, or the two cannot share a batch.
     """
     (scenario,) = factory.scenario_arrays
     (baseline,) = baseline_factory.scenario_arrays
-    if baseline.pact is not None:
+    if baseline.pact is not None or baseline.reactions is not None or scenario.reactions is not None:
         return None
 
     # A batch has a pact in all its worlds or in none. An offer that nobody signs has no effect.

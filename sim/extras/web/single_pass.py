@@ -20,6 +20,7 @@ from sim.studies.explanation.utility_breakdown import ALL_COUNTRIES, UtilityBrea
 from sim.studies.simulation.diagnostics import describe_unfollowed_decision_policies
 from sim.studies.simulation.factory import ModelFactory, WorldIds
 from sim.studies.simulation.output import get_result_tables_of_scenario, records_to_batch_result
+from sim.studies.simulation.reaction_counts import build_reaction_rows, count_reactions_in_batch
 from sim.studies.simulation.request import RunRequest
 
 if TYPE_CHECKING:
@@ -38,6 +39,7 @@ class ExplainedSimulationResult:
         breakdowns: each country's utility breakdown in the last year, by country code.
         pact_votes: the rows of the table `pact_votes`; empty if no pact is on offer.
         politics: the rows of the table `politics`.
+        reactions: the rows of the table `reactions`.
         notes: warnings about decisions of the scenario that countries could not carry out.
         ratified: the share of worlds in which a country has ratified the pact; shape (steps, countries).
     """
@@ -47,6 +49,7 @@ class ExplainedSimulationResult:
     breakdowns: Mapping[str, UtilityBreakdown]
     pact_votes: Sequence[Mapping[str, Any]]
     politics: Sequence[Mapping[str, Any]]
+    reactions: Sequence[Mapping[str, Any]]
     notes: Sequence[str]
     ratified: Floats
 
@@ -165,6 +168,7 @@ def _build_result(
         breakdowns=breakdowns.get(inputs.steps - 1, {}),
         pact_votes=pact_votes,
         politics=politics,
+        reactions=build_reaction_rows(count_reactions_in_batch(factory, batch)),
         notes=list(describe_unfollowed_decision_policies(factory, batch)),
         ratified=ratified.mean(-1),
     )

@@ -10,7 +10,7 @@ from sim.output.summary.model import ScenarioSummary, SummaryRow
 
 def list_summary_blocks(summary: ScenarioSummary) -> list[Block]:
     """Return everything below the heading, in order."""
-    blocks: list[Block] = ["\n".join([*summary.simulated, *summary.changes])]
+    blocks: list[Block] = ["\n".join([*summary.simulated, *summary.changes]), "\n".join(summary.reactions)]
     blocks += [" ".join(war.sentences) for war in summary.wars]
     if summary.pact:
         blocks.append(" ".join(summary.pact.sentences))

@@ -10,6 +10,7 @@ from sim.common.utils.messages import Message
 from sim.output.summary.model import Column, ScenarioSummary
 from sim.output.summary.pact import build_pact
 from sim.output.summary.policies import imposes_war, is_pact_the_only_change
+from sim.output.summary.reactions import describe_reactions
 from sim.output.summary.reversals import build_reversals
 from sim.output.summary.rows import build_alignment, build_outcome_rows, build_side_rows, list_bases
 from sim.output.summary.simulated import describe_scenarios, describe_study_size, list_change_notes, name_scenarios
@@ -51,6 +52,7 @@ def build_summary(results: StudyResults, scenario: str | None = None) -> Scenari
         heading=f"{name_scenarios(results, scenario)}: {describe_study_size(results)}",
         simulated=describe_scenarios(results, scenario),
         changes=list_change_notes(results),
+        reactions=describe_reactions(results, scenario),
         pact=build_pact(results, scenario),
         wars=build_wars(results, scenario),
         level_heading=_label_levels(results, bases),

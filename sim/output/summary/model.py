@@ -222,6 +222,7 @@ class ScenarioSummary:
         heading: The scenarios and the size of the study.
         simulated: What happens in the scenarios.
         changes: The overridden values, and the notes on how to read them.
+        reactions: How often and when each policy with a condition acted, and a note. Empty if there is none.
         pact: The scenario's pact, if it has one.
         wars: The wars that it scripts.
         level_heading: The heading of the column of levels.
@@ -242,6 +243,7 @@ class ScenarioSummary:
     heading: str
     simulated: tuple[str, ...]
     changes: tuple[str, ...]
+    reactions: tuple[str, ...]
     pact: Pact | None
     wars: tuple[ScriptedWar, ...]
     level_heading: str

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from sim.common.schema.outcomes import FIRST_YEARS
+from sim.common.schema.stored_policies import is_conditional, list_wars, read_first_active_year, read_start_year
 from sim.studies.analysis.results import Row, StudyResults
 
 _SETTING_SECTIONS = ("parameters", "countries", "powers", "postures", "flashpoints", "institutions")
@@ -16,8 +17,20 @@ def list_policies(results: StudyResults, scenario: str) -> Sequence[Row]:
 
 
 def imposes_war(results: StudyResults, scenario: str) -> bool:
-    """Return whether a scenario has a policy that starts a war."""
-    return any(policy["type"] == "war" for policy in list_policies(results, scenario))
+    """Return whether a scenario has a policy that starts a war, on a date or on a condition."""
+    return bool(list_wars(results.manifest.scenarios[scenario]))
+
+
+def has_conditional_war(results: StudyResults, scenario: str) -> bool:
+    """Return whether a scenario starts a war on a condition, and therefore not in every run or in the same year."""
+    return any(map(is_conditional, list_wars(results.manifest.scenarios[scenario])))
+
+
+def has_conditional_pact(results: StudyResults, scenario: str) -> bool:
+    """Return whether a scenario offers or imposes a pact on a condition, so that there is no single first offer."""
+    return any(
+        policy["type"] == "formal_pact" and is_conditional(policy) for policy in list_policies(results, scenario)
+    )
 
 
 def find_pact(results: StudyResults, scenario: str) -> Row | None:
@@ -43,9 +56,9 @@ def offers_pact(results: StudyResults, scenario: str) -> bool:
 
 
 def is_pact_the_only_change(results: StudyResults, scenario: str) -> bool:
-    """Return whether a scenario differs from the baseline only by offering a pact."""
+    """Return whether a scenario differs from the baseline only by offering a pact in every run."""
     baseline = results.scenarios[0]
-    if offers_pact(results, baseline) or not offers_pact(results, scenario):
+    if offers_pact(results, baseline) or not offers_pact(results, scenario) or has_conditional_pact(results, scenario):
         return False
     before, after = (results.manifest.scenarios[name] for name in (baseline, scenario))
     others = [policy for policy in list_policies(results, scenario) if policy["type"] != "formal_pact"]
@@ -54,27 +67,20 @@ def is_pact_the_only_change(results: StudyResults, scenario: str) -> bool:
 
 
 def find_year_of_offer(results: StudyResults, scenario: str) -> int | None:
-    """Return the year in which a scenario first offers its pact. None for a pact of a custom policy."""
+    """Return the year in which a scenario first offers its pact. None for a conditional or a custom one."""
     pact = find_offered_pact(results, scenario)
-    if pact is None:
+    if pact is None or has_conditional_pact(results, scenario):
         return None
-    resolved = results.manifest.scenarios[scenario]
-    # Countries make no choice in the first step.
-    first_choice = resolved.get("horizon", {}).get("start", 0) + resolved.get("step", 1)
-    return max(_read_start_year(pact), int(first_choice))
+    return read_first_active_year(pact, results.manifest.scenarios[scenario])
 
 
 def get_pact_formation_outcome(results: StudyResults, scenario: str) -> tuple[str, str]:
     """Return the outcome that measures whether a scenario's pact forms, and the last year that it counts.
 
-    That is the first ten years, or the whole run if the pact is offered later.
+    That is the first ten years, or the whole run if the pact is offered later or on a condition.
     """
     tenth_year = int(results.years[0]) + FIRST_YEARS - 1
     for policy in list_policies(results, scenario):
-        if policy["type"] == "formal_pact" and _read_start_year(policy) > tenth_year:
+        if policy["type"] == "formal_pact" and (is_conditional(policy) or read_start_year(policy) > tenth_year):
             return "pact_in_force.ever", str(results.last_year)
     return "pact_in_force.ten_years", str(min(tenth_year, results.last_year))
-
-
-def _read_start_year(policy: Row) -> int:
-    return int(str(policy.get("start", 0))[:4])  # a start is a year or an ISO date

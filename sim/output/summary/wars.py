@@ -12,7 +12,7 @@ from sim.common.utils.messages import Message, make_sentence
 from sim.output.summary.model import ScriptedWar
 from sim.output.summary.shares import format_share, format_share_of_runs
 from sim.output.text.phrases import format_country_name, get_great_power_names, is_significant_row, round_half_up
-from sim.output.text.wars import group_war_rows_by_year_and_target, has_enough_runs
+from sim.output.text.wars import find_scripted_response, group_war_rows_by_year_and_target, has_enough_runs
 from sim.studies.analysis.results import Row, StudyResults
 
 
@@ -47,6 +47,10 @@ def _describe_result(year: int, country: str, row: Row) -> str:
 def _describe_hubs_part(results: StudyResults, country: str, rows: Mapping[str, Row]) -> str:
     """Say how often the hub fights and, if both cases have enough runs, what difference that makes."""
     powers = get_great_power_names(results)
+    if response := find_scripted_response(results, rows):
+        return Message(
+            "The scenario has {hub} fight." if response == "fights" else "The scenario has {hub} stay out.", **powers
+        )
     runs = format_share_of_runs(rows[HUB_COMES]["comes"] if HUB_COMES in rows else 0, rows[ALL]["worlds"])
     if not has_enough_runs(rows, HUB_COMES, HUB_STAYS_OUT):
         return make_sentence(Message("{hub} fights in {runs}", runs=runs, **powers))

@@ -88,7 +88,7 @@ class WorldSubsetAnalyser:
         self._source = source
         self._finished = finished
         self._draws = read_disputed_draws(worlds, self.replicates)
-        self._wars = ScriptedWarStatistics(worlds.panel("countries"), worlds.panel("theatre"))
+        self._wars = ScriptedWarStatistics(worlds.panel("countries"), worlds.panel("theatre"), results.manifest)
 
     def select_worlds(self, mask: Flags, tables: Mapping[str, Sequence[Row]]) -> StudyResults:
         """Return the results on the worlds in `mask`, with additional `tables` that were computed for them."""

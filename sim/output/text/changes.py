@@ -16,6 +16,7 @@ from sim.common.schema.override_groups import (
     list_variant_overrides,
 )
 from sim.common.schema.parameter_names import to_display_path
+from sim.common.schema.stored_policies import is_conditional
 from sim.common.utils.formatting import attach_unit, format_unit, join_words, truncate_text
 from sim.common.utils.messages import capitalize_first
 from sim.evidence.loader import get_builtin_evidence
@@ -317,7 +318,10 @@ def _name_policy_field(name: str, field: str, resolved: Mapping[str, Any], names
     if tariff.get("type") != "tariff" or field not in ("rate", "change"):
         return f"{name} {field}".rstrip()
     countries = join_words([names.get(code, code) for code in tariff.get("countries") or ()]) or "all countries"
-    return f"{'Tariff' if field == 'rate' else 'Added tariff'} on {countries} from {tariff['start']}"
+    period = f"from {tariff['start']}"
+    if is_conditional(tariff):
+        period = f"when “{tariff['when']}”" if tariff.get("when") else f"while “{tariff['while']}”"
+    return f"{'Tariff' if field == 'rate' else 'Added tariff'} on {countries} {period}"
 
 
 def _find_policy(name: str, resolved: Mapping[str, Any]) -> Mapping[str, Any]:

@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 
 from sim.common.schema.labels import replace_roles_with_power_names
 from sim.common.schema.outcomes import ALL, Outcome
-from sim.output.summary.policies import get_pact_formation_outcome, imposes_war, offers_pact
+from sim.output.summary.policies import get_pact_formation_outcome, has_conditional_war, imposes_war, offers_pact
 from sim.output.text.compact_layout import shorten_to_width
 from sim.output.text.phrases import format_country_name
 from sim.studies.analysis.caveats import list_imposed_conquests
@@ -48,7 +48,8 @@ def list_stored_main_outcomes(results: StudyResults) -> list[MainOutcome]:
     has_war = any(imposes_war(results, scenario) for scenario in results.scenarios)
     rows += [row for row in _list_builtin_outcomes(results, _MAIN_OUTCOMES) if has_war or row.outcome.name != WAR_LOSS]
     # The yearly risk of attack does not include a war that a scenario starts, so it would mislead beside one.
-    target = None if results.rows("wars") else _find_most_threatened_country(results)
+    is_misleading = results.rows("wars") or any(has_conditional_war(results, name) for name in results.scenarios)
+    target = None if is_misleading else _find_most_threatened_country(results)
     if target is not None and not _has_imposed_conquest(results, target):
         label = f"Attack on {format_country_name(results, target)}, % a year"
         rows += _list_builtin_outcomes(results, {"attack_risk.mean": (label, 3)}, target)

@@ -11,6 +11,7 @@ from sim.common.utils.page import Section
 from sim.common.utils.text_table import RowStyle, TextTable
 from sim.output.summary.build import warn_of_few_runs
 from sim.output.summary.model import UNCLEAR_MARK
+from sim.output.summary.reactions import describe_all_reactions
 from sim.output.summary.simulated import describe_study_size, list_change_notes
 from sim.output.text.compact_layout import SCREEN_WIDTH
 from sim.output.text.ranking_matrix import OutcomeColumn, RankingMatrix, TextColumn
@@ -21,6 +22,7 @@ from sim.studies.analysis.results import StudyResults
 _MAX_NAME_WIDTH = 28
 _HEADER_WIDTH = 10
 _MAX_NAMED_SKIPPED = 3
+_MAX_REACTION_LINES = 4
 
 
 def shows_ranking(results: StudyResults) -> bool:
@@ -48,7 +50,7 @@ def build_ranking_page(results: StudyResults) -> list[Section]:
     tables += _tabulate_for_terminal(matrix, "Pacts", matrix.pacts, levels=False)
     tables += _tabulate_for_terminal(matrix, "Imposed wars and conquests", matrix.wars, levels=False)
 
-    notes = matrix.list_notes()
+    notes = [*describe_all_reactions(results, _MAX_REACTION_LINES), *matrix.list_notes()]
     if skipped := results.manifest.options.get("skipped"):
         notes.append(f"Skipped: {join_first_words(skipped, _MAX_NAMED_SKIPPED)}.")
     notes += [*warn_of_few_runs(results), "This is not a forecast."]
@@ -93,6 +95,8 @@ def _build_details(matrix: RankingMatrix, outcomes_per_table: int | None) -> lis
         part = columns[start : start + step]
         tables.append(_tabulate(matrix, part, [_join_header(column) for column in part]))
     sections = [Section("Differences with their 90% intervals", tables)]
+    if reactions := describe_all_reactions(matrix.results):
+        sections.append(Section("Policies with a condition", [*reactions]))
     if reasons := describe_skipped_scenarios(matrix.results.manifest.options.get("skipped", {})):
         sections.append(Section("Skipped", [line.removeprefix("skipped ") for line in reasons]))
     return sections

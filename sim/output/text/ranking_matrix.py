@@ -14,6 +14,7 @@ from sim.common.schema.builtin_outcomes import CONQUERED_AT_END
 from sim.common.schema.manifest import Manifest
 from sim.common.schema.outcome_resolver import ScopedOutcome
 from sim.common.schema.outcomes import ALL
+from sim.common.schema.stored_policies import is_conditional, list_wars
 from sim.common.utils.formatting import (
     MISSING_VALUE,
     SMALLEST_MOVE,
@@ -288,6 +289,8 @@ class RankingMatrix:
                     chances[deadline][scenario] = chance
                 continue
             bases[scenario] = "imposed" if pact.get("in_force") else "offered"
+            if is_conditional(pact):
+                bases[scenario] += " on a condition"
             if not pact.get("led", True):
                 bases[scenario] += ", no " + self.results.insert_power_names("{hub}").removeprefix("the ")
             if pact.get("in_force"):
@@ -314,7 +317,7 @@ class RankingMatrix:
         if pact := find_pact(self.results, scenario):
             return pact
         alliance = find_offered_alliance(self.results, scenario)
-        return {"invited": alliance["members"], "quorum": 2, "led": False} if alliance else None
+        return {**alliance, "invited": alliance["members"], "quorum": 2, "led": False} if alliance else None
 
     def _list_absent_invitees(self, scenario: str, pact: Row) -> list[str]:
         """List the invited countries that are members in no run, provided that enough runs have the pact."""
@@ -336,7 +339,10 @@ class RankingMatrix:
             if invaded:
                 losses[scenario] = format_fixed_decimals(self._read_levels(scenario, _WAR_LOSS, ALL)[ALL], 1)
             conquered = self._read_levels(scenario, CONQUERED_AT_END.name, "country")
-            for code in [*invaded, *list_imposed_conquests(self.results.manifest.scenarios[scenario])]:
+            for code in [
+                *invaded,
+                *list_imposed_conquests(self.results.manifest.scenarios[scenario], in_every_run=True),
+            ]:
                 holds[self.results.manifest.country(code)][scenario] = self._format_share(1 - conquered[code])
         caption = f"{self._share_unit}, to {self.results.last_year}"
         columns = [TextColumn(f"{name} holds out", caption, holds[name]) for name in sorted(holds)]
@@ -346,8 +352,8 @@ class RankingMatrix:
         return columns
 
     def _list_invaded_countries(self, scenario: str) -> list[str]:
-        """List the countries that are invaded in the wars which a scenario imposes."""
-        if not imposes_war(self.results, scenario):
+        """List the countries that are invaded in the wars which a scenario imposes in every run."""
+        if all(map(is_conditional, list_wars(self.results.manifest.scenarios[scenario]))):
             return []
         shares = self._read_levels(scenario, "attacked.any", "country")
         return [code for code, share in shares.items() if share >= SCRIPTED_WAR_SHARE]

@@ -37,6 +37,8 @@ def lay_out_opening(summary: ScenarioSummary) -> list[StyledLine]:
     lines = [StyledLine(line, "bold") for line in wrap_lines(summary.heading)]
     lines += _wrap(summary.simulated)
     lines += _wrap(summary.changes, indent=2)
+    if summary.reactions:
+        lines += [StyledLine(""), *_wrap(summary.reactions, indent=2)]
     for war in summary.wars:
         lines += [StyledLine(""), *_wrap([" ".join(war.sentences)])]
     if summary.pact:

@@ -37,6 +37,7 @@ from sim.output.summary.policies import get_pact_formation_outcome
 from sim.output.text.phrases import format_country_name
 from sim.output.text.wars import (
     MIN_ALLY_SHARE,
+    find_scripted_response,
     get_published_taiwan_war_estimates,
     group_war_rows_by_year_and_target,
     has_enough_runs,
@@ -449,6 +450,8 @@ def _label_war_participation_cases(
     """Label the cases to show: all runs, the hub's two choices, and the countries that help most often."""
     labels = {attacked: "all", HUB_COMES: "{hub} fights", HUB_STAYS_OUT: "{hub} stays out"}
     helpers = [code for code in rows_by_case if code != ALL and code not in labels]
+    if find_scripted_response(results, rows_by_case):
+        labels |= {case: f"{labels[case]} (set by the scenario)" for case in (HUB_COMES, HUB_STAYS_OUT)}
     helpers = [code for code in helpers if rows_by_case[code]["comes"] >= MIN_ALLY_SHARE]
     for code in sorted(helpers, key=lambda code: -rows_by_case[code]["comes"]):
         labels[code] = f"{format_country_name(results, code)} opens its bases or fights"

@@ -12,6 +12,7 @@ from sim.common.utils.formatting import format_count, format_number, join_words
 from sim.common.utils.markdown import Markdown, escape_markdown, format_markdown_heading
 from sim.common.utils.page import Block, Section, format_markdown_list, format_markdown_page
 from sim.common.utils.text_table import TextTable
+from sim.output.summary.reactions import describe_all_reactions
 from sim.output.text.changes import describe_changes, list_all_changes
 from sim.output.text.sweep_tables import (
     tabulate_main_effects,
@@ -43,6 +44,7 @@ _MAX_COMBINATIONS = 20
 """Largest two-dimensional grid whose scenarios are shown side by side, with a row for each point."""
 
 _MAX_LISTED_CHANGES = 4
+_MAX_REACTION_LINES = 4
 _MAX_BASELINE_SENTENCES = 2
 _DISTRIBUTION_LABELS = {"even": "half below {:g}", "triangular": "triangular, likeliest {:g}"}
 
@@ -131,6 +133,7 @@ def _describe_findings(
 ) -> list[str]:
     """Say how the main outcome was chosen, give the outcomes' caveats, and say where a scenario beats the first."""
     sentences = [f"The outcome that responds most: {outcomes[0].label}."] if responds_most else []
+    sentences += describe_all_reactions(results, None if details else _MAX_REACTION_LINES)
     sentences += list_study_caveats(results.manifest, outcomes)
     if details:
         sentences += describe_where_scenarios_beat_baseline(results)

@@ -32,6 +32,7 @@ _JSON_TABLES = (
     "assumptions",
     "reversals",
     "pact_reversals",
+    "reactions",
     "gains",
     "side_changes",
     "baselines",

@@ -16,7 +16,12 @@ from sim.common.utils.formatting import format_percent
 from sim.common.utils.messages import capitalize_first
 from sim.output.text.findings import is_finding, name_scenario
 from sim.output.text.phrases import format_country_name, format_run_share
-from sim.output.text.wars import MIN_ALLY_SHARE, group_war_rows_by_year_and_target, has_enough_runs
+from sim.output.text.wars import (
+    MIN_ALLY_SHARE,
+    find_scripted_response,
+    group_war_rows_by_year_and_target,
+    has_enough_runs,
+)
 from sim.studies.analysis.results import Row, StudyResults
 
 _MAX_HELPERS = 8
@@ -52,7 +57,8 @@ class WarChart:
         attacked: The attacked country's code.
         finding: How often it holds out, as a clause.
         survival: The outcome in all runs, and by what the hub does.
-        helpers: The hub, and the countries that help most often.
+        helpers: The hub unless its response is scripted, and the countries that help most often.
+        premise: What the scenario imposes, as a sentence.
     """
 
     scenario: str
@@ -61,6 +67,7 @@ class WarChart:
     finding: str
     survival: Sequence[SurvivalRow]
     helpers: Sequence[HelperRow]
+    premise: str
 
 
 def list_war_charts(results: StudyResults) -> list[WarChart]:
@@ -90,6 +97,10 @@ def _build_war_chart(results: StudyResults, war: Mapping[str, Row], baseline_war
         helped, alone = (format_percent(war[who]["holds"]) for who in (HUB_COMES, HUB_STAYS_OUT))
         finding += f" ({helped} if {hub} fights, {alone} if not)"
 
+    premise = f"The scenario imposes an attack on {country} in {int(overall['year'])}"
+    if response := find_scripted_response(results, war):
+        premise += f", and has {hub} {'fight' if response == 'fights' else 'stay out'}"
+
     return WarChart(
         scenario=overall["scenario"],
         year=overall["year"],
@@ -97,6 +108,7 @@ def _build_war_chart(results: StudyResults, war: Mapping[str, Row], baseline_war
         finding=finding,
         survival=list(_iter_survival_rows(results, war, baseline_war)),
         helpers=list(_iter_helper_rows(results, war)),
+        premise=f"{premise}.",
     )
 
 
@@ -121,7 +133,8 @@ def _iter_survival_rows(
 
 def _iter_helper_rows(results: StudyResults, war: Mapping[str, Row]) -> Iterator[HelperRow]:
     hub_fights = war[HUB_COMES]["comes"] if HUB_COMES in war else 0.0
-    yield HelperRow(capitalize_first(results.insert_power_names("{hub}")), hub_fights, hub_fights)
+    if not find_scripted_response(results, war):
+        yield HelperRow(capitalize_first(results.insert_power_names("{hub}")), hub_fights, hub_fights)
     codes = [code for code in results.countries if code in war and code != war[ALL]["attacked"]]
     for code in sorted(codes, key=lambda code: -war[code]["comes"])[:_MAX_HELPERS]:
         if war[code]["comes"] >= MIN_ALLY_SHARE:

@@ -8,15 +8,13 @@ from typing import TYPE_CHECKING, Any
 from sim.common.schema.labels import fill_power_name_placeholders
 from sim.common.schema.manifest import Manifest
 from sim.common.schema.metadata import StudyReferenceData
+from sim.common.schema.stored_policies import Settings, is_conditional, list_wars, read_start_year
 from sim.common.utils.formatting import join_words
 from sim.policy.base import COEFFICIENT_PATH_PREFIX
 
 if TYPE_CHECKING:
     from sim.common.schema.outcome_resolver import ScopedOutcome
     from sim.common.schema.outcomes import Outcome
-
-Settings = Mapping[str, Any]
-"""A resolved scenario, or one of its policies."""
 
 RISK_COLUMNS = ("attack_risk", "conquest_risk")
 """The yearly risks, which include no imposed war and stay as they were once a country is conquered."""
@@ -62,10 +60,16 @@ def list_caveats(
             reason = "A conquered country has no risk of attack or conquest, so these risks cannot be compared."
             if selected.outcome.column == _ECONOMIC_LOSS:
                 reason = "The model gives that no cost, so economic losses cannot be compared."
-            caveats.append(f"A scenario imposes the conquest of {names}. {reason}")
-        elif selected.outcome.column in RISK_COLUMNS and any(_list_policies(other, "war") for other in scenarios):
-            caveats.append("A scenario imposes a war, which the yearly risks of attack and conquest do not include.")
+            verb = _choose_verb([policy for other in scenarios for policy in _list_policies(other, "conquest")])
+            caveats.append(f"A scenario {verb} the conquest of {names}. {reason}")
+        elif selected.outcome.column in RISK_COLUMNS and any(map(list_wars, scenarios)):
+            verb = _choose_verb([war for other in scenarios for war in list_wars(other)])
+            caveats.append(f"A scenario {verb} a war, which the yearly risks of attack and conquest do not include.")
     return list(dict.fromkeys(filter(None, caveats)))
+
+
+def _choose_verb(policies: Iterable[Settings]) -> str:
+    return "can impose" if any(map(is_conditional, policies)) else "imposes"
 
 
 # --- Imposed conquests ---
@@ -95,17 +99,20 @@ def is_ended_by_conquest(manifest: Manifest, outcome: Outcome, scenario: str, di
     return outcome.column in _CRISIS_COLUMNS and bool(after - before if difference < 0 else before - after)
 
 
-def list_imposed_conquests(scenario: Settings, until: int | None = None) -> list[str]:
-    """Return the simulated countries that a scenario has conquered by a year, by default its last."""
+def list_imposed_conquests(scenario: Settings, until: int | None = None, *, in_every_run: bool = False) -> list[str]:
+    """Return the simulated countries that a scenario may have conquered by a year, by default its last."""
     codes = []
     for policy in _list_policies(scenario, "conquest"):
-        year = int(str(policy["start"])[:4])  # of a year or a date
-        if year <= (until or scenario["horizon"]["end"]):
+        if in_every_run and is_conditional(policy):
+            continue
+        if read_start_year(policy) <= (until or scenario["horizon"]["end"]):
             codes += [code for code in policy["countries"] if code in scenario["include"]]
     return codes
 
 
 def _list_policies(scenario: Settings, *types: str) -> list[Settings]:
+    if types == ("war",):
+        return list_wars(scenario)
     return [policy for policy in scenario.get("policies") or () if policy["type"] in types]
 
 

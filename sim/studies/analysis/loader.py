@@ -94,6 +94,7 @@ def _raw_table_names(manifest: Manifest) -> tuple[str, ...]:
         "flips",
         "politics",
         "choice_shifts",
+        "reactions",
         "assumptions",
         "reversals",
         *(("numbers",) if manifest.kind == "compare" else ()),  # shows which parameters differ between scenarios

@@ -82,7 +82,7 @@ def build_study_analysis_tables(
         tables |= build_tie_tables(worlds)
         tables["links"] = build_alliance_links_table(worlds, tables.get("ties"))
         tables["gains"] = build_gains_table(worlds)
-        wars = ScriptedWarStatistics(worlds.panel("countries"), worlds.panel("theatre"))
+        wars = ScriptedWarStatistics(worlds.panel("countries"), worlds.panel("theatre"), study.manifest)
         tables["wars"] = pd.DataFrame(wars.build_rows())
         baselines = build_naive_predictions_table(worlds)
         if baselines is not None:

@@ -8,7 +8,9 @@ from typing import Any, NamedTuple
 import numpy as np
 from numpy.typing import NDArray
 
+from sim.common.schema.manifest import Manifest
 from sim.common.schema.outcomes import ALL
+from sim.common.schema.stored_policies import is_conditional, list_dated_wars, list_wars
 from sim.common.schema.tables import HUB_COMES, HUB_STAYS_OUT
 from sim.common.utils.statistics import paired_difference, wilson_interval
 from sim.model.mechanisms.war import ATTACKED, FIGHTS, NO_PART
@@ -29,8 +31,8 @@ class _ScriptedWarIndices(NamedTuple):
 class ScriptedWarStatistics:
     """Statistics on the scripted wars in the worlds whose yearly trajectories are available."""
 
-    def __init__(self, countries: YearlyStudyTableArrays, region: YearlyStudyTableArrays) -> None:
-        """Find the scripted wars in the `countries` and `theatre` panels."""
+    def __init__(self, countries: YearlyStudyTableArrays, region: YearlyStudyTableArrays, manifest: Manifest) -> None:
+        """Find the scripted wars in the `countries` and `theatre` panels. A war on a condition does not count."""
         self._panel = countries
         self._wars: list[_ScriptedWarIndices] = []
         if not countries.has_values("war"):  # Older versions did not record wars.
@@ -42,9 +44,13 @@ class ScriptedWarStatistics:
 
         finished_count = countries.present.sum(axis=1)[:, None, None]
         attacked_share = (self._role == ATTACKED).sum(axis=1) / np.maximum(finished_count, 1)
-        self._wars = [
-            _ScriptedWarIndices(*indices) for indices in np.argwhere(attacked_share >= SCRIPTED_WAR_SHARE).tolist()
-        ]
+        for indices in np.argwhere(attacked_share >= SCRIPTED_WAR_SHARE).tolist():
+            war = _ScriptedWarIndices(*indices)
+            scenario = manifest.scenarios[countries.scenarios[war.scenario]]
+            if not any(map(is_conditional, list_wars(scenario))) or list_dated_wars(
+                scenario, countries.years[war.year]
+            ):
+                self._wars.append(war)
 
     def build_rows(self, replicates: NDArray[Any] | None = None) -> list[dict[str, Any]]:
         """Return the rows of the `wars` table, for all worlds or for those with the given numbers."""

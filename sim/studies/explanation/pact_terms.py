@@ -25,8 +25,8 @@ from sim.model.mechanisms.offers import has_required_cosigners
 from sim.model.numerics import Flags, Floats
 from sim.model.recorder import RecordedColumns
 from sim.model.utility import TERM_NAMES
-from sim.policy.base import Policy
-from sim.policy.builtin import FormalPact
+from sim.policy.base import Policy, get_condition
+from sim.policy.builtin import FormalPact, offers_pact
 from sim.scenario.loader import override_resolved_scenario
 from sim.scenario.models import Scenario
 from sim.studies.explanation.pact_paths import YearlyMeans
@@ -165,7 +165,9 @@ class PactInviteeResponses:
 
 
 def scenario_offers_pact(scenario: Scenario) -> bool:
-    """Return whether a scenario offers a pact that countries may refuse."""
+    """Return whether a scenario offers a pact that countries may refuse, on the same date in every run."""
+    if any(offers_pact(policy) and get_condition(policy) for policy in scenario.policies):
+        return False
     return any(isinstance(policy, FormalPact) and not policy.in_force for policy in scenario.policies)
 
 

@@ -10,6 +10,7 @@ from numpy.typing import NDArray
 from sim.agents.custom_rules import BARRED
 from sim.common.utils.formatting import add_article_to_country_name, format_percent, join_words
 from sim.common.utils.messages import Message, translatable
+from sim.policy.base import get_condition
 from sim.policy.builtin import Decision
 from sim.scenario.models import Scenario
 from sim.studies.simulation.factory import ModelFactory
@@ -44,9 +45,11 @@ def describe_unfollowed_decision_policies(factory: ModelFactory, batch: BatchRes
     """Yield a note for each `decision` policy that a country could not follow in every world."""
     for scenario_index, scenario in enumerate(factory.scenarios):
         prefix = _format_scenario_prefix(factory, scenario)
-        decisions = [policy for policy in scenario.policies if isinstance(policy, Decision)]
-        for decision in decisions:
-            for part, followed in _check_decision_was_followed(factory, batch, scenario_index, decision):
+        for index, decision in enumerate(scenario.policies):
+            if not isinstance(decision, Decision):
+                continue
+            active = _find_steps_in_force(factory, batch, scenario_index, index)
+            for part, followed in _check_decision_was_followed(factory, batch, scenario_index, decision, active):
                 if followed.all():
                     continue
                 in_some, in_none = _BLOCKED_DECISIONS[part]
@@ -61,10 +64,31 @@ def describe_unfollowed_decision_policies(factory: ModelFactory, batch: BatchRes
                 yield prefix + note if prefix else note
 
 
+def _find_steps_in_force(factory: ModelFactory, batch: BatchResult, scenario: int, policy: int) -> NDArray[np.bool_]:
+    """Return the steps in which a policy is known to be in force; shape (worlds, steps).
+
+    For a `while` policy, that is only the step in which it first acted.
+    """
+    arrays = factory.scenario_arrays[scenario]
+    grid = arrays.grid
+    active = np.zeros((len(batch), len(grid.starts)), np.bool_)
+    reactions = arrays.reactions.reactions if arrays.reactions else ()
+    for reaction, first_steps in zip(reactions, batch.reaction_steps[scenario].T, strict=False):
+        if reaction.index == policy:
+            for step in set(first_steps.tolist()) - {0}:
+                spell = reaction.start_spell(grid, step)
+                steps = grid.cover((spell.start, spell.end)) > 0 if reaction.keyword == "when" else step
+                active[np.ix_(first_steps == step, np.atleast_1d(steps))] = True
+            return active
+    # Countries make no choices in the base year.
+    active[:, 1:] = grid.cover(factory.scenarios[scenario].policies[policy].span)[1:] > 0
+    return active
+
+
 def _check_decision_was_followed(
-    factory: ModelFactory, batch: BatchResult, scenario_index: int, decision: Decision
+    factory: ModelFactory, batch: BatchResult, scenario_index: int, decision: Decision, active: NDArray[np.bool_]
 ) -> Iterator[tuple[str, NDArray[np.bool_]]]:
-    """Check each part of a decision against the recorded worlds.
+    """Check each part of a decision against the recorded worlds, or with a condition against those in which it acted.
 
     Yields:
         The part's key in `_BLOCKED_DECISIONS`, and whether the country followed it; shape (worlds,).
@@ -72,16 +96,16 @@ def _check_decision_was_followed(
     grid = factory.scenario_arrays[scenario_index].grid
     evidence = factory.scenarios[scenario_index].evidence
     recorded = batch.countries[scenario_index]
-    active = grid.cover(decision.span) > 0
-    active[0] = False  # countries make no choices in the base year
+    worlds = active.any(axis=1) if get_condition(decision) else slice(None)
+    active = active[worlds]
 
     for row in grid.rows([decision.country]):
-        postures = recorded[:, active, row, factory.country_columns.index("posture")]
-        signatures = recorded[:, active, row, factory.country_columns.index("signed")]
-        signed = np.asarray((signatures > 0).any(axis=1))
+        postures = recorded[worlds, :, row, factory.country_columns.index("posture")]
+        signatures = recorded[worlds, :, row, factory.country_columns.index("signed")]
+        signed = np.asarray((active & (signatures > 0)).any(axis=1))
 
         if decision.posture and decision.posture != "pact":
-            adopted = (postures == grid.postures.index(decision.posture)).any(axis=1)
+            adopted = (active & (postures == grid.postures.index(decision.posture))).any(axis=1)
             if decision.signs:
                 adopted |= signed
             needs_treaty = evidence.postures[decision.posture].needs == "treaty"

@@ -5,9 +5,10 @@ Array shapes use R for worlds (replicates), T for time steps, N for countries an
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections import Counter
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 import numpy as np
 from numpy.typing import NDArray
@@ -19,6 +20,10 @@ from sim.model.event_log import EVENT_DTYPE, EventArray
 from sim.model.recorder import BatchResultRecorder
 from sim.scenario.schedule import get_category_labels
 from sim.studies.simulation.factory import ModelFactory, WorldIds
+
+if TYPE_CHECKING:
+    from sim.model.numerics import Ints
+    from sim.studies.simulation.reaction_counts import ReactionCounts
 
 Floats = NDArray[np.float64]
 
@@ -52,6 +57,7 @@ class BatchResult:
         theatre: Arrays of shape (R, T, columns).
         flashpoints: Arrays of shape (R, T, F, columns).
         events: The events, whose field `world` is a position in `replicates`. Empty unless they were recorded.
+        reaction_steps: The step in which each policy with a condition first acted, or 0; shape (R, policies).
     """
 
     replicates: WorldIds
@@ -59,6 +65,7 @@ class BatchResult:
     theatre: tuple[Floats, ...]
     flashpoints: tuple[Floats, ...]
     events: tuple[EventArray, ...]
+    reaction_steps: tuple[Ints, ...]
 
     def __len__(self) -> int:
         return len(self.replicates)
@@ -73,13 +80,14 @@ class BatchResult:
             theatre=tuple(values[worlds] for values in self.theatre),
             flashpoints=tuple(values[worlds] for values in self.flashpoints),
             events=tuple(_select_events(events, *worlds.indices(len(self))[:2]) for events in self.events),
+            reaction_steps=tuple(steps[worlds] for steps in self.reaction_steps),
         )
 
     def __reduce__(self) -> tuple[Any, ...]:
         """Pickle the arrays in the order in which they lie in memory. NumPy would rearrange them, which is slow."""
         tables = (self.countries, self.theatre, self.flashpoints)
         swapped = [[values.swapaxes(0, -1) for values in table] for table in tables]
-        return _unpickle_batch, (self.replicates, swapped, self.events)
+        return _unpickle_batch, (self.replicates, swapped, self.events, self.reaction_steps)
 
     def head(self, count: int) -> BatchResult:
         """Return the first `count` worlds. They are copied if there are others, so that those can be freed."""
@@ -91,14 +99,15 @@ class BatchResult:
             theatre=tuple(values[:count].copy("K") for values in self.theatre),
             flashpoints=tuple(values[:count].copy("K") for values in self.flashpoints),
             events=tuple(_select_events(events, 0, count) for events in self.events),
+            reaction_steps=tuple(steps[:count].copy() for steps in self.reaction_steps),
         )
 
 
 def _unpickle_batch(
-    replicates: WorldIds, tables: Sequence[Sequence[Floats]], events: tuple[EventArray, ...]
+    replicates: WorldIds, tables: Sequence[Sequence[Floats]], events: tuple[EventArray, ...], steps: tuple[Ints, ...]
 ) -> BatchResult:
     countries, theatre, flashpoints = (tuple(values.swapaxes(0, -1) for values in table) for table in tables)
-    return BatchResult(replicates, countries, theatre, flashpoints, events)
+    return BatchResult(replicates, countries, theatre, flashpoints, events, steps)
 
 
 def _select_events(events: EventArray, start: int, stop: int) -> EventArray:
@@ -125,12 +134,14 @@ class FinishedBatch:
         kept: Yearly values of the first of these worlds, possibly none or all.
         outcomes: Outcomes of all these worlds in each scenario. Empty if they were not measured.
         failures: The worlds that failed.
+        reactions: When the policies with a condition acted in all finished worlds.
     """
 
     replicates: WorldIds
     kept: BatchResult
     outcomes: Sequence[OutcomeColumns]
     failures: Sequence[WorldFailure]
+    reactions: ReactionCounts = field(default_factory=Counter)
 
 
 def records_to_batch_result(
@@ -155,6 +166,7 @@ def records_to_batch_result(
         theatre=tuple(reorder_axes(record.theatre) for record in records),
         flashpoints=tuple(reorder_axes(record.flashpoints) for record in records),
         events=tuple(record.events.to_array(mask) if record.events else np.empty(0, EVENT_DTYPE) for record in records),
+        reaction_steps=tuple(record.reaction_steps.T[selected] for record in records),
     )
 
 
@@ -163,7 +175,7 @@ def concat_batches(batches: Sequence[BatchResult]) -> BatchResult:
     if len(batches) == 1:
         return batches[0]
 
-    def concat_by_scenario(tables: Iterable[tuple[Floats, ...]]) -> tuple[Floats, ...]:
+    def concat_by_scenario(tables: Iterable[tuple[NDArray[Any], ...]]) -> tuple[NDArray[Any], ...]:
         return tuple(np.concatenate(arrays) for arrays in zip(*tables, strict=True))
 
     return BatchResult(
@@ -172,7 +184,18 @@ def concat_batches(batches: Sequence[BatchResult]) -> BatchResult:
         theatre=concat_by_scenario(batch.theatre for batch in batches),
         flashpoints=concat_by_scenario(batch.flashpoints for batch in batches),
         events=tuple(_concat_events(batches, scenario) for scenario in range(len(batches[0].events))),
+        reaction_steps=concat_by_scenario(_pad_reaction_steps(batches)),
     )
+
+
+def _pad_reaction_steps(batches: Sequence[BatchResult]) -> Iterator[tuple[Ints, ...]]:
+    """Give the `reaction_steps` of all batches the same width. The worlds of a sweep can follow different scenarios."""
+    widths = np.max([[steps.shape[1] for steps in batch.reaction_steps] for batch in batches], axis=0)
+    for batch in batches:
+        yield tuple(
+            np.pad(steps, ((0, 0), (0, width - steps.shape[1])))
+            for steps, width in zip(batch.reaction_steps, widths, strict=True)
+        )
 
 
 def make_empty_batch_result(factory: ModelFactory, scenario_indices: Iterable[int] | None = None) -> BatchResult:
@@ -189,7 +212,8 @@ def make_empty_batch_result(factory: ModelFactory, scenario_indices: Iterable[in
         theatre.append(np.empty((0, n_steps, len(factory.columns.theatre))))
         flashpoints.append(np.empty((0, n_steps, len(grid.flashpoints), len(factory.columns.flashpoints))))
     events = tuple(np.empty(0, EVENT_DTYPE) for _ in countries)
-    return BatchResult(np.empty(0, dtype=np.int64), tuple(countries), tuple(theatre), tuple(flashpoints), events)
+    steps = tuple(np.empty((0, 0), np.intp) for _ in countries)
+    return BatchResult(np.empty(0, np.int64), tuple(countries), tuple(theatre), tuple(flashpoints), events, steps)
 
 
 def get_result_tables_of_scenario(
@@ -231,6 +255,7 @@ class AccumulatedRunResults:
         replicates: Ids of all finished worlds, one array per batch.
         failures: The worlds that failed.
         interrupted: Whether the user pressed Ctrl-C during the run.
+        reactions: When the policies with a condition acted in all finished worlds.
     """
 
     factory: ModelFactory
@@ -238,6 +263,7 @@ class AccumulatedRunResults:
     replicates: list[WorldIds] = field(default_factory=list)
     failures: list[WorldFailure] = field(default_factory=list)
     interrupted: bool = False
+    reactions: ReactionCounts = field(default_factory=Counter)
 
     @property
     def n_finished(self) -> int:
@@ -258,6 +284,7 @@ class AccumulatedRunResults:
     def add_batch(self, batch: FinishedBatch) -> None:
         """Add the finished and the failed worlds of the next batch."""
         self.failures += sorted(batch.failures, key=lambda failure: (failure.replicate, failure.scenario))
+        self.reactions.update(batch.reactions)
         if len(batch.replicates) > 0:
             self.replicates.append(batch.replicates)
         if len(batch.kept) > 0:

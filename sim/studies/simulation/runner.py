@@ -19,6 +19,7 @@ from sim.studies.simulation.output import (
     FinishedBatch,
     get_result_tables_of_scenario,
 )
+from sim.studies.simulation.reaction_counts import count_reactions_in_batch
 from sim.studies.simulation.workers import map_jobs_across_workers
 
 if TYPE_CHECKING:
@@ -157,4 +158,6 @@ def _run_batch_job(factory: ModelFactory, job: _BatchJob) -> FinishedBatch:
         for scenario in range(len(factory.scenarios)):
             tables = get_result_tables_of_scenario(factory, batch, scenario)
             outcomes.append(measure_outcome_columns([catalogue[name] for name in job.measure], tables))
-    return FinishedBatch(batch.replicates, batch.head(job.keep), outcomes, failures)
+    return FinishedBatch(
+        batch.replicates, batch.head(job.keep), outcomes, failures, count_reactions_in_batch(factory, batch)
+    )

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import os
+from collections import Counter
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass
@@ -26,9 +27,10 @@ from sim.common.storage.layout import (
 from sim.common.storage.output_files import describe_os_error, write_atomically
 from sim.common.storage.studies import describe_how_to_resume
 from sim.errors import InputError, InputProblem, RunFailed, SourceLocation
+from sim.studies.simulation.reaction_counts import ReactionCounts, decode_reaction_counts
 from sim.studies.sweeps.design import SweepDesignPoints
 from sim.studies.sweeps.plan import PreparedSweep, SweepPlan
-from sim.studies.sweeps.unit_file import UnitResults, decode_unit
+from sim.studies.sweeps.unit_file import REACTIONS_LABEL, UnitResults, decode_unit
 
 
 @dataclass(frozen=True)
@@ -117,6 +119,15 @@ class SweepCheckpoint:
             reason = str(error).splitlines()[0]
             message = f"the results of unit {unit + 1:,} cannot be read ({reason}); {self.resume_hint}"
             raise RunFailed(f"{display_path(self.folder)}: {message}") from None
+
+    def count_reactions(self) -> ReactionCounts:
+        """Return when the policies with a condition acted, once all units have finished. Reads only their labels."""
+        counts: ReactionCounts = Counter()
+        for unit in range(self.plan.units):
+            labels = pq.read_schema(self._get_unit_path(unit)).metadata
+            if text := labels.get(REACTIONS_LABEL.encode()):
+                counts.update(decode_reaction_counts(text.decode()))
+        return counts
 
     def read_worlds(self) -> pa.Table:
         """Combine the finished units into a table with the columns of a finished study's `worlds` table."""

@@ -30,6 +30,7 @@ from sim.policy.plugins import get_loaded_plugins
 from sim.scenario.files import find_scenario_files
 from sim.studies.simulation.parameter_table import tabulate_parameters_from_scenarios
 from sim.studies.simulation.provenance import extract_evidence_for_analysis
+from sim.studies.simulation.reaction_counts import build_reaction_rows
 from sim.studies.sweeps.checkpoint import SweepCheckpoint, find_unfinished_sweeps
 from sim.studies.sweeps.loader import load_scenario_sweep, load_sweep_file
 from sim.studies.sweeps.plan import PRESENTATION_FIELDS, PreparedSweep, SweepPlan
@@ -265,7 +266,10 @@ def execute_sweep(
                         "failures": len(failures),
                     }
                 )
-                yield manifest, {**tables, "numbers": tabulate_parameters()}
+                small_tables: dict[str, TableData] = {"numbers": tabulate_parameters()}
+                if reactions := checkpoint.count_reactions():
+                    small_tables["reactions"] = build_reaction_rows(reactions)
+                yield manifest, {**tables, **small_tables}
         except KeyboardInterrupt:
             raise Interrupted(f"Interrupted; {checkpoint.resume_hint}") from None
         except OSError as error:

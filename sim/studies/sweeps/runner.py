@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections import deque
+from collections import Counter, deque
 from collections.abc import Callable, Collection, Generator, Iterator, Mapping, Sequence
 from concurrent.futures import FIRST_COMPLETED, wait
 from contextlib import closing
@@ -29,13 +29,14 @@ from sim.studies.simulation.factory import ModelFactory, PerWorldOverrides
 from sim.studies.simulation.interrupts import DeferredInterrupt
 from sim.studies.simulation.model_cache import ModelCache
 from sim.studies.simulation.output import get_result_tables_of_scenario
+from sim.studies.simulation.reaction_counts import ReactionCounts, count_reactions, encode_reaction_counts
 from sim.studies.simulation.worker_inputs import INPUTS_CHANGED_MESSAGE, WorkerInputs
 from sim.studies.simulation.workers import MIN_PARALLEL_WORLDS
 from sim.studies.sweeps.checkpoint import SweepCheckpoint
 from sim.studies.sweeps.design import DimensionColumn, Floats, SweepDesignPoints
 from sim.studies.sweeps.plan import PreparedSweep, SweepPlan, SweepScenarioVariants
 from sim.studies.sweeps.scenario_builder import ScenarioVariantBuilder
-from sim.studies.sweeps.unit_file import ErrorMessages, UnitResults, encode_unit
+from sim.studies.sweeps.unit_file import REACTIONS_LABEL, ErrorMessages, UnitResults, encode_unit
 from sim.studies.sweeps.unit_size import MAX_WORLDS_PER_UNIT
 
 BATCH_SIZE = MAX_WORLDS_PER_UNIT // 2
@@ -102,14 +103,21 @@ class SweepUnitRunner:
         """Simulate a unit and return the content of its file."""
         bases, points, replicates = self.plan.locate_worlds(unit)
         values, errors = self._allocate_results(len(points))
+        reactions: ReactionCounts = Counter()
         for base in np.unique(bases).tolist():
             base_rows = np.flatnonzero(bases == base)
             factory, variants, variant_errors = self._build_factory(self.plan.scenario_order[base], points[base_rows])
             errors[base_rows] = variant_errors
             for batch in _iter_batchable_world_indices(factory, variants):
                 rows = base_rows[batch]
-                values[rows], errors[rows] = self._run_batch(factory, variants[batch], points[rows], replicates[rows])
-        results = UnitResults(self.columns, values.T, errors, {"unit": str(unit), "plan": self._fingerprint})
+                values[rows], errors[rows], counts = self._run_batch(
+                    factory, variants[batch], points[rows], replicates[rows]
+                )
+                reactions.update(counts)
+        labels = {"unit": str(unit), "plan": self._fingerprint}
+        if reactions:
+            labels[REACTIONS_LABEL] = encode_reaction_counts(reactions)
+        results = UnitResults(self.columns, values.T, errors, labels)
         return encode_unit(results, transposed=self.plan.ranking is not None)
 
     def _allocate_results(self, n_worlds: int) -> tuple[Floats, ErrorMessages]:
@@ -164,8 +172,8 @@ class SweepUnitRunner:
 
     def _run_batch(
         self, factory: ModelFactory, scenario_indices: Indices, points: Indices, replicates: Indices
-    ) -> tuple[Floats, ErrorMessages]:
-        """Simulate one batch of worlds and return their outcomes and error messages."""
+    ) -> tuple[Floats, ErrorMessages, ReactionCounts]:
+        """Simulate one batch of worlds and return their outcomes, their error messages and when policies reacted."""
         base_name = factory.scenarios[0].name
         recalibrated_paths = self._collect_recalibrated_paths(base_name)
         recalibrated = {path_to_parameter_name(path): column[points] for path, column in recalibrated_paths.items()}
@@ -186,7 +194,12 @@ class SweepUnitRunner:
             values[batch.replicates] = self._measure_outcomes(
                 get_result_tables_of_scenario(batch_factory, batch, 0, self.plan.years)
             )
-        return values, errors
+        reactions: ReactionCounts = Counter()
+        variants = scenario_indices[batch.replicates]
+        for index in np.unique(variants).tolist():
+            if (arrays := factory.scenario_arrays[index]).reactions is not None:
+                reactions.update(count_reactions(base_name, arrays, batch.reaction_steps[0][variants == index]))
+        return values, errors, reactions
 
     def _measure_outcomes(self, tables: Mapping[str, YearlyTableArrays]) -> Floats:
         """Measure the outcomes of a batch in the order of `columns`, shape (worlds, columns)."""

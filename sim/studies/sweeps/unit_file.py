@@ -20,6 +20,9 @@ from sim.studies.sweeps.design import Floats
 ERROR_COLUMN = "error"
 """Column that holds the error message of each failed world. A transposed file has them in its metadata."""
 
+REACTIONS_LABEL = "reactions"
+"""The label that counts when the policies with a condition acted, in a unit that has such a policy."""
+
 _STORED_FLOAT = np.dtype("<f8")
 
 ErrorMessages = NDArray[np.object_]
@@ -33,7 +36,7 @@ class UnitResults(NamedTuple):
         columns: What is measured in each world.
         values: Shape (columns, worlds), with NaN for failed worlds.
         errors: Shape (worlds,).
-        labels: The texts that tie the results to their unit and plan.
+        labels: The texts that tie the results to their unit and plan, and `REACTIONS_LABEL`.
     """
 
     columns: tuple[str, ...]

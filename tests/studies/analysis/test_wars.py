@@ -49,9 +49,9 @@ def test_wars_table_counts_helpers_and_survival(small: ModuleType, tmp_path: Pat
     assert rows.loc["AAA", ["fights", "loss", "loss_with_hub"]].tolist() == [0.1, 6, 10]
     assert pd.isna(rows.loc["all", "difference"])  # the calm has no such war
     subset = pd.DataFrame(
-        ScriptedWarStatistics(*map(StoredWorldTrajectories(study).panel, ("countries", "theatre"))).build_rows(
-            np.array([6, 7])
-        )
+        ScriptedWarStatistics(
+            *map(StoredWorldTrajectories(study).panel, ("countries", "theatre")), study.manifest
+        ).build_rows(np.array([6, 7]))
     ).set_index("who")
     assert subset["holds"].to_dict() == {"all": 0, "no_hub": 0, "BBB": 0}
 

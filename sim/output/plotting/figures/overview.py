@@ -182,7 +182,7 @@ def _shows_imposed_pact(summary: ScenarioSummary) -> bool:
 
 
 def _list_notes(results: StudyResults, summary: ScenarioSummary) -> list[str]:
-    notes: list[str] = []
+    notes = list(summary.reactions)
     if summary.baseline:
         if summary.pact and summary.pact.is_led and _shows_imposed_pact(summary):
             notes.append(PACT_MOVES_NOTE)

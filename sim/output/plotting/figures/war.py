@@ -11,7 +11,6 @@ from sim.common.utils.formatting import format_count, format_percent, format_yea
 from sim.output.plotting.charts import FigureLayout, add_text_annotation, draw_horizontal_bar
 from sim.output.plotting.style import GAIN_COLOUR, GRID_COLOUR, MUTED_COLOUR, TEXT_COLOUR
 from sim.output.text.findings import name_cause
-from sim.output.text.phrases import format_country_name
 from sim.output.text.war_chart import HelperRow, SurvivalRow, WarChart, list_war_charts
 from sim.studies.analysis.results import StudyResults
 
@@ -38,10 +37,9 @@ def plot_war_outcomes(results: StudyResults) -> dict[str, Figure]:
 
 
 def _draw_war(results: StudyResults, chart: WarChart) -> Figure:
-    country = format_country_name(results, chart.attacked)
     layout = FigureLayout(
         title=f"{name_cause(results, chart.scenario)}: {chart.finding}",
-        subtitle=f"The scenario imposes an attack on {country} in {int(chart.year)}. Black lines: 90% CI.",
+        subtitle=f"{chart.premise} Black lines: 90% CI.",
         source=results.format_source_note(),
         height=_ABOVE + _HEIGHT + _BELOW,
     )

@@ -1,0 +1,74 @@
+"""Describe a policy that has a condition. Its dates differ between runs, so no text gives it one."""
+
+from __future__ import annotations
+
+from sim.common.utils.messages import Message, capitalize_first
+from sim.policy.base import DisplayNames, Policy, get_condition, get_duration
+from sim.policy.builtin import War, format_country_names
+from sim.policy.levers import TimeGrid
+from sim.scenario.reactions import select_countries
+
+
+def name_reaction(policy: Policy) -> str:
+    """Return a policy's id or else its type. A `war` of less than full severity is named as a crisis."""
+    if isinstance(policy, War) and not policy.id and policy.severity in ("minor", "serious"):
+        return f"{policy.severity}_crisis"
+    return policy.id or policy.type
+
+
+def label_reaction(name: str, keyword: str, condition: str) -> str:
+    """Return a label such as `Embargo when “member”`, given the result of `name_reaction`."""
+    template = Message(
+        "{policy} when “{condition}”" if keyword == "when" else "{policy} while “{condition}”",
+        policy=name.replace("_", " "),
+        condition=condition,
+    )
+    return capitalize_first(template)
+
+
+def describe_reaction(policy: Policy, names: DisplayNames, grid: TimeGrid, countries: list[str] | None) -> str:
+    """Describe a policy and its condition in a clause.
+
+    Args:
+        policy: The policy.
+        names: The display names.
+        grid: The scenario's steps.
+        countries: Those for each of which the condition is tested; None if it is tested once for the region.
+    """
+    condition = get_condition(policy)
+    assert condition is not None
+    test = Message("“{condition}” holds", condition=condition.text)
+    subject = policy
+    if countries:
+        whom = format_country_names(countries, names)
+        if len(countries) > 1:
+            is_anyone = len(countries) == len(grid.countries)
+            whom = Message("a country") if is_anyone else Message("one of {countries}", countries=whom)
+            names = {**names, countries[0]: Message("that country")}
+        subject = select_countries(policy, countries[:1])
+        test = Message("“{condition}” holds for {country}", condition=condition.text, country=whom)
+
+    change, _ = subject.in_words(names)
+    if years := get_duration(policy):
+        change = Message(
+            "{change}, for 1 year" if years == 1 else "{change}, for {number} years", change=change, number=f"{years:g}"
+        )
+    clause = Message(
+        "when {condition}, {change}" if condition.keyword == "when" else "while {condition}, {change}",
+        condition=test,
+        change=change,
+    )
+    return _add_window(clause, policy, grid)
+
+
+def _add_window(clause: str, policy: Policy, grid: TimeGrid) -> str:
+    """Add the period in which a policy can act, if that is less than the whole run."""
+    start, end = policy.span
+    starts_late = start > grid.starts[0] + grid.step
+    ends_early = end < grid.starts[-1] + grid.step
+    dates = {"start": str(policy.start), "end": str(policy.end)}
+    if starts_late and ends_early:
+        return Message("{change} (only from {start} to {end})", change=clause, **dates)
+    if starts_late:
+        return Message("{change} (not before {start})", change=clause, **dates)
+    return Message("{change} (not after {end})", change=clause, **dates) if ends_early else clause
