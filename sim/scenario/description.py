@@ -140,6 +140,15 @@ def list_policy_changes(
     return described
 
 
+def describe_change_in_run(resolved: Mapping[str, Any], change: PolicyChange, events: Sequence[RunEvent]) -> str:
+    """Describe the start or end of a policy that has a run's dates. Empty if no part of it can act at its start."""
+    names = _get_display_names(resolved)
+    if not change.is_start:
+        return change.policy.in_words(names)[1]
+    timeline = build_timeline([change.policy], _build_bare_time_grid(resolved), _find_context(resolved), events)
+    return next((entry.policy.in_words(names)[0] for entry in timeline if entry.is_start), "")
+
+
 def _describe_reactions(resolved: Mapping[str, Any]) -> list[str]:
     """Return a clause for each policy that has a condition."""
     return [_describe_reaction(resolved, policy) for policy in find_reacting_policies(resolved).values()]

@@ -43,7 +43,7 @@ def describe_reaction(policy: Policy, names: DisplayNames, grid: TimeGrid, count
         whom = format_country_names(countries, names)
         if len(countries) > 1:
             is_anyone = len(countries) == len(grid.countries)
-            whom = Message("a country") if is_anyone else Message("one of {countries}", countries=whom)
+            whom = Message("any country") if is_anyone else Message("one of {countries}", countries=whom)
             names = {**names, countries[0]: Message("that country")}
         subject = select_countries(policy, countries[:1])
         test = Message("“{condition}” holds for {country}", condition=condition.text, country=whom)

@@ -5,6 +5,7 @@ A reason is given only where the model recorded one. Events that merely follow e
 
 from __future__ import annotations
 
+import math
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import groupby
 from typing import TYPE_CHECKING, Any, NamedTuple
@@ -21,8 +22,11 @@ from sim.common.utils.messages import (
     make_sentence,
     translatable,
 )
-from sim.policy.builtin import offers_pact
+from sim.policy.base import get_condition
+from sim.policy.builtin import War, offers_pact
 from sim.scenario.description import list_policy_changes
+from sim.scenario.reaction_story import list_reaction_changes
+from sim.scenario.timeline import PolicyChange
 
 if TYPE_CHECKING:
     from sim.common.schema.metadata import StudyReferenceData
@@ -147,7 +151,15 @@ def tell_events(
     """
     events = list(events)
     changes = list_policy_changes(scenario or {}, None if is_inferred else events)
-    lines = [StoryLine(change.year, "policy", make_sentence(clause)) for change, clause in changes]
+    changes += list_reaction_changes(scenario or {}, events)
+    events = [event for event in events if event.event not in ("policy_start", "policy_end")]
+    lines = []
+    for change, clause in changes:
+        # A policy's sentence stands in for the events that it scripts, and takes their kind.
+        scripted = _find_events_told_by(change, events)
+        events = [event for event in events if event not in scripted]
+        kind = next((event.event for event in scripted if event.flashpoint), "policy")
+        lines.append(StoryLine(change.year, kind, make_sentence(clause)))
     if any(change.is_start and offers_pact(change.policy) for change, _ in changes):
         events = [event for event in events if event.event != "pact_offer"]
     events = list(_omit_politics_of_conquered(events))
@@ -157,6 +169,19 @@ def tell_events(
         lines += _tell_step(step, previous, facts)
         previous = step
     return sorted(lines, key=lambda line: line.year)
+
+
+def _find_events_told_by(change: PolicyChange, events: Iterable[RunEvent]) -> list[RunEvent]:
+    """Return the crises, wars and responses that a `war` with a severity, a response or a condition has scripted."""
+    war = change.policy
+    if not isinstance(war, War) or not (war.severity or war.us_response or get_condition(war)):
+        return []
+    scripted = [event for event in events if event.cause == "script" and math.isclose(event.year, change.year)]
+    outbreaks = [
+        event for event in scripted if event.event in ("crisis", "war") and event.flashpoint in war.flashpoints
+    ]
+    response = {"fights": "supports", "stays_out": "stays_out"}.get(war.us_response or "")
+    return outbreaks + [event for event in scripted if event.event == "hub_response" and event.after == response]
 
 
 def _omit_politics_of_conquered(events: Iterable[RunEvent]) -> Iterator[RunEvent]:

@@ -37,7 +37,8 @@ def test_units_are_defined() -> None:
 
 def test_run_tables_have_no_missing_values() -> None:
     optional = [(t.name, c.name) for t in RUN_TABLES.values() for c in t.columns if c.missing and t.name != "events"]
-    assert optional == [("flips", "needed")]  # Missing if no value changes the choice.
+    # These are missing if a policy never acts, and if no value changes the choice.
+    assert optional == [("reactions", "median_year"), ("flips", "needed")]
 
 
 @pytest.mark.parametrize("outcome", build_outcome_catalogue(POSTURES).values(), ids=lambda outcome: outcome.name)

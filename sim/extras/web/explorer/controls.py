@@ -21,7 +21,7 @@ from sim.evidence.records import FLASHPOINT_PARAMETERS, MeasurementUnit, Sourced
 from sim.extras.web.endpoint import build_scenario_diff_file
 from sim.model.catalog import list_sampled_by_name
 from sim.model.inputs import list_country_parameter_names
-from sim.policy.base import Policy, parameter_name_to_path
+from sim.policy.base import Policy, list_timing_fields, parameter_name_to_path
 from sim.policy.builtin import registry
 from sim.scenario.catalogue import group_scenarios_by_heading, list_scenarios
 from sim.scenario.description import format_display_unit, label_parameter
@@ -69,6 +69,8 @@ _DEFAULT_PACT_SCENARIO = "asian_nato"
 """The scenario whose pact the pact switch adds to a scenario that has none."""
 
 _HIDDEN_FIELDS = ("type", "id")
+_FILE_ONLY_FIELDS = {"war": ("severity", "us_response")}
+"""Fields that, like conditions and durations, are written in a scenario file and have no control."""
 
 _MIN_SLIDER_STEPS = 100
 _MAX_FULL_RANGE = 100
@@ -178,9 +180,10 @@ def _get_field_schemas(policy_class: type[Policy]) -> Mapping[str, Mapping[str, 
 def _build_policy_form_spec(type_name: str, policy_class: type[Policy], metadata: StudyReferenceData) -> Control:
     """Describe a policy type: its summary, the example that its form starts with, and its fields."""
     summary, _, _ = (policy_class.__doc__ or "").strip().partition("\n")
+    hidden = (*_HIDDEN_FIELDS, *list_timing_fields(policy_class), *_FILE_ONLY_FIELDS.get(type_name, ()))
     fields = []
     for name, schema in _get_field_schemas(policy_class).items():
-        if name in _HIDDEN_FIELDS or policy_class.model_fields[name].deprecated:
+        if name in hidden or policy_class.model_fields[name].deprecated:
             continue
         if field := _build_field_control_spec(name, schema, metadata):
             fields.append(field)

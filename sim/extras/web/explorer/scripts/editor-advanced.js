@@ -10,6 +10,7 @@ import { checkboxGroup, menu, menuOptions, replaceControls } from "./form-contro
 import { currentScenario, editScenario, replaceScenario } from "./live-results.js";
 import { message, toEnglish } from "./messages.js";
 import { FRACTION_UNITS } from "./quantities.js";
+import { findCondition } from "./scenario.js";
 import { state } from "./state.js";
 import { translate } from "./translation.js";
 
@@ -200,6 +201,18 @@ function fieldControl(field, policy, policyIndex) {
 }
 
 /**
+ * Name a policy with its year, or with its condition if that decides when it starts.
+ * @param {Policy} policy
+ * @param {string} title
+ */
+function labelPolicyForm(policy, title) {
+  const key = findCondition(policy);
+  if (!key) return message("{policy}, {year}", { policy: title, year: String(policy.start) });
+  const values = { policy: title, condition: String(policy[key]) };
+  return message(key === "when" ? "{policy} when “{condition}”" : "{policy} while “{condition}”", values);
+}
+
+/**
  * Create the collapsible form of one policy in the scenario.
  * @param {Policy} policy
  * @param {number} index
@@ -209,7 +222,7 @@ function policyForm(policy, index) {
   return element(
     "details",
     {},
-    element("summary", {}, message("{policy}, {year}", { policy: title, year: String(policy.start) })),
+    element("summary", {}, labelPolicyForm(policy, title)),
     element("p", { class: "means" }, about),
     ...fields.map((field) => fieldControl(field, policy, index)),
     button("Take out", () => editScenario((draft) => draft.policies.splice(index, 1))),

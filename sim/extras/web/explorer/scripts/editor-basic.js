@@ -5,7 +5,15 @@ import { countryNames, data } from "./data.js";
 import { element } from "./dom.js";
 import { checkboxGroup, radioGroup, slider } from "./form-controls.js";
 import { currentScenario, editScenario, prefetchEdit } from "./live-results.js";
-import { ensurePact, findPolicy, getCentralValue, getParameter, getStartYear, moveParameter } from "./scenario.js";
+import {
+  ensurePact,
+  findCondition,
+  findPolicy,
+  getCentralValue,
+  getParameter,
+  getStartYear,
+  moveParameter,
+} from "./scenario.js";
 
 /** @import { Policy, PolicySliderSpec, ScenarioDraft, SliderSpec } from "./types.js" */
 
@@ -96,14 +104,15 @@ function createSliderListeners(edit) {
 }
 
 /**
- * Create a slider that adds, changes or removes a great power's policy.
+ * Create a slider that adds, changes or removes a great power's policy. It leaves those with a condition alone.
  * @param {PolicySliderSpec} spec
  */
 export function policySlider(spec) {
   const { type, field, rest } = spec;
-  const getValue = () => findPolicy(currentScenario(), type)?.[field] ?? rest;
+  const isOwn = (/** @type {Policy} */ policy) => policy.type === type && !findCondition(policy);
+  const getValue = () => currentScenario().policies?.find(isOwn)?.[field] ?? rest;
   const listeners = createSliderListeners((draft, value) => {
-    const policy = findPolicy(draft, type);
+    const policy = draft.policies.find(isOwn);
     if (value === rest) draft.policies = draft.policies.filter((other) => other !== policy);
     else if (policy) policy[field] = value;
     else draft.policies.push({ type, id: type, start: getStartYear(), [field]: value });

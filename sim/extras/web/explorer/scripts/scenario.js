@@ -30,6 +30,15 @@ export function createDraft(scenario) {
 }
 
 /**
+ * Return the key of a policy's condition, if it has one. A custom type may have its own field of that name.
+ * @param {Policy} policy
+ */
+export function findCondition(policy) {
+  const ownFields = data.controls.policies[policy.type]?.fields.map(({ name }) => name) ?? [];
+  return ["when", "while"].find((key) => policy[key] && !ownFields.includes(key));
+}
+
+/**
  * Return a scenario's first policy of a type, if it has one.
  * @param {Scenario} scenario
  * @param {string} type

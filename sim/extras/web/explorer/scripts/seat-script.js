@@ -2,7 +2,7 @@
 
 import { countryNames, data, lastYear } from "./data.js";
 import { joinNames, joinSentences, message } from "./messages.js";
-import { createDraft, ensurePact, findPolicy } from "./scenario.js";
+import { createDraft, ensurePact, findCondition, findPolicy } from "./scenario.js";
 import { toTranslatableString } from "./translation.js";
 
 /** @import { Phrase, Policy, Scenario, ScenarioDraft } from "./types.js" */
@@ -163,6 +163,9 @@ export function findObstacle(base, country) {
   const pact = findPolicy(base, "formal_pact");
   if (pact?.in_force && pact.invited.includes(country)) {
     return "This scenario imposes the pact on you; to play, choose one in which it is offered.";
+  }
+  if (pact && findCondition(pact)) {
+    return "This scenario offers its pact only on a condition; to play, choose one that offers it on a date.";
   }
   return "";
 }
