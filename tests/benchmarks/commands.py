@@ -1,16 +1,17 @@
-"""Install a version of Pactsim and measure its commands as whole processes. Needs Linux or macOS."""
+"""Measure Pactsim's commands as whole processes, and format the results. Needs Linux or macOS."""
 
 from __future__ import annotations
 
 import os
+import shlex
 import subprocess
 import sys
 import tempfile
 import time
-from collections.abc import Sequence
-from pathlib import Path
+from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
+PACTSIM = (sys.executable, "-u", "-m", "sim.cli")
 BYTES_PER_MAXRSS_UNIT = 1 if sys.platform == "darwin" else 1024
 
 
@@ -18,18 +19,28 @@ class ResourceUsage(NamedTuple):
     """What a command took.
 
     Attributes:
+        wall: Seconds until it ended.
         cpu: CPU seconds of the command and its subprocesses.
-        wall: seconds until it ended.
-        headline: seconds until the first line of its standard output.
-        memory: peak memory of its largest process, in MB.
-        disk: size of the files that it left, in MB.
+        memory: Peak memory of its largest process, in MB.
     """
 
-    cpu: float
     wall: float
-    headline: float
+    cpu: float
     memory: float
-    disk: float
+
+
+def measure_command(arguments: Sequence[str]) -> ResourceUsage:
+    """Run `pactsim` in an empty folder, so that it finds no earlier results to reuse."""
+    sys.stderr.write(f"pactsim {shlex.join(arguments)}\n")
+    with tempfile.TemporaryDirectory() as folder, tempfile.TemporaryFile("w+") as output:
+        start = time.perf_counter()
+        with subprocess.Popen([*PACTSIM, *arguments], cwd=folder, stdout=output, stderr=output) as process:
+            _, status, usage = os.wait4(process.pid, 0)
+            wall = time.perf_counter() - start
+        if status:
+            output.seek(0)
+            raise SystemExit(output.read())
+    return ResourceUsage(wall, usage.ru_utime + usage.ru_stime, usage.ru_maxrss * BYTES_PER_MAXRSS_UNIT / 2**20)
 
 
 def take_least(measurements: Sequence[ResourceUsage]) -> ResourceUsage:
@@ -37,36 +48,7 @@ def take_least(measurements: Sequence[ResourceUsage]) -> ResourceUsage:
     return ResourceUsage(*(min(values) for values in zip(*measurements, strict=True)))
 
 
-def measure_command(environment: Path, arguments: Sequence[str]) -> ResourceUsage:
-    """Run `pactsim` in an empty folder, so that it finds no earlier results to reuse."""
-    command = [str(environment / "bin" / "pactsim"), *arguments]
-    with tempfile.TemporaryDirectory() as folder, tempfile.TemporaryFile("w+") as errors:
-        start = time.perf_counter()
-        with subprocess.Popen(command, cwd=folder, stdout=subprocess.PIPE, stderr=errors) as process:
-            assert process.stdout is not None
-            process.stdout.readline()
-            headline = time.perf_counter() - start
-            process.stdout.read()
-            _, status, usage = os.wait4(process.pid, 0)
-            wall = time.perf_counter() - start
-        disk = sum(path.stat().st_size for path in Path(folder).rglob("*") if path.is_file()) / 2**20
-        if status:
-            errors.seek(0)
-            raise SystemExit(f"pactsim {' '.join(arguments)} failed:\n{errors.read()}")
-    memory = usage.ru_maxrss * BYTES_PER_MAXRSS_UNIT / 2**20
-    return ResourceUsage(usage.ru_utime + usage.ru_stime, wall, headline, memory, disk)
-
-
-def install_checkout(source: Path, environment: Path) -> Path:
-    """Install a checkout in a new virtual environment, and return that environment."""
-    subprocess.run([sys.executable, "-m", "venv", str(environment)], check=True)
-    subprocess.run([str(environment / "bin" / "pip"), "install", "--quiet", str(source)], check=True)
-    return environment
-
-
-def install_commit(repository: Path, commit: str, environment: Path) -> Path:
-    """Install a commit in a new virtual environment, and return that environment."""
-    with tempfile.TemporaryDirectory() as folder:
-        subprocess.run(["git", "clone", "--quiet", "--no-checkout", str(repository), folder], check=True)
-        subprocess.run(["git", "checkout", "--quiet", commit], cwd=folder, check=True)
-        return install_checkout(Path(folder), environment)
+def format_table(header: Sequence[str], rows: Iterable[Sequence[str]]) -> str:
+    """Format a Markdown table whose first column is text and whose others are numbers."""
+    lines = [header, ["---"] + ["---:"] * (len(header) - 1), *rows]
+    return "\n".join(f"| {' | '.join(cells)} |" for cells in lines)
