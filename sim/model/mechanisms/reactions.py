@@ -43,14 +43,15 @@ class BatchReactions:
     def __init__(self, batch: WorldBatch, schedules: Sequence[tuple[ReactionSchedule, Flags]]) -> None:
         """Prepare a batch, given each scenario that has conditions with the worlds that follow it."""
         batch.levers = replace(batch.levers)  # other models may share the original
+        has_formal_pact = batch.levers.pact_invited.any()  # an alliance without the hub is offered by other levers
         own_levers: set[str] = set()
         self._scenarios = []
         for schedule, follows in schedules:
             levers = WorldLevers(schedule, np.flatnonzero(np.broadcast_to(follows, batch.worlds)), own_levers)
             self._scenarios.append((levers, [_ReactionState(reaction, levers) for reaction in schedule.reactions]))
-            if batch.pact is not None:
+            if has_formal_pact:
                 levers.reset(batch, PACT_LEVERS)  # they hold every offer that may be made
-        if batch.pact is not None:
+        if batch.pact is not None and has_formal_pact:
             batch.pact = replace(batch.pact, invited=batch.levers.pact_invited, open=batch.levers.pact_open)
 
         reactions = [reaction for schedule, _ in schedules for reaction in schedule.reactions]
