@@ -9,6 +9,7 @@ from pathlib import Path
 import pytest
 
 from sim.cli import main
+from sim.errors import InputError
 from sim.extras.classroom.deck import load_game_deck
 from sim.extras.classroom.game import create_initial_game_state
 from sim.scenario.files import find_scenario_files
@@ -71,6 +72,30 @@ def test_released_deck_keeps_its_claims_with_a_warning(caplog: pytest.LogCapture
 def test_deal_that_cannot_be_made_in_a_round_is_reported(tmp_path: Path, caplog: pytest.LogCaptureFixture) -> None:
     load_game_deck(write_edited_deck(tmp_path, ("seat: USA\n    rounds: [2, 3, 4, 5]", "seat: USA\n    rounds: [2]")))
     assert "cards.arm.with: always fails in round 3" in caplog.text
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "message"),
+    [
+        ("strength: 3}", "strength: 3, when: war}", r"cards\.chn_punish\.policies\[0\]\.when: cannot be used"),
+        ("strength: 3}", "strength: 3, duration: 2}", r"policies\[0\]\.duration: cannot be used"),
+        ("extends: status_quo", "extends: us_punishes_drift", "extends: has a policy with a condition"),
+    ],
+)
+def test_rounds_decide_the_dates_of_policies(tmp_path: Path, old: str, new: str, message: str) -> None:
+    with pytest.raises(InputError, match=message):
+        load_game_deck(write_edited_deck(tmp_path, (old, new)))
+
+
+def test_a_power_follows_a_duration_but_no_condition(tmp_path: Path) -> None:
+    deck = load_game_deck()
+    with pytest.raises(InputError, match="is a condition"):
+        create_initial_game_state(deck, 7, {"USA": "us_punishes_drift"})
+
+    path = tmp_path / "washington.yaml"
+    path.write_text("extends: status_quo\npolicies: [{type: tariff, change: 9, start: 2027, duration: 2}]")
+    policies, _, _ = create_initial_game_state(deck, 7, {"USA": str(path)}).resolve_cards({}, 2027, 2029)
+    assert [(entry["start"], entry["end"]) for entry in policies if entry.get("change") == 9] == [(2027, 2028)]
 
 
 def test_doubled_braces_are_text(tmp_path: Path) -> None:

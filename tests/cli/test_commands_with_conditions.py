@@ -1,0 +1,47 @@
+"""Commands either follow the condition of a policy, or refuse it before they run."""
+
+import pandas as pd
+import pytest
+
+import sim
+
+ALWAYS = "policies.t={type: tariff, change: 20, when: year >= 2029, duration: 2}"
+
+
+def test_vary_reaches_the_duration_and_the_condition(inside, tmp_path):
+    varied = ("--vary", "t.duration=1,3", "--vary", "t.when=year >= 2029,year >= 2099")
+    options = ("--outcome", "tariff_loss", "--runs", "3", "--no-figures")
+    assert inside("sweep", "status_quo", "--set", ALWAYS, *varied, *options).code == 0
+
+    (folder,) = (tmp_path / "results").glob("sweep-*")
+    worlds, points = (pd.read_parquet(folder / "tables" / f"{name}.parquet") for name in ("worlds", "points"))
+    losses = worlds.merge(points).groupby(["policies.t.when", "policies.t.duration"])["tariff_loss.mean"].mean()
+    assert losses["year >= 2099"].tolist() == [0, 0]
+    brief, long = losses["year >= 2029"]
+    assert long / brief == pytest.approx(3, rel=0.1)
+
+
+@pytest.mark.parametrize("command", [("coalitions",), ("play", "--no-browser")])
+def test_an_analysis_that_needs_dates_says_so(inside, tmp_path, command):
+    said = inside(*command, "pact_after_crisis")
+    assert (said.code, "when is a condition" in said.err, list(tmp_path.iterdir())) == (2, True, [])
+
+
+def test_explain_says_in_how_many_runs_the_pact_is_on_offer(inside):
+    said = inside("explain", "pact_after_crisis", "Japan", "--year", "2027", "--runs", "4", "--no-figures")
+    assert (said.code, "Offered the pact" in said.out) == (0, False)  # the base year has no crisis
+
+    said = inside("explain", "pact_after_crisis", "Japan", "--year", "2036", "--runs", "10", "--no-figures")
+    assert "of the runs, too few to say whether it signs" in " ".join(said.out.split())
+
+
+def test_a_mesa_model_reacts_to_a_value_that_was_assigned():
+    policy = {"type": "tariff", "change": 20, "while": "trust < 0.02"}
+    model = sim.PactModel({"extends": "status_quo", "policies": [policy]}, seed=1)
+    japan = next(agent for agent in model.agents if agent.name == "JPN")
+    model.step()
+    japan.trust = 0.0001
+    model.step()
+    assert japan.tariff_loss == 0
+    model.step()
+    assert [agent.name for agent in model.agents if agent.tariff_loss > 0] == ["JPN"]
