@@ -189,7 +189,9 @@ class _PolicyFields(BaseModel):
 
 
 if TYPE_CHECKING:
-    _PolicyFieldsWithWhile = _PolicyFields
+
+    class _PolicyFieldsWithWhile(_PolicyFields): ...
+
 else:  # a class body cannot declare a Python keyword
     _WHILE = Field(None, description="condition: the policy is in force in each step after one in which it holds")
     _PolicyFieldsWithWhile = create_model(

@@ -52,6 +52,7 @@ CASES: dict[str, tuple[Any, type[Country] | None]] = {
     "war": ("taiwan_attacked_asian_nato", None),
     "government": ("korea_turns", None),
     "drift": ("thailand_drifts", None),
+    "reaction": ("us_punishes_drift", None),
     "short steps": ({"extends": "asian_nato", "step": 0.5, "horizon": {"end": 2034}}, None),
     "rule": ({"extends": "asian_nato", "parameters": {"step": 0.3}, "horizon": {"end": 2030}}, Restless),
 }

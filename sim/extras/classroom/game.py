@@ -296,7 +296,7 @@ def _load_great_power_policies(scenario: str) -> list[PolicyEntry]:
     """Load the policies of a power's scenario, except pacts, because the game has its own."""
     loaded = load_scenario(scenario)
     reject_conditions(loaded, ROUNDS_SET_DATES)
-    policies: list[PolicyEntry] = loaded.resolved()["policies"]
+    policies: list[dict[str, Any]] = loaded.resolved()["policies"]
     for entry, policy in zip(policies, loaded.policies, strict=True):
         if get_duration(policy):  # rounds consist of whole years
             entry.update(duration=None, end=math.ceil(policy.span[1]) - 1)

@@ -11,7 +11,6 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from sim.common.schema.expressions import (
-    OPERATORS,
     ComparisonWithConstant,
     ExpressionParser,
 )
@@ -19,7 +18,8 @@ from sim.errors import SourceLocation
 
 LOCATION = SourceLocation("--that", 1)
 NUMBERS = st.floats(allow_nan=False, allow_infinity=False)
-OPERATOR_SYMBOLS = st.sampled_from(sorted(OPERATORS))
+ORDERINGS = ("<", "<=", ">", ">=")
+OPERATOR_SYMBOLS = st.sampled_from(ORDERINGS)
 
 
 @given(OPERATOR_SYMBOLS, NUMBERS, st.sampled_from(("", " ", "\n ")))
@@ -44,7 +44,7 @@ def test_tokens_cover_everything_but_whitespace(text: str) -> None:
 
 
 @pytest.mark.parametrize("threshold", [0.8, 0.3, -0.6, 0.1])
-@pytest.mark.parametrize("sign", sorted(OPERATORS))
+@pytest.mark.parametrize("sign", ORDERINGS)
 def test_rounded_value_equals_its_threshold(sign: str, threshold: float) -> None:
     def round_like_an_outcome(value: float) -> float:
         return round(value * 2**30) / 2**30
