@@ -161,6 +161,8 @@ def _policy_sort_key(policy: Policy) -> tuple[tuple[float, float], str]:
 def _check_lever_arrays(levers: Levers, grid: TimeGrid) -> tuple[str, str | None] | None:
     """Return an error message and a suggested name for the first invalid lever, or None if all are valid."""
     neutral = Levers.neutral(grid)
+    if isinstance(levers.bodies, list):  # policies may have added institutions
+        neutral.offers = np.zeros((len(grid.starts), len(levers.bodies), len(grid.countries)))
     for name in vars(levers):
         if not hasattr(neutral, name):
             message = f"sets levers.{name}, which is not a lever; the levers are {', '.join(LEVER_SHAPES)}"

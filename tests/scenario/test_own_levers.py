@@ -56,6 +56,15 @@ def _isolate_registry(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(plugins, "_loaded", {})
 
 
+def test_custom_policy_may_follow_a_new_institution(write: Write, evidence: Evidence) -> None:
+    load_plugins([write("levers.py", LEVERS)])
+    text = USE.replace(
+        "policies:\n", "policies:\n  - {type: minilateral, start: 2027, members: [JPN, KOR], depth: 0.2}\n"
+    )
+    scenario = load_scenario(write("mine.yaml", text), (), evidence)
+    assert ScenarioArrays.from_scenario(evidence, scenario).levers.trust_shock.min() == -0.8
+
+
 def test_custom_policy_works_like_a_built_in_one(write: Write, evidence: Evidence) -> None:
     before = set(registry())
     (file,) = load_plugins([write("levers.py", LEVERS)])
