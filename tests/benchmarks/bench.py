@@ -21,6 +21,7 @@ from string import ascii_uppercase
 import yaml
 from commands import ResourceUsage, format_table, measure_command, take_least
 from page import measure_page
+from reactions import measure_reactions
 
 import sim
 
@@ -130,6 +131,7 @@ def main() -> None:
         "# Benchmarks\n",
         f"Measured by `python tests/benchmarks/bench.py --write` with {describe_machine()}.\n",
         measure_commands_section(is_trial=options.trial),
+        measure_reactions(is_trial=options.trial),
         measure_page(runs=50 if options.trial else 1000, drags=1 if options.trial else 5),
     ]
     text = "\n".join(sections)

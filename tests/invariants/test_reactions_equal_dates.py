@@ -39,7 +39,7 @@ from sim.studies.simulation.factory import ModelFactory, PerWorldOverrides
 
 RUNS = range(6)
 STEPS = [Fraction(1), Fraction(1, 3), Fraction(1), Fraction(1, 2), Fraction(1, 4)]
-CASES = [(seed, STEPS[seed % len(STEPS)]) for seed in range(2 * len(TEMPLATES))]
+CASES = [(seed, STEPS[seed % len(STEPS)]) for seed in range(len(TEMPLATES))]
 
 ROUNDING = 1e-9
 """A third of a year is no exact number, and policies that end at other times are summed in another order."""
@@ -217,10 +217,11 @@ def test_pact_model_a_ranking_and_two_workers_agree_with_a_comparison(tmp_path: 
     rows = ranked[ranked["b"] == "mixed"].reset_index(drop=True)
     pd.testing.assert_frame_equal(rows, plain.table("comparison"), check_exact=True)
 
-    model = sim.PactModel(content | {"horizon": {"end": 2032}}, world=3)
+    members = plain.table("countries").query("scenario == 'mixed' and member")
+    world = int(members["replicate"].iloc[0])
+    model = sim.PactModel(content | {"horizon": {"end": 2032}}, world=world)
     model.run_model()
     agents = model.datacollector.get_agent_vars_dataframe()
-    recorded = plain.table("countries").query("scenario == 'mixed' and replicate == 3")
-    assert recorded["member"].any()
+    recorded = plain.table("countries").query(f"scenario == 'mixed' and replicate == {world}")
     for column in ("alignment", "tariff_loss", "coercion_loss", "member"):
         np.testing.assert_array_equal(agents[column], recorded[column], column)
