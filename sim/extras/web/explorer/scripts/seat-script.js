@@ -164,9 +164,7 @@ export function findObstacle(base, country) {
   if (pact?.in_force && pact.invited.includes(country)) {
     return "This scenario imposes the pact on you; to play, choose one in which it is offered.";
   }
-  if (pact && findCondition(pact)) {
-    return "This scenario offers its pact only on a condition; to play, choose one that offers it on a date.";
-  }
+  if (base.policies?.some(findCondition)) return "The game cannot play a scenario whose policies have conditions.";
   return "";
 }
 
