@@ -2,11 +2,15 @@
 
 from __future__ import annotations
 
+from sim.common.utils.formatting import truncate_text
 from sim.common.utils.messages import Message, capitalize_first
 from sim.policy.base import DisplayNames, Policy, get_condition, get_duration
 from sim.policy.builtin import War, format_country_names
 from sim.policy.levers import TimeGrid
 from sim.scenario.reactions import select_countries
+
+_MAX_LABELLED_CONDITION = 80
+"""A label shortens a longer condition. The description of the scenario has all of it."""
 
 
 def name_reaction(policy: Policy) -> str:
@@ -18,12 +22,12 @@ def name_reaction(policy: Policy) -> str:
 
 def label_reaction(name: str, keyword: str, condition: str) -> str:
     """Return a label such as `Embargo when “member”`, given the result of `name_reaction`."""
-    template = Message(
+    label = Message(
         "{policy} when “{condition}”" if keyword == "when" else "{policy} while “{condition}”",
         policy=name.replace("_", " "),
-        condition=condition,
+        condition=truncate_text(condition, _MAX_LABELLED_CONDITION),
     )
-    return capitalize_first(template)
+    return capitalize_first(label)
 
 
 def describe_reaction(policy: Policy, names: DisplayNames, grid: TimeGrid, countries: list[str] | None) -> str:

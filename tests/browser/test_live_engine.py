@@ -29,6 +29,7 @@ REQUESTS = [
     {"scenario": {"extends": "asian_nato", "countries": {"호주": {"hub_trust": 0.7}}}, "worlds": 50},
     {"scenario": {"extends": "asian_nato", "countries": {"JPN": {"hub_trst": 0.7}}}},
     {"scenario": "../seeds/law"},
+    {"scenario": {"extends": "status_quo", "policies": [{"type": "embargo", "share": 0.3, "while": "crisis"}]}},
 ]
 RUN_REQUESTS = """async (requests) => {
   const progress = [];

@@ -240,3 +240,18 @@ def test_released_link_restores_its_settings(served: str, page: Callable[..., An
     explorer = open_explorer(page, served + link)
     wait_for_refined_results(explorer)
     assert evaluate(explorer, "currentScenario()") == json.loads(parse_qs(link[1:])["change"][0])
+
+
+def test_policy_with_a_condition_has_its_line_and_no_year_or_control(served: str, page: Callable[..., Any]) -> None:
+    explorer = load_explorer(page(), served)
+    wait_for_refined_results(explorer)
+    tariff = {"type": "tariff", "change": 25, "when": "year >= 2030"}
+    evaluate(explorer, "editScenario((draft) => draft.policies.push(arg))", tariff)
+    explorer.locator("#happens", has_text="Countries do not foresee these reactions.").wait_for(state="attached")
+    happens = explorer.locator("#happens").text_content().replace("\xa0", " ")
+    assert "Tariff when “year >= 2030”: starts in 100% of runs (median year 2031)." in happens
+    assert explorer.locator("#slider-tariff").input_value() == "0"  # it stands for a tariff in every run
+    assert "whose policies have conditions" in evaluate(explorer, "findObstacle(currentScenario(), 'JPN')")
+    fields = evaluate(explorer, "data.controls.policies.war.fields.map(({ name }) => name)")
+    assert fields == ["start", "flashpoints"]
+    assert explorer.locator("#problems").text_content() == ""

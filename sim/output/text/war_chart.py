@@ -57,7 +57,7 @@ class WarChart:
         attacked: The attacked country's code.
         finding: How often it holds out, as a clause.
         survival: The outcome in all runs, and by what the hub does.
-        helpers: The hub unless its response is scripted, and the countries that help most often.
+        helpers: The hub, and the countries that help most often.
         premise: What the scenario imposes, as a sentence.
     """
 
@@ -133,8 +133,8 @@ def _iter_survival_rows(
 
 def _iter_helper_rows(results: StudyResults, war: Mapping[str, Row]) -> Iterator[HelperRow]:
     hub_fights = war[HUB_COMES]["comes"] if HUB_COMES in war else 0.0
-    if not find_scripted_response(results, war):
-        yield HelperRow(capitalize_first(results.insert_power_names("{hub}")), hub_fights, hub_fights)
+    label = "{hub}\n(as scripted)" if find_scripted_response(results, war) else "{hub}"
+    yield HelperRow(capitalize_first(results.insert_power_names(label)), hub_fights, hub_fights)
     codes = [code for code in results.countries if code in war and code != war[ALL]["attacked"]]
     for code in sorted(codes, key=lambda code: -war[code]["comes"])[:_MAX_HELPERS]:
         if war[code]["comes"] >= MIN_ALLY_SHARE:

@@ -70,7 +70,7 @@ def is_ranked_on_request(manifest: Manifest) -> bool:
 def select_ranking_results(results: StudyResults) -> StudyResults:
     """Return the part of a study that a ranking reads, because indexing all rows of many scenarios is slow."""
     by_unit = [get_ranked_outcome(results.manifest).outcome.name, *_OUTCOMES_READ_BY_COUNTRY]
-    tables = {name: table for name, table in results.tables.items() if name == "ranking"}
+    tables = {name: table for name, table in results.tables.items() if name in ("ranking", "reactions")}
     for name in ("levels", "comparison"):
         frame = results.frame(name)
         tables[name] = frame[(frame["scope"] == ALL) | frame["outcome"].isin(by_unit)]

@@ -7,6 +7,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 from sim.common.schema.outcome_resolver import ScopedOutcome
+from sim.common.schema.stored_policies import is_conditional
 from sim.common.utils.formatting import append_unit_to_label, format_outcome_value, format_unit
 from sim.errors import SourceLocation
 from sim.studies.analysis.results import Row, StudyResults, dataframe_to_dicts
@@ -107,7 +108,9 @@ def select_shown_outcomes(results: StudyResults) -> tuple[list[SweptOutcome], bo
 
     measured = options["outcomes"]
     others = _list_key_outcomes(results)
-    pact_name = next((name for name in PACT_OUTCOMES if name in measured), None)
+    # A pact that is offered on a condition may come at any time, so its chance is counted over the whole run.
+    candidates = PACT_OUTCOMES[::-1] if any(map(is_conditional, _list_pacts(results))) else PACT_OUTCOMES
+    pact_name = next((name for name in candidates if name in measured), None)
     if pact_name is not None:
         pact = SweptOutcome(results.outcomes[pact_name])
         if not others or _is_pact_offered(results):
@@ -136,12 +139,16 @@ def _list_key_outcomes(results: StudyResults) -> list[SweptOutcome]:
     return outcomes[:MAX_DEFAULT_OUTCOMES]
 
 
+def _list_pacts(results: StudyResults) -> list[Row]:
+    scenarios = results.manifest.scenarios.values()
+    policies = [policy for scenario in scenarios for policy in scenario.get("policies") or ()]
+    return [policy for policy in policies if policy["type"] == "formal_pact"]
+
+
 def _is_pact_offered(results: StudyResults) -> bool:
     """Return whether some scenario has a pact that the countries can refuse, at least at some points."""
-    manifest = results.manifest
-    policies = [policy for scenario in manifest.scenarios.values() for policy in scenario.get("policies") or ()]
-    pacts = [policy for policy in policies if policy["type"] == "formal_pact"]
-    if any(path.endswith(".in_force") for path in manifest.options["dimensions"]):
+    pacts = _list_pacts(results)
+    if any(path.endswith(".in_force") for path in results.manifest.options["dimensions"]):
         return bool(pacts)
     return any(not pact.get("in_force") for pact in pacts)
 

@@ -118,6 +118,8 @@ def _draw_scenario_timeline(results: StudyResults, scenario: str) -> Figure:
     subtitle = "The scenario's events and, below them, means over all runs."
     if scenario != baseline:
         subtitle += f" Grey: {results.scenario_title(baseline)}."
+    if results.scenario_rows("reactions", scenario):
+        subtitle += " Policies with a condition are not marked, as their years differ between runs."
     height = events_height + len(shown) * (_PANEL_HEIGHT + _PANEL_GAP) + 0.3
     period = f"from {format_year(results.years[0])} to {results.last_year}"
     title = f"{results.scenario_title(scenario)}: what happens {period}"
