@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import gc
 import os
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from pathlib import Path
 from types import ModuleType
 
@@ -13,7 +13,8 @@ import pytest
 import small_study
 from hypothesis import settings
 
-from sim.evidence.loader import Evidence, load_evidence
+from sim.evidence.loader import Evidence, hash_evidence_files, load_evidence
+from sim.evidence.paths import find_evidence_folder
 from sim.scenario.loader import load_scenario
 from sim.scenario.models import Scenario
 from sim.studies.analysis.loader import load_and_analyse_study
@@ -27,10 +28,11 @@ settings.register_profile("pactsim", deadline=None, derandomize=True)
 settings.register_profile("search", deadline=None, max_examples=1000)
 settings.load_profile("pactsim")
 
-if (tester := os.environ.get("PYTEST_XDIST_WORKER")) and hasattr(os, "sched_setaffinity"):
+CORES = sorted(os.sched_getaffinity(0)) if hasattr(os, "sched_setaffinity") else []
+
+if (tester := os.environ.get("PYTEST_XDIST_WORKER")) and CORES:
     # side by side, each test has a core of its own: what it runs starts no more processes than it is told to
-    own = sorted(os.sched_getaffinity(0))
-    os.sched_setaffinity(0, {own[int(tester.removeprefix("gw")) % len(own)]})
+    os.sched_setaffinity(0, {CORES[int(tester.removeprefix("gw")) % len(CORES)]})
 
 # Without cached bytecode, every subprocess would spend a second or two on compiling the package.
 os.environ.pop("PYTHONDONTWRITEBYTECODE", None)
@@ -47,6 +49,28 @@ def pytest_configure(config: pytest.Config) -> None:
 
 Read = Callable[..., Scenario]
 Make = Callable[..., ModelFactory]
+
+
+@pytest.fixture(scope="session", autouse=True)
+def _hash_built_in_evidence_once() -> Iterator[None]:
+    """Every use of the evidence reads all its files to notice edits. Tests edit only copies."""
+    known = {folder: hash_evidence_files(folder) for folder in (ROOT / "seeds", find_evidence_folder())}
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(
+            "sim.evidence.loader.hash_evidence_files", lambda root: known.get(root) or hash_evidence_files(root)
+        )
+        yield
+
+
+@pytest.fixture
+def two_cores() -> Iterator[None]:
+    """Let the processes that the test starts use two cores."""
+    if len(CORES) < 2:
+        pytest.skip("needs two cores, and a system on which a process can choose its cores")
+    own = os.sched_getaffinity(0)
+    os.sched_setaffinity(0, CORES[:2])
+    yield
+    os.sched_setaffinity(0, own)
 
 
 @pytest.fixture(scope="session")

@@ -1,0 +1,26 @@
+"""The main comparison as a user types it: default runs, workers and figures, in a process that has two cores."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+
+import sim
+
+
+@pytest.mark.end_to_end
+@pytest.mark.usefixtures("two_cores")
+def test_default_comparison_on_two_cores(pactsim, inside, tmp_path: Path) -> None:
+    said = pactsim("compare", "status_quo", "asian_nato")
+    assert said.code == 0, said.err
+    assert said.out.startswith("Asian NATO vs. Status quo: 12 countries, 2026-2045, 1,000 paired runs")
+
+    (folder,) = tmp_path.glob("results/compare-*")
+    manifest = sim.open_study(folder).manifest
+    assert (manifest.workers, manifest.replicates, manifest.failures, manifest.missing_tables) == (2, 1000, 0, ())
+
+    first = {file.name: file.read_text(encoding="utf-8") for file in folder.glob("figures/*.svg")}
+    assert "with the pact imposed" in first["overview.svg"]  # from a table that the second core computes
+    assert inside("plot", "--format", "svg", "-o", "again").code == 0
+    assert [name for name, text in first.items() if text != (tmp_path / "again" / name).read_text("utf-8")] == []
