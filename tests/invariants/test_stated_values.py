@@ -122,7 +122,8 @@ def read_span(text: str) -> tuple[float, float]:
 @pytest.mark.parametrize("seed", [*seeds(10, 60), 177])
 def test_changed_lines_state_the_simulated_values(seed: int, tmp_path) -> None:
     original, scenario = draw_valid_case(seed, tmp_path)
-    old, new, drawn = read_central(original), read_central(scenario), read_simulated(scenario)
+    old, new = read_central(original), read_central(scenario)
+    drawn_before, drawn = read_simulated(original), read_simulated(scenario)
     limits = list_settable_parameters(scenario.evidence)
 
     stated = set()
@@ -151,7 +152,7 @@ def test_changed_lines_state_the_simulated_values(seed: int, tmp_path) -> None:
             assert unit.minimum - 1e-9 <= runs.min() <= runs.max() <= unit.maximum, line
             if kept := re.search(rf"\((?:range )?({NUMBER}) to ({NUMBER})", change):
                 assert float(kept[1]) - 1e-5 <= runs.min() <= runs.max() <= float(kept[2]) + 1e-5, line
-            lost_range = np.ptp(read_simulated(original)(code, name, year)) > 0 and np.ptp(runs) == 0
+            lost_range = np.ptp(drawn_before(code, name, year)) > 0 and np.ptp(runs) == 0
             is_clipped = runs[0] in (unit.minimum, unit.maximum)
             assert "replaces" in change or not lost_range or is_clipped, line
 

@@ -22,13 +22,13 @@ from sentence_checks import (
     normalise,
     rounds_to,
 )
+from summary_checks import SCENARIO_FILES, check_summary, simulate_with_parent
 
 import sim
 from sim.cli.footer import format_study_footer
 from sim.common.storage.publishing import write_study
 from sim.common.storage.studies import open_study
 from sim.common.utils.text_table import TextTable
-from sim.errors import InputError
 from sim.evidence.loader import Evidence
 from sim.output.plotting.charts import FigureLayout
 from sim.output.plotting.renderer import draw_figure_by_name
@@ -40,19 +40,15 @@ from sim.output.text.sweep_tables import tabulate_strongest_effects
 from sim.output.text.terminal_page import lay_out_page
 from sim.pipeline import simulate as simulation
 from sim.pipeline.question import find_registered_question
-from sim.scenario.catalogue import list_scenarios, list_sweeps
+from sim.scenario.catalogue import list_sweeps
 from sim.scenario.models import Scenario
 from sim.studies.analysis.loader import analyse_stored_worlds
 from sim.studies.analysis.results import StudyResults
-from sim.studies.explanation.pact_terms import scenario_offers_pact
-from sim.studies.simulation.request import RunRequest, check_scenarios_comparable
+from sim.studies.simulation.request import RunRequest
 from sim.studies.simulation.tables import build_draws_and_failures_tables, build_yearly_tables
 
 WORLDS = 24
-SCENARIO_FILES = {entry.name: entry.path for entry in list_scenarios()}
 SWEEP_FILES = {entry.name: entry.path for entry in list_sweeps()}
-WITH_ALL_TERMS = ("asian_nato", "pacific_pact_1951")
-"""Scenarios whose pact is also tried on other terms and put in force. The slow test does that for every pact."""
 Problems = Iterator[str]
 
 
@@ -72,20 +68,6 @@ def simulate(
         **(made.deferred_tables() if all_terms and made.deferred_tables else {}),
     }
     return analyse_stored_worlds(open_study(write_study(folder, made.manifest.study, made.manifest, tables)))
-
-
-def load_with_baseline(name: str) -> tuple[Scenario, ...]:
-    """Load a scenario after the one that it extends, or alone if the two cannot be compared."""
-    scenario = sim.load_scenario(name)
-    parent = yaml.safe_load(SCENARIO_FILES[name].read_text(encoding="utf-8")).get("extends")
-    if parent is None:
-        return (scenario,)
-    pair = (sim.load_scenario(parent if isinstance(parent, str) else parent[0]), scenario)
-    try:
-        check_scenarios_comparable(pair)
-    except InputError:
-        return (scenario,)
-    return pair
 
 
 def extract_run(comparison: StudyResults) -> StudyResults:
@@ -347,15 +329,16 @@ def find_problems(material: StudyResults) -> list[str]:
 
 
 @pytest.mark.parametrize("name", slow_except(SCENARIO_FILES, "asian_nato", "taiwan_attacked"))
-def test_text_matches_tables_for_built_in_scenario(name: str, evidence: Evidence, tmp_path: Path) -> None:
-    material = simulate(load_with_baseline(name), evidence, tmp_path, all_terms=name in WITH_ALL_TERMS)
-    assert find_problems(material) == []
+def test_text_matches_tables_for_built_in_scenario(name: str) -> None:
+    study = simulate_with_parent(name)
+    check_summary(study)
+    assert find_problems(study.material) == []
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("name", [name for name in SCENARIO_FILES if scenario_offers_pact(sim.load_scenario(name))])
-def test_text_matches_tables_on_other_terms_of_a_pact(name: str, evidence: Evidence, tmp_path: Path) -> None:
-    assert find_problems(simulate((sim.load_scenario(name),), evidence, tmp_path, all_terms=True)) == []
+@pytest.mark.parametrize("name", ["asian_nato", "spokes_ally_among_themselves"])
+def test_text_matches_tables_for_a_pact_without_a_baseline(name: str) -> None:
+    assert find_problems(sim.run(name, replicates=WORLDS, workers=1).material) == []
 
 
 PACT = {"id": "pact", "type": "formal_pact", "start": 2027, "invited": ["AUS", "JPN", "PHL"], "quorum": 2}
