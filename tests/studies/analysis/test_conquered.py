@@ -119,8 +119,8 @@ def read_free_mean(study, year, countries=None):
 
 
 @pytest.fixture(scope="module")
-def study(tmp_path_factory):
-    return sim.compare("status_quo", TWO_FALL, replicates=8, sets=SHORT, results=tmp_path_factory.mktemp("study"))
+def study():
+    return sim.compare("status_quo", TWO_FALL, replicates=8, sets=SHORT)
 
 
 @pytest.mark.parametrize("keep", [8, 2], ids=["yearly tables", "table of outcomes"])
@@ -146,7 +146,9 @@ def test_outcome_is_measured_if_only_its_columns_are_recorded(study):
 
 
 def test_study_of_an_earlier_model_still_counts_the_conquered(tmp_path):
-    study = sim.compare("status_quo", TWO_FALL, replicates=2, sets=SHORT, results=tmp_path)
+    study = sim.open_study(
+        sim.compare("status_quo", TWO_FALL, replicates=2, sets=SHORT).to_folder(tmp_path, figures=False)
+    )
     path = study.path / "manifest.json"
     path.write_text(json.dumps(json.loads(path.read_text(encoding="utf-8")) | {"law": 5}), encoding="utf-8")
     everyone = study.table("countries").query("scenario == 'two_fall' and year == 2031")["side"].mean()

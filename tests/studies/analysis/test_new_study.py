@@ -17,12 +17,9 @@ from sim.studies.analysis.tables import build_study_analysis_tables
 
 
 @pytest.mark.parametrize("keep", [12, 9], ids=["all runs kept", "some runs kept"])
-def test_analysis_from_memory_equals_analysis_from_files(
-    keep: int, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    sim.compare("us_retreat", "status_quo", replicates=12, keep=keep, until=2029, results=tmp_path, progress=False)
-    (folder,) = tmp_path.glob("compare-*")
-    study = open_study(folder)
+def test_analysis_from_memory_equals_analysis_from_files(keep: int, monkeypatch: pytest.MonkeyPatch) -> None:
+    made = sim.compare("us_retreat", "status_quo", replicates=12, keep=keep, until=2029, progress=False)
+    study = open_study(made.store.path)
     monkeypatch.setattr(samples, "MAX_CHUNK_VALUES", 10_000)  # several chunks
     tables = build_study_analysis_tables(study)
     assert {"levels", "comparison", "conditional", "sensitivity", "paths", "postures"} <= set(tables)
