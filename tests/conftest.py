@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import gc
 import os
+from collections import Counter
 from collections.abc import Callable, Iterator
 from pathlib import Path
 from types import ModuleType
@@ -49,6 +50,18 @@ def pytest_configure(config: pytest.Config) -> None:
 
 Read = Callable[..., Scenario]
 Make = Callable[..., ModelFactory]
+
+
+@pytest.hookimpl(tryfirst=True)  # before `-m` selects tests
+def pytest_collection_modifyitems(items: list[pytest.Function]) -> None:
+    """Mark the cases of a test with `sample(step)` as slow, except one in every `step`."""
+    case_counts: Counter[object] = Counter()
+    for item in items:
+        sample = item.get_closest_marker("sample")
+        if sample and not item.get_closest_marker("slow"):
+            if case_counts[item.function] % sample.args[0]:
+                item.add_marker("slow")
+            case_counts[item.function] += 1
 
 
 @pytest.fixture(scope="session", autouse=True)

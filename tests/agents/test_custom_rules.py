@@ -160,6 +160,7 @@ def test_fingerprint_covers_environment_variables(monkeypatch: pytest.MonkeyPatc
     assert len(digests) == 2
 
 
+@pytest.mark.slow
 def test_a_changed_data_file_gives_another_study(tmp_path: Path) -> None:
     class Reading(Country):
         def step(self) -> None:

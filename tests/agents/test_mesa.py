@@ -12,7 +12,6 @@ import mesa
 import numpy as np
 import pandas as pd
 import pytest
-from sampling import slow_except_every
 
 import sim
 from sim.api.mesa_arguments import MesaScenario
@@ -60,6 +59,7 @@ def test_a_world_without_a_seed_uses_the_scenario_seed() -> None:
     assert make_model({"extends": "status_quo", "seed": 5}).seed == 5
 
 
+@pytest.mark.sample(4)
 @pytest.mark.parametrize(
     "make_rng",
     [int, np.int64, float, str, lambda k: k + 0.5, lambda k: 2**70 + k, lambda k: [k, 1], np.random.SeedSequence,
@@ -93,7 +93,8 @@ def with_policies(*policies: dict[str, Any]) -> dict[str, Any]:
     return {"extends": "status_quo", "policies": [pact, *policies]}
 
 
-@pytest.mark.parametrize("name", slow_except_every(4, list_country_parameter_names(load_evidence())))
+@pytest.mark.sample(4)
+@pytest.mark.parametrize("name", list_country_parameter_names(load_evidence()))
 def test_assigning_a_parameter_equals_a_dated_policy(name: str) -> None:
     model = make_model(with_policies(), seed=1)
     model.step()
@@ -124,6 +125,7 @@ def test_the_later_of_assignment_and_policy_applies() -> None:
     assert values == [0.1, 0.1, 0.7, 0.1]
 
 
+@pytest.mark.sample(4)
 @pytest.mark.parametrize(
     ("name", "value"),
     [("trust", 0.05), ("effort", 9.0), ("alarm", 0.95), ("government", -0.9), ("armed", 1), ("breach", 0.5),

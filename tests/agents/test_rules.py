@@ -40,6 +40,7 @@ def run_postures(rule: type[Country], **more: Any) -> pd.DataFrame:
     return rows.pivot(index=["replicate", "year"], columns="country", values="posture").astype(str)
 
 
+@pytest.mark.slow
 def test_imitation_follows_two_of_the_three_nearest(examples: dict[str, Any]) -> None:
     postures = run_postures(examples["Imitation"])
     near = {country.name: [other.name for other in country.neighbours[:3]] for country in sim.PactModel().countries}
@@ -100,6 +101,7 @@ def test_every_world_has_its_own_random_stream(
     assert np.array_equal(batch.countries[0], np.concatenate([part.countries[0] for part in parts]))
 
 
+@pytest.mark.slow
 def test_rule_draws_are_the_same_in_any_batch_and_scenario() -> None:
     both = [
         sim.compare("status_quo", "tariffs_rise", country=rule, replicates=8, sets=SHORT).table("countries")
@@ -133,6 +135,7 @@ def test_forces_have_the_same_unit() -> None:
     assert troops.hub_forces < japan.hub_forces
 
 
+@pytest.mark.sample(2)
 @pytest.mark.parametrize(("scenario", "posture"), [("status_quo", "ally"), ("asian_nato", "pact")])
 def test_unavailable_posture_is_rejected_with_a_warning(scenario: str, posture: str, caplog: Any) -> None:
     rule = type("Always", (sim.Country,), {"choose": lambda self: posture if posture in self.postures else "hedge"})
@@ -171,6 +174,7 @@ def test_changed_meaning_is_reported_once(caplog: Any) -> None:
     assert caplog.text.count("self.trust is a probability") == 1
 
 
+@pytest.mark.sample(2)
 @pytest.mark.parametrize("scenario", ["status_quo", "asian_nato"])
 def test_pact_model_matches_sim_run(scenario: str) -> None:
     study = sim.run(scenario, seed=5, replicates=3)

@@ -20,6 +20,7 @@ from sim.studies.explanation.utility_breakdown import BREAKDOWN_TERMS
 ROOT = Path(__file__).parents[2]
 
 
+@pytest.mark.slow
 def test_answer_matches_a_comparison_of_the_same_worlds() -> None:
     found = json.loads(json.dumps(sim.answer({"scenario": "asian_nato", "worlds": 60})))
     study = sim.compare("status_quo", "asian_nato", replicates=60)
@@ -51,6 +52,7 @@ def test_reasons_match_an_explanation() -> None:
         assert gap == pytest.approx(0 if abs(known) < 0.05 else known, abs=0.051)
 
 
+@pytest.mark.slow
 def test_one_world_can_be_asked_about_alone() -> None:
     every, alone = (sim.answer({"scenario": "asian_nato", **one}) for one in ({"worlds": 30}, {"world": 30}))
     assert alone["worlds"] == 1

@@ -61,6 +61,7 @@ def plugin(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     return path
 
 
+@pytest.mark.slow
 def test_edited_evidence_is_simulated(seeds: Path) -> None:
     def run() -> sim.Study:
         return sim.run("status_quo", seeds=seeds, replicates=1, until=2027, sets={"draws": "central"})

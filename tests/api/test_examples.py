@@ -11,7 +11,6 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from sampling import slow_except_every
 
 import sim
 
@@ -46,10 +45,9 @@ def _share_studies() -> Iterator[None]:
         yield
 
 
+@pytest.mark.sample(21)
 @pytest.mark.usefixtures("_share_studies")
-@pytest.mark.parametrize(
-    "example", slow_except_every(7, examples()), ids=lambda example: example.name.removeprefix("sim.api.")
-)
+@pytest.mark.parametrize("example", list(examples()), ids=lambda example: example.name.removeprefix("sim.api."))
 def test_docstring_example_passes(example: doctest.DocTest, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.chdir(tmp_path)
     said: list[str] = []

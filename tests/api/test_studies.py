@@ -11,7 +11,6 @@ from typing import Any
 import numpy as np
 import pandas as pd
 import pytest
-from sampling import slow_except_every
 
 import sim
 from sim.agents.custom_rules import describe_rule_for_manifest, is_importable_by_workers
@@ -37,9 +36,10 @@ def problems(error: pytest.ExceptionInfo[sim.InputError]) -> list[str]:
 
 
 # --- one path --------------------------------------------------------------------------------------------------------
+@pytest.mark.sample(2)
 @pytest.mark.parametrize(
     ("words", "make"),
-    slow_except_every(2, [
+    [
         (
             ("run", "us_retreat", "--replicates", "3", "--set", "countries.JPN.hub_trust=0.4"),
             lambda: sim.run("us_retreat", replicates=3, sets={"countries.JPN.hub_trust": 0.4}),
@@ -53,7 +53,7 @@ def problems(error: pytest.ExceptionInfo[sim.InputError]) -> list[str]:
             ("explain", "asian_nato", "japan", "--year", "2030", "--against", "status_quo", "--worlds", "3"),
             lambda: sim.explain("asian_nato", "japan", 2030, "status_quo", worlds=3),
         ),
-    ]),
+    ],
     ids=["run", "compare", "explain"],
 )  # fmt: skip
 def test_api_and_cli_produce_the_same_study(words: tuple[str, ...], make: Any, tmp_path: Path) -> None:
@@ -68,6 +68,7 @@ def test_api_and_cli_produce_the_same_study(words: tuple[str, ...], make: Any, t
     assert again["inputs_fingerprint"] == json.loads((theirs / "manifest.json").read_text())["inputs_fingerprint"]
 
 
+@pytest.mark.slow
 def test_no_files_are_written_by_default(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("TMPDIR", str(tmp_path / "aside"))
     monkeypatch.setattr("tempfile.tempdir", None)
@@ -153,6 +154,7 @@ def test_table_is_a_copy_with_metadata(both: sim.Comparison) -> None:
     assert both.table("theatre")["year"].min() == 2026
 
 
+@pytest.mark.slow
 def test_notebook_html_escapes_user_text() -> None:
     odd = sim.load_scenario("us_retreat", name="odd", title="<script>alert(1)</script>")
     study = sim.compare("status_quo", odd, replicates=2, until=2029)
@@ -181,6 +183,7 @@ def test_short_labels_distinguish_variants() -> None:
     assert "Changed: Japan trust_in_us: 0.48 -> 0.20" in str(study)
 
 
+@pytest.mark.slow
 def test_numpy_scalars_are_accepted() -> None:
     two, trust = np.arange(2, 3)[0], np.float32(0.5)
     sets = {"policies.pact.quorum": two, "countries.JPN.hub_trust": trust, "policies.pact.in_force": np.bool_(True)}
@@ -303,6 +306,7 @@ def test_study_with_a_custom_rule_says_how_to_repeat_it(capsys: pytest.CaptureFi
 
 
 # --- sweeps, and studies from folders --------------------------------------------------------------------------------
+@pytest.mark.slow
 def test_a_stored_study_is_varied_or_repeated(tmp_path: Path) -> None:
     folder = sim.run("status_quo", replicates=2, sets={"horizon.end": 2028}).to_folder(tmp_path, figures=False)
     varies = sim.ask("run", source=str(folder), sets={"parameters.pact_anger": 0.8}).manifest.varies
@@ -311,6 +315,7 @@ def test_a_stored_study_is_varied_or_repeated(tmp_path: Path) -> None:
     assert sim.ask("run", source=folder).manifest.varies is None
 
 
+@pytest.mark.slow
 def test_temporary_folder_is_deleted_with_the_sweep(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("tempfile.tempdir", str(tmp_path))
     swept = sim.run_sweep("tariff_and_commitment", replicates=1, sets={"horizon.end": 2027})
@@ -397,6 +402,7 @@ def test_sweep_from_a_mapping_leaves_no_other_files(name: Any, tmp_path: Path) -
     assert list(tmp_path.iterdir()) == []
 
 
+@pytest.mark.slow
 def test_sweep_from_a_mapping_does_not_overwrite_a_different_file(tmp_path: Path) -> None:
     options: dict[str, Any] = {"replicates": 1, "sets": {"horizon.end": 2027}, "results": tmp_path}
     first = sim.run_sweep({**SMALL_SWEEP, "name": "mine"}, **options)
@@ -420,6 +426,7 @@ def test_public_names_match_all() -> None:
         sim.comapre  # type: ignore[attr-defined]  # noqa: B018
 
 
+@pytest.mark.slow
 def test_second_sheet_of_votes_is_accepted_before_and_after_a_change(caplog: pytest.LogCaptureFixture) -> None:
     study = sim.compare("asian_nato", sets={"Japan.trust_in_us": 0.3}, replicates=4, until=2028, workers=1)
     assert study.figure("votes", 1).axes

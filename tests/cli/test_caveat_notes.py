@@ -42,6 +42,7 @@ def test_check_shows_the_tariff_that_an_exempt_country_pays(inside) -> None:
     assert "Japan 13.1% -> 28.1% (13.1% in the pact)" in read(inside("check", "asian_nato_members_exempt"))
 
 
+@pytest.mark.sample(4)
 @pytest.mark.parametrize(
     ("country", "setting", "expected"),
     [

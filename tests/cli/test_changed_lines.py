@@ -16,6 +16,7 @@ def read_text(output) -> str:
     return " ".join(output.out.split())
 
 
+@pytest.mark.sample(3)
 @pytest.mark.parametrize(
     ("scenario", "override", "line"),
     [
@@ -31,6 +32,7 @@ def test_changed_line_gives_the_old_and_the_new_value(inside, scenario: str, ove
     assert f"Changed: {line}" in read_text(inside("run", scenario, "--set", override, *QUICK))
 
 
+@pytest.mark.sample(4)
 @pytest.mark.parametrize(
     ("override", "lines"),
     [
@@ -59,6 +61,7 @@ def test_summary_and_manifest_have_the_rate_paid(inside, tmp_path) -> None:
     assert overrides[0]["effect"]["values"] == {"JPN": {"before": [17.35] * 3, "after": [29.25] * 3}}
 
 
+@pytest.mark.slow
 def test_run_and_sweep_report_the_mode_and_the_replaced_range(inside, tmp_path) -> None:
     (tmp_path / "mine.yaml").write_text("extends: asian_nato\ncountries: {Japan: {trust_in_us: 0.4}}\n", "utf-8")
     for command in (("run", "mine.yaml"), ("sweep", "asian_nato", "--vary", "Japan.trust_in_us=0.2,0.5")):
@@ -67,6 +70,7 @@ def test_run_and_sweep_report_the_mode_and_the_replaced_range(inside, tmp_path) 
         assert "Set to one value instead of a range: countries.JPN.trust_in_us" in text
 
 
+@pytest.mark.slow
 def test_repeat_with_another_value_keeps_before_and_after_apart(inside) -> None:
     read_text(inside("compare", "status_quo", "--set", "Japan.trust_in_us=0.3", *QUICK))
     output = inside("run", "--from", "latest", "--set", "Japan.trust_in_us=0.1", "--no-figures")
@@ -82,6 +86,7 @@ def test_countries_shows_todays_tariff(inside) -> None:
     assert japan["tariff"] == 13.1
 
 
+@pytest.mark.slow
 def test_tidy_table_has_each_runs_clipped_value(caplog) -> None:
     study = sim.compare("status_quo", sets=["Japan.trust_in_us-=0.3", "heed*=0.5"], replicates=30, until=2028)
     assert "clipped to the limit of 0 in some runs for Japan" in caplog.text

@@ -11,7 +11,6 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from sampling import slow_except_every
 
 from sim.pipeline.completion import (
     COMPLETION_VARIABLE,
@@ -33,25 +32,23 @@ def in_bash(pactsim: Call, typed: str) -> list[str]:
     return str(said.out).split()
 
 
+@pytest.mark.sample(4)
 @pytest.mark.parametrize(
     ("typed", "offered"),
-    slow_except_every(
-        4,
-        [
-            ("pactsim comp", ["compare"]),
-            ("pactsim compare us_", ["us_retreat"]),
-            ("pactsim compare status_quo us_", ["us_retreat"]),
-            ("pactsim run history_19", ["history_1951", "history_1951_pacific_pact", "history_1970", "history_1990"]),
-            ("pactsim explain asian_nato J", ["JPN"]),
-            ("pactsim explain asian_nato JPN --against dialogue_f", ["dialogue_first"]),
-            ("pactsim sweep tariff_and", ["tariff_and_commitment"]),
-            ("pactsim run status_quo --engine m", ["mesa"]),
-            ("pactsim export x --format s", ["stata"]),
-            ("pactsim run --repl", ["--replicates"]),
-            ("pactsim nonsense ", []),
-            ("pactsim run zzz", []),
-        ],
-    ),
+    [
+        ("pactsim comp", ["compare"]),
+        ("pactsim compare us_", ["us_retreat"]),
+        ("pactsim compare status_quo us_", ["us_retreat"]),
+        ("pactsim run history_19", ["history_1951", "history_1951_pacific_pact", "history_1970", "history_1990"]),
+        ("pactsim explain asian_nato J", ["JPN"]),
+        ("pactsim explain asian_nato JPN --against dialogue_f", ["dialogue_first"]),
+        ("pactsim sweep tariff_and", ["tariff_and_commitment"]),
+        ("pactsim run status_quo --engine m", ["mesa"]),
+        ("pactsim export x --format s", ["stata"]),
+        ("pactsim run --repl", ["--replicates"]),
+        ("pactsim nonsense ", []),
+        ("pactsim run zzz", []),
+    ],
 )
 def test_bash_completions(pactsim: Call, typed: str, offered: list[str]) -> None:
     assert in_bash(pactsim, typed) == offered

@@ -46,6 +46,7 @@ def test_json_has_values_ranges_and_units(inside: Call) -> None:
     assert data["parameters"]["trade_dependence"]["unit"] == "% of exports"
 
 
+@pytest.mark.sample(2)
 @pytest.mark.parametrize("file", ["mine.csv", "mine.xlsx"])
 def test_unedited_round_trip_changes_no_table(inside: Call, tmp_path: Path, file: str) -> None:
     run(inside, f"countries -o {file}")
@@ -57,6 +58,7 @@ def test_unedited_round_trip_changes_no_table(inside: Call, tmp_path: Path, file
     assert read_manifest(with_table, tmp_path)["tables"] == plain["tables"]
 
 
+@pytest.mark.slow
 def test_changes_are_stored_and_repeated_without_the_file(inside: Call, tmp_path: Path) -> None:
     table = tmp_path / "mine.csv"
     table.write_text("country,trust_in_us\nJapan,0.3\nKorea,0.2..0.4\n")

@@ -16,6 +16,7 @@ def write_twins(heading: str) -> None:
         Path(f"{name}.yaml").write_text(text.replace("NAME", name), encoding="utf-8")
 
 
+@pytest.mark.sample(3)
 @pytest.mark.parametrize(
     "heading",
     [
@@ -31,6 +32,7 @@ def test_the_screen_names_both_files(inside: Any, heading: str) -> None:
     assert "(high)" in first_lines
 
 
+@pytest.mark.slow
 def test_summaries_briefs_and_sweeps_name_both_files(inside: Any) -> None:
     write_twins("title: Tariff")
     inside("compare", "status_quo", "low.yaml", "high.yaml", *QUICK)

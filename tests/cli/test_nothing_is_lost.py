@@ -46,6 +46,7 @@ def comparison(compared: Any, tmp_path: Path) -> Path:
 # --- Repeated commands ---
 
 
+@pytest.mark.sample(8)
 @pytest.mark.parametrize(
     ("command", "pattern"),
     [
@@ -84,6 +85,7 @@ def test_edited_output_is_kept_and_an_unedited_one_is_not(
     assert read_files(tmp_path) == before
 
 
+@pytest.mark.slow
 def test_repeated_sweep_keeps_what_was_added(inside: Call, tmp_path: Path) -> None:
     inside(*SWEEP)
     folder = find_study(tmp_path)

@@ -103,6 +103,7 @@ def test_every_alias_and_shared_stem_has_a_stated_meaning() -> None:
     assert {*OUTCOME_ALIASES, *(stem for stem in stems if stems.count(stem) > 1)} == set(MEANINGS)
 
 
+@pytest.mark.sample(5)
 @pytest.mark.parametrize("route", ["--rank", "--where", "--until", "--goal", "discover"])
 def test_every_spelling_means_the_same_in_every_command(route: str, study, sweep, read_scenario) -> None:
     scenario = read_scenario("status_quo")
@@ -139,6 +140,7 @@ def test_python_finds_the_stored_row_of_every_spelling(study) -> None:
             assert study.difference(name, "us_retreat").value == stored[key], name
 
 
+@pytest.mark.slow
 def test_every_spelling_without_a_year_can_be_drawn(study) -> None:
     countries = {"JPN": ["JPN"], "KOR": ["KOR"], "allies": ALLIES}
     for name, key in list_spellings().items():
@@ -150,6 +152,7 @@ def test_every_spelling_without_a_year_can_be_drawn(study) -> None:
             assert resolve_yearly_quantity(study.material, quantity.name)[0].path == quantity.path, name
 
 
+@pytest.mark.sample(4)
 @pytest.mark.parametrize(
     ("name", "said"),
     [
@@ -204,6 +207,7 @@ def compute_by_hand(study, name: str) -> pd.Series:
     return (rows["severity"] > 0).groupby(rows["scenario"], observed=True).sum() / RUNS
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["crises@2029", "alignment.allies", "trust.Japan@2029", "crises.taiwan_strait"])
 def test_value_is_the_same_on_every_route(name: str, study, tmp_path) -> None:
     means = compute_by_hand(study, name)
@@ -293,6 +297,7 @@ def warnings(caplog):
     return read
 
 
+@pytest.mark.slow
 def test_utilities_that_cannot_be_compared_carry_a_warning(study, sweep, warnings) -> None:
     study.difference("utility.Japan", "us_retreat")
     assert not warnings()
@@ -309,6 +314,7 @@ def test_utilities_that_cannot_be_compared_carry_a_warning(study, sweep, warning
     assert "spends: The scenarios set defence spending differently" in " ".join(str(ranked).split())
 
 
+@pytest.mark.sample(4)
 @pytest.mark.parametrize(
     ("scenario", "vary", "reason"),
     [
@@ -324,6 +330,7 @@ def test_sweep_of_utility_warns_of_what_it_varies(scenario, vary, reason: str) -
     assert ("who is better off" in text) == bool(reason)
 
 
+@pytest.mark.slow
 def test_conquered_country_has_no_change_in_its_risk(study, warnings) -> None:
     for name in ("attack_risk.Taiwan", "conquest_risk"):
         difference = study.difference(name, "falls")
@@ -342,6 +349,7 @@ def test_conquered_country_has_no_change_in_its_risk(study, warnings) -> None:
         assert phrase not in f"{pair} {summary}"
 
 
+@pytest.mark.slow
 def test_conquest_is_not_ranked_by_its_risk() -> None:
     ranked = sim.compare("status_quo", FALLS, "us_retreat", rank="attack_risk.TWN", **SMALL)
     table = ranked.ranking()

@@ -50,6 +50,7 @@ def test_footer_names_the_lead_figure(inside: Call, compared: Any, tmp_path: Pat
     assert read_footer(inside("results", "latest").out)["Figures"] == "figures/alignment.png; also votes, network"
 
 
+@pytest.mark.slow
 def test_suggested_commands_work_as_printed(inside: Call) -> None:
     first = inside("compare", "status_quo", "hub_exit", "--set", "KOR.dispute*=0.5", "--until", "2030", *QUICK)
     footer = read_footer(first.out)
@@ -65,6 +66,7 @@ def test_suggested_commands_work_as_printed(inside: Call) -> None:
     assert inside(*shlex.split(tweak)[1:], *QUICK).code == 0
 
 
+@pytest.mark.slow
 def test_long_study_name_is_printed_in_full(inside: Call) -> None:
     names = ("status_quo", "internationalist_return", "alternating_administrations", "america_first_for_good")
     saved = read_footer(inside("compare", *names, "--until", "2030", *QUICK).out)["Saved"]
@@ -79,6 +81,7 @@ def test_arrows_and_minus_signs_survive_an_ascii_terminal(pactsim: Call, compare
     assert "?" not in re.sub(r"(?<=\d)\?|\? marks", "", said.out)  # apart from the mark for unclear changes
 
 
+@pytest.mark.slow
 def test_headline_does_not_wait_for_pandas() -> None:
     program = "import sys, sim.output.text.screen; print(*{'pandas', 'pyarrow', 'matplotlib'} & set(sys.modules))"
     assert subprocess.run([sys.executable, "-c", program], capture_output=True, text=True, check=True).stdout == "\n"

@@ -74,6 +74,7 @@ def test_a_study_records_the_file_and_is_repeated_with_it(own: Path, pactsim: Ca
     assert (changed.code, "'summit.py' has changed" in changed.err) == (0, True)
 
 
+@pytest.mark.slow
 def test_unused_plugin_file_is_not_recorded(own: Path, inside: Call) -> None:
     words = ("run", "status_quo", "--set", "horizon.end=2028", "--replicates", "2", "--no-figures")
     assert inside(*words).code == 0

@@ -44,6 +44,7 @@ def home(tmp_path: Path) -> Path:
     return tmp_path
 
 
+@pytest.mark.slow
 def test_custom_outcome_is_compared_and_saved(home: Path, inside: Call) -> None:
     few = ("--replicates", "4", "--no-figures", "--set", "horizon.end=2029")
     said = inside("compare", "status_quo", "us_retreat", *OWN, *few)

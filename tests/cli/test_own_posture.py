@@ -70,6 +70,7 @@ def test_posture_added_by_one_scenario_is_shared_with_the_others(tmp_path: Path)
     assert "quiet" in (tmp_path / "page.html").read_text("utf-8")
 
 
+@pytest.mark.slow
 def test_sweep_varies_a_custom_posture() -> None:
     base = {"extends": "status_quo", "horizon": {"end": 2030}, "postures": {"quiet": parse_yaml(QUIET, "posture").data}}
     design = {

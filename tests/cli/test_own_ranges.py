@@ -43,6 +43,7 @@ def summary(program: Program, text: str, *words: str) -> str:
     return (folder / "summary.md").read_text(encoding="utf-8")
 
 
+@pytest.mark.slow
 def test_custom_range_is_sampled_and_reported(inside: Program) -> None:
     page = summary(inside, GULF.replace("hub_trust: 0.4", RANGE))
     assert "No country parameter varies" not in page
@@ -60,6 +61,7 @@ def test_custom_range_is_sampled_and_reported(inside: Program) -> None:
     assert book["unit"] == "probability, 0 to 1"
 
 
+@pytest.mark.slow
 def test_summary_notes_a_country_without_uncertainty(inside: Program) -> None:
     assert "No country parameter varies" in summary(inside, GULF)
     assert "No parameter varies" in summary(inside, GULF, "--set", "draws=central")

@@ -36,6 +36,7 @@ def read_svg_texts(path: Path) -> list[str]:
     return [element.text or "" for element in ET.parse(path).iter("{http://www.w3.org/2000/svg}text")]
 
 
+@pytest.mark.slow
 def test_pdf_has_truetype_fonts_and_no_date(plot: Call, figures: Path) -> None:
     said = plot(f"{figures.parent.name} --format pdf --figure network")
     assert (said.code, said.err) == (0, "")
@@ -53,6 +54,7 @@ def test_workers_is_accepted_with_a_warning(plot: Call, figures: Path) -> None:
     assert (figures / "sides.svg").is_file()
 
 
+@pytest.mark.slow
 def test_selection_gets_its_own_files_and_leaves_the_study_valid(plot: Call, figures: Path) -> None:
     said = plot("--countries Japan,korea --country AUS --outcome trust_in_us --outcome cooperation --format svg")
     assert (said.code, said.err) == (0, "")
@@ -65,11 +67,13 @@ def test_selection_gets_its_own_files_and_leaves_the_study_valid(plot: Call, fig
     assert sim.open_study(figures.parent).worlds == 6
 
 
+@pytest.mark.slow
 def test_country_selects_the_figures_that_it_applies_to(plot: Call) -> None:
     stems = [Path(line).stem for line in plot("--country JPN --format png --dpi 50 -o paper").out.split()]
     assert stems == ["alignment-JPN", "sides-JPN", "postures-JPN", "network-JPN", "gains-JPN"]
 
 
+@pytest.mark.slow
 def test_headline_and_resolution(plot: Call, figures: Path) -> None:
     assert plot("--figure flashpoints").code == 0
     assert plot("--figure flashpoints --no-headline --dpi 300").code == 0
@@ -85,6 +89,7 @@ def test_headline_and_resolution(plot: Call, figures: Path) -> None:
     assert not any("seed" in text or "over all runs" in text for text in plain_texts)
 
 
+@pytest.mark.slow
 def test_options_without_effect_are_reported(plot: Call) -> None:
     said = plot("--figure flashpoints,pact --country JPN --outcome trust --format svg --dpi 300")
     assert said.code == 0
@@ -93,6 +98,7 @@ def test_options_without_effect_are_reported(plot: Call) -> None:
         assert warning in said.err
 
 
+@pytest.mark.sample(6)
 @pytest.mark.parametrize(
     ("options", "message"),
     [
@@ -111,6 +117,7 @@ def test_bad_selection_writes_nothing(plot: Call, figures: Path, options: str, m
     assert not list(figures.glob("*"))
 
 
+@pytest.mark.slow
 def test_latest_passes_over_an_explanation_to_draw_an_outcome(plot: Call, figures: Path) -> None:
     sim.explain("status_quo", "JPN", replicates=4, workers=1).to_folder(figures.parents[1], figures=False)
     said = plot("latest --outcome trust.Japan --format svg")

@@ -83,6 +83,7 @@ def test_fewer_crises_come_first_and_a_placebo_changes_nothing(ranked: sim.Compa
     assert max(map(len, lines)) <= 80
 
 
+@pytest.mark.slow
 def test_the_study_reopens_plots_exports_and_repeats(ranked: sim.Comparison, inside: Any) -> None:
     assert ranked.path is not None
     path = str(ranked.path)
@@ -98,6 +99,7 @@ def test_the_study_reopens_plots_exports_and_repeats(ranked: sim.Comparison, ins
     assert "identical to the original" in inside("run", "--from", path, "--no-figures").err
 
 
+@pytest.mark.slow
 def test_misfits_are_skipped_by_name_and_clutter_is_ignored(inside: Any, tmp_path: Path) -> None:
     clutter = dict.fromkeys(["._a.yaml", ".hidden.yaml", "a.yaml~", "a.yaml.bak", "#a.yaml#", "notes.txt"], "\0{")
     misfits = {
@@ -143,6 +145,7 @@ def test_bad_input_stops_before_any_run(
     assert not list(tmp_path.glob("results/*"))
 
 
+@pytest.mark.sample(5)
 @pytest.mark.parametrize(
     ("arguments", "expected"),
     [
@@ -247,12 +250,14 @@ def test_an_interrupted_long_list_keeps_its_finished_scenarios(inside: Any, monk
     assert set(sim.open_study("latest").table("countries")["scenario"]) == {"status_quo", "asian_nato", "china_presses"}
 
 
+@pytest.mark.slow
 def test_a_country_alone_ranks_by_its_utility() -> None:
     study = sim.compare("status_quo", "us_retreat", rank="Philippines", **SMALL)
     assert set(study.ranking()["ranked_by"]) == {"utility.mean.PHL"}
     assert "Ranked by “Utility of the posture held (Philippines)”, highest first." in str(study)
 
 
+@pytest.mark.slow
 def test_a_count_of_countries_is_a_share_of_runs_for_one_country() -> None:
     study = sim.compare("status_quo", "us_retreat", rank="nuclear.India", **SMALL)
     column = RankingMatrix(study.material).outcomes[0]
@@ -260,6 +265,7 @@ def test_a_count_of_countries_is_a_share_of_runs_for_one_country() -> None:
     assert column.format_level() == "100"
 
 
+@pytest.mark.slow
 def test_three_listed_scenarios_are_shown_as_the_matrix_alone(inside: Any) -> None:
     output = inside("compare", "status_quo", "us_retreat", "asian_nato", *QUICK)
     assert output.out.startswith("2 scenarios vs. Status quo")

@@ -256,8 +256,9 @@ CALLS = {
 """What is asked of each command, in this order and in one folder; a pattern stands for the one path it fits."""
 
 SLOW_COMMANDS = {
-    "advise", "brief", "calibrate", "claims", "coalitions", "discover", "evidence", "explain", "explore", "export",
-    "landscape", "plot", "report", "schema", "sensitivity", "story", "tipping", "validate",
+    "advise", "balance", "brief", "calibrate", "claims", "class", "coalitions", "discover", "evidence", "explain",
+    "explore", "export", "forced-choice", "history", "landscape", "plot", "report", "schema", "sensitivity",
+    "stability", "story", "tipping", "validate",
 }  # fmt: skip
 """Commands whose calls take seconds, and which other tests of the default run exercise."""
 

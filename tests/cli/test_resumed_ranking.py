@@ -51,6 +51,7 @@ def test_the_hint_is_the_original_command(inside: Any) -> None:
     assert inside(*RESUME).code == 0
 
 
+@pytest.mark.sample(3)
 @pytest.mark.parametrize("name", ["set/a.yaml", "parent.yaml", "table.csv"])
 def test_both_routes_name_an_edited_scenario(inside: Any, name: str) -> None:
     interrupt(inside, "compare", "set")
@@ -63,6 +64,7 @@ def test_both_routes_name_an_edited_scenario(inside: Any, name: str) -> None:
     assert "has changed (the scenario a (countries)); it restarts" in " ".join(repeated.err.split())
 
 
+@pytest.mark.slow
 def test_both_routes_name_edited_evidence(inside: Any) -> None:
     assert inside("evidence", "--copy", "seeds").code == 0
     interrupt(inside, "compare", "set", "--seeds", "seeds")

@@ -97,6 +97,7 @@ def test_check_shows_the_resulting_tariff_rates(inside: Call) -> None:
     assert duty_of_japan("--set", "policies.tariffs.rate=25", "--set", exception) == "13.1% -> 40%"
 
 
+@pytest.mark.slow
 def test_long_title_warns_unless_a_label_is_given(inside: Call) -> None:
     text = "extends: asian_nato\ntitle: Asian NATO while Japan and Korea pay duty\n"
     Path("mine.yaml").write_text(text, encoding="utf-8")
@@ -217,6 +218,7 @@ def test_built_in_sweeps_match_the_json_schema(inside: Call) -> None:
         assert set(schema["required"]) <= set(data) <= set(schema["properties"])
 
 
+@pytest.mark.slow
 def test_tariff_written_as_a_fraction_gives_a_warning(inside: Call) -> None:
     Path("mine.yaml").write_text("extends: status_quo\npolicies: [{id: all, type: tariff, start: 2027, rate: 0.25}]\n")
     quick = "--replicates 2 --until 2028 --no-figures"

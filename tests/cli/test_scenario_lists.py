@@ -46,6 +46,7 @@ def list_names(*sources: str | Path, **options: Any) -> list[str]:
     return [scenario.name for scenario in select(*sources, **options).scenarios]
 
 
+@pytest.mark.sample(4)
 @pytest.mark.parametrize("files", [*permutations(["a", "p"]), *permutations(["a", "old", "p"])])
 def test_a_listed_file_is_skipped_only_if_it_cannot_run(files: Sequence[str]) -> None:
     write(*FILES)
@@ -75,6 +76,7 @@ def test_the_status_quo_of_a_whole_folder_is_its_baseline(files: str, baseline: 
     assert list_names(*paths)[0] == baseline
 
 
+@pytest.mark.slow
 def test_the_first_of_some_files_of_a_folder_is_the_baseline(inside: Any) -> None:
     write(*FILES)
     files = ["a.yaml", "p.yaml", "status_quo.yaml"]

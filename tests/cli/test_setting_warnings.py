@@ -125,6 +125,7 @@ def test_sweep_refuses_years_beyond_its_shortest_horizon(sweep):
         sweep(levers={"horizon.end": [2030, 2045]}, at=[2040])
 
 
+@pytest.mark.slow
 def test_sweep_names_the_mode_of_each_change(sweep, evidence):
     read = sweep(
         "countries.PAK.hub_trust=0.1",

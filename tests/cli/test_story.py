@@ -111,6 +111,7 @@ def test_side_changes_agree_with_the_yearly_table(study: sim.Comparison) -> None
         assert found["median_year"].to_dict() == years.quantile(0.5, interpolation="lower").to_dict()
 
 
+@pytest.mark.slow
 def test_the_command_prints_and_draws_the_story(study: sim.Comparison, inside: Any, tmp_path: Path) -> None:
     folder = study.to_folder(tmp_path / "results", figures=False)
     said = inside("story", "latest", "--run", "7")
@@ -122,6 +123,7 @@ def test_the_command_prints_and_draws_the_story(study: sim.Comparison, inside: A
     assert "pactsim run asian_nato --runs 1" in inside("story", "asian_nato").err
 
 
+@pytest.mark.slow
 def test_a_single_run_is_told_as_a_story(inside: Any, tmp_path: Path) -> None:
     said = inside("run", "asian_nato", "--runs", "1", "--until", "2030", "--workers", "1")
     assert said.out.startswith("One possible future: ")

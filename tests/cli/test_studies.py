@@ -40,6 +40,7 @@ def test_study_is_reproduced_exactly(inside: Callable[..., Any], compared: Any, 
     assert f"Figures: pactsim plot again/{again.name}\n" in with_slashes(said.out)
 
 
+@pytest.mark.slow
 def test_a_study_is_varied_in_all_its_scenarios(inside: Callable[..., Any], compared: Any, tmp_path: Path) -> None:
     source, kept = str(compared.folder / "manifest.json"), digests(compared.folder)
     new = ("--set", "parameters.pact_anger=0.8", "--until", "2030", "--seed", "7", "--replicates", "5")
@@ -118,6 +119,7 @@ def test_explanation_is_reproduced_exactly(inside: Callable[..., Any], explained
     assert digests(only(tmp_path / "again")) == digests(explained.folder)
 
 
+@pytest.mark.slow
 def test_changed_evidence_and_version_give_warnings(inside: Callable[..., Any], simulated: Any, tmp_path: Path) -> None:
     seeds = tmp_path / "mine"
     shutil.copytree(Path(__file__).parents[2] / "seeds", seeds)
@@ -188,6 +190,7 @@ def test_overrides_appear_in_every_output(inside: Callable[..., Any], tmp_path: 
     assert one.replace(">", "&gt;") in re.sub(r"<[^>]*>", "", question)
 
 
+@pytest.mark.sample(2)
 @pytest.mark.parametrize(
     "words",
     [

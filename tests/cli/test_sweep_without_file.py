@@ -42,6 +42,7 @@ def two_scenarios() -> sim.Sweep:
     return sim.sweep("status_quo", "asian_nato", vary=vary, replicates=12, sets=SHORT, workers=1)
 
 
+@pytest.mark.slow
 def test_grid_is_printed_as_a_matrix_and_its_saved_file_repeats_it(inside: Callable[..., Any], tmp_path: Path) -> None:
     (tmp_path / "mine.csv").write_text("country,trade_dependence\nKorea,10\n", encoding="utf-8")
     command = shlex.split("sweep asian_nato --vary tariff=0:50 --vary all.trust_in_us=0.2,0.5,0.8")
@@ -100,6 +101,7 @@ def test_heat_map_has_one_outcome_and_scale(two_scenarios: sim.Sweep, outcome: s
     assert (rendered.cut_off, rendered.covered) == ([], [])
 
 
+@pytest.mark.slow
 def test_many_values_fit_the_screen_and_details_show_all(inside: Callable[..., Any]) -> None:
     command = ("sweep", "status_quo", "--vary", "Japan.trust_in_us=0.1:0.9:0.02", *QUICK)
     overview = inside(*command).out

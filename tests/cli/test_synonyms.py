@@ -26,6 +26,7 @@ def test_number_of_runs_has_the_same_names_in_every_command(name):
         assert options["--evidence"] is options["--seeds"]
 
 
+@pytest.mark.slow
 def test_latest_is_the_study_that_was_saved_last(inside):
     assert "no study has been saved" in inside("export").err
     for option, count in (("--worlds", 3), ("--runs", 2), ("--replicates", 3)):

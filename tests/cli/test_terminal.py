@@ -10,6 +10,7 @@ import pytest
 from sim.cli.terminal import stdout_console
 
 
+@pytest.mark.slow
 def test_results_are_not_rewrapped_in_a_narrow_console(inside: Callable[..., Any]) -> None:
     arguments = ("compare", "status_quo", "asian_nato", "--runs", "12", "--until", "2030", "--no-figures")
     live = inside(*arguments, COLUMNS="60").out.splitlines()

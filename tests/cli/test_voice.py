@@ -56,6 +56,7 @@ def test_errors_become_messages_and_exit_codes(
     assert capsys.readouterr() == ("", said)
 
 
+@pytest.mark.slow
 @given(st.text(max_size=60))
 def test_error_messages_escape_control_characters(text: str) -> None:
     import contextlib

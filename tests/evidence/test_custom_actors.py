@@ -5,7 +5,6 @@ from pathlib import Path
 
 import numpy as np
 import pytest
-from sampling import slow_except_every
 
 from sim.errors import InputError
 from sim.evidence.loader import Evidence, load_evidence
@@ -245,19 +244,17 @@ def test_country_file_accepts_the_short_form(tmp_path: Path, evidence: Evidence)
         load_evidence(seeds.rename(tmp_path / "wrong"))
 
 
+@pytest.mark.sample(3)
 @pytest.mark.parametrize(
     ("written", "key", "advice"),
-    slow_except_every(
-        3,
-        [
-            ('gdp: "375.5"', "gdp", "375.5"),
-            ("gdp: 375,5", "gdp", "375.5"),
-            ("hub_trust: 7", "hub_trust", "0 to 1"),
-            ("posture: hegde", "posture", "'hedge'"),
-            ("mistrust: {IND: '0.4'}", "mistrust.IND", "0.4"),
-            ("gpd: 375", "gpd", "'gdp'"),
-        ],
-    ),
+    [
+        ('gdp: "375.5"', "gdp", "375.5"),
+        ("gdp: 375,5", "gdp", "375.5"),
+        ("hub_trust: 7", "hub_trust", "0 to 1"),
+        ("posture: hegde", "posture", "'hedge'"),
+        ("mistrust: {IND: '0.4'}", "mistrust.IND", "0.4"),
+        ("gpd: 375", "gpd", "'gdp'"),
+    ],
 )
 def test_errors_in_a_short_country_file_are_reported(
     tmp_path: Path, evidence: Evidence, written: str, key: str, advice: str

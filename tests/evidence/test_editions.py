@@ -11,7 +11,6 @@ from pathlib import Path
 import numpy as np
 import pytest
 from portable import with_slashes
-from sampling import slow_except_every
 
 from sim.errors import InputError
 from sim.evidence.loader import Evidence, load_evidence
@@ -205,9 +204,10 @@ def test_missing_parameter_is_reported_with_its_location(errors_after_edit: Call
 HAZARD = "taiwan_strait:\n  hazard: {value: 0.03, low: 0.01, high: 0.07, unit: "
 
 
+@pytest.mark.sample(4)
 @pytest.mark.parametrize(
     ("file", "old", "new", "message"),
-    slow_except_every(4, [
+    [
         ("law.yaml", "inauguration_year: {", "inauguration_years: {", "'inauguration_year' is missing"),
         ("law.yaml", "inauguration_year: {", "inauguration_years: {", "unknown coefficient; did you mean"),
         ("law.yaml", "unit: year,", "unit: years,", "the unit must be year, not years"),
@@ -219,7 +219,7 @@ HAZARD = "taiwan_strait:\n  hazard: {value: 0.03, low: 0.01, high: 0.07, unit: "
         ("edition.yaml", "  BRN: ", "  #BRN: ", "BRN.yaml is missing, and edition.yaml does not list it"),
         ("powers/CHN.yaml", "role: challenger", "role: other", "exactly one power must be the challenger"),
         ("countries/JPN.yaml", "posture: {value: ally,", "posture: {value: allied,", "did you mean 'ally'?"),
-    ]),
+    ],
 )  # fmt: skip
 def test_invalid_edition_is_rejected(
     errors_after_edit: Callable[..., list[str]], file: str, old: str, new: str, message: str

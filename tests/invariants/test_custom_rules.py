@@ -12,7 +12,6 @@ from typing import Any
 import numpy as np
 import pandas as pd
 import pytest
-from sampling import slow_except_every
 
 import sim
 from sim.studies.simulation import runner as runner
@@ -98,7 +97,8 @@ MIXING_SIGNALS: dict[str, Callable[[Any], Any]] = {
 }
 
 
-@pytest.mark.parametrize("name", slow_except_every(3, MIXING_SIGNALS))
+@pytest.mark.sample(6)
+@pytest.mark.parametrize("name", MIXING_SIGNALS)
 def test_operations_across_worlds_see_one_world(study: ModelFactory, name: str) -> None:
     rule = make_rule(MIXING_SIGNALS[name], random.Random(name).uniform(0.35, 0.55))
     assert_independent(study, rule)
@@ -117,14 +117,16 @@ def generate_expression(rng: random.Random, operations: list[str], depth: int) -
     return rng.choice(operations).format(*operands)
 
 
-@pytest.mark.parametrize("seed", slow_except_every(3, range(6)))
+@pytest.mark.sample(3)
+@pytest.mark.parametrize("seed", range(6))
 def test_generated_rules_are_independent(study: ModelFactory, seed: int) -> None:
     rng = random.Random(seed)
     parts = generate_expression(rng, ELEMENTWISE + REDUCING, 2), generate_expression(rng, REDUCING, 1)
     assert_independent(study, make_rule(eval(f"lambda c: {' + '.join(parts)}"), rng.random()))
 
 
-@pytest.mark.parametrize("seed", slow_except_every(3, range(6)))
+@pytest.mark.sample(3)
+@pytest.mark.parametrize("seed", range(6))
 def test_generated_elementwise_rules_stay_vectorised(study: ModelFactory, seed: int) -> None:
     rng = random.Random(seed)
     rule = make_rule(eval(f"lambda c: {generate_expression(rng, ELEMENTWISE, 2)}"), rng.random())
@@ -218,12 +220,13 @@ class AddsBooleans(sim.Country):
         return np.where((self.trust < 0.5) + (self.deterrence < 0.9) >= 2, 1, self.declared)
 
 
+@pytest.mark.sample(6)
 @pytest.mark.parametrize(
     "rule",
-    slow_except_every(3, [
+    [
         CountsCalls, KeepsHistory, RecordsMean, SeesMean, CountsWeighing, UsesModelDice, UsesAgentSet, AssignsInChoose,
         AssignsThroughMask, Negates, AddsBooleans,
-    ]),
+    ],
 )  # fmt: skip
 def test_rules_with_state_are_independent(study: ModelFactory, rule: Rule) -> None:
     assert_independent(study, rule)
@@ -254,6 +257,7 @@ class Learning(sim.Country):
         self.hub_trust = (self.hub_trust + self.neighbours[0].trust) / 2
 
 
+@pytest.mark.sample(4)
 @pytest.mark.parametrize("rule", [Documented, Doubting, Learning, CountsCalls])
 def test_well_behaved_rules_stay_vectorised(study: ModelFactory, rule: Rule) -> None:
     factory = assert_independent(study, rule)
@@ -290,6 +294,7 @@ def test_state_in_a_closure_starts_afresh_and_logs_keep_all_runs(study: ModelFac
     assert len(log) == (4 + 2 + 1) * 5 * 12  # runs, years and countries
 
 
+@pytest.mark.sample(2)
 @pytest.mark.parametrize("draw", [lambda: random.random(), lambda: np.random.random()])
 def test_global_random_generators_are_seeded_for_each_run(study: ModelFactory, draw: Callable[[], float]) -> None:
     rule = make_rule(lambda country: draw(), 0.2)

@@ -10,7 +10,6 @@ import numpy as np
 import pandas as pd
 import pytest
 import yaml
-from sampling import slow_except_every
 from schema_cases import PAKISTAN, simulate_recorded_values
 
 import sim
@@ -58,6 +57,7 @@ def assert_nearly_the_same_runs(before, after):
     np.testing.assert_allclose(new, old, rtol=TINY, atol=TINY)
 
 
+@pytest.mark.sample(7)
 @pytest.mark.parametrize(
     "arguments",
     [
@@ -84,6 +84,7 @@ def test_tiny_change_has_a_tiny_effect_in_a_command(command, arguments):
     assert "instead of a range" not in printed
 
 
+@pytest.mark.sample(3)
 @pytest.mark.parametrize(
     "arguments",
     [
@@ -124,6 +125,7 @@ def test_sweep_varies_one_of_two_equal_scenarios():
     assert trust["status_quo_2", 0] < trust["status_quo", 0] == trust["status_quo", 1] == trust["status_quo_2", 1]
 
 
+@pytest.mark.sample(2)
 @pytest.mark.parametrize(
     "arguments", [f"status_quo --set {NUDGE}", "status_quo hub_exit --set A:allies.trust_in_us=0.3"]
 )
@@ -137,6 +139,7 @@ def test_different_values_on_the_two_sides_are_not_called_a_shared_change(comman
     assert "made in both scenarios" not in printed
 
 
+@pytest.mark.slow
 def test_repeated_study_keeps_or_gains_the_held_value(command):
     Path("copy.yaml").write_text("extends: status_quo\n")
     command(f"compare status_quo copy.yaml {QUICK}")
@@ -198,7 +201,8 @@ def test_tiny_change_of_a_power_or_flashpoint_has_a_tiny_effect(nudges):
     assert_nearly_the_same_runs(before, after)
 
 
-@pytest.mark.parametrize("nudges", slow_except_every(6, list_nudges()), ids=lambda sets: sets[0].partition("=")[0])
+@pytest.mark.sample(6)
+@pytest.mark.parametrize("nudges", list_nudges(), ids=lambda sets: sets[0].partition("=")[0])
 def test_tiny_change_of_any_sampled_parameter_has_a_tiny_effect(nudges):
     before, after = load_pair(BASE, *(f"B:{text}" for text in nudges))
     assert_nearly_the_same_runs(before, after)
@@ -273,6 +277,7 @@ def test_answer_advises_on_a_fixed_value_in_one_scenario():
     assert any("to compare like with like" in note for note in notes)
 
 
+@pytest.mark.sample(2)
 @pytest.mark.parametrize(
     "scenario",
     [
@@ -297,6 +302,7 @@ PROMISE = "postures.ally.promise"
 HELD_PROMISE = "promise_level (the quantile of every posture's promise) is held at 0.5"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "arguments",
     [
@@ -337,6 +343,7 @@ def test_tiny_change_of_any_attribute_of_a_posture_has_a_tiny_effect(sets):
     assert_nearly_the_same_runs(*load_pair(BASE, *sets))
 
 
+@pytest.mark.slow
 def test_tiny_change_of_a_posture_has_a_tiny_effect_in_python_and_on_the_page():
     study = sim.compare("asian_nato", sets={PROMISE: 0.8999999}, replicates=8, until=2029, workers=1)
     assert measure_largest_difference(study) < TINY
@@ -347,6 +354,7 @@ def test_tiny_change_of_a_posture_has_a_tiny_effect_in_python_and_on_the_page():
     assert not any("drawn from a range" in note for note in answer["notes"])
 
 
+@pytest.mark.sample(2)
 @pytest.mark.parametrize("prefix", ["B:", ""])
 def test_sweep_of_a_posture_holds_every_scenario(prefix):
     def simulate(**options):

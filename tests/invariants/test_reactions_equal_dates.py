@@ -25,7 +25,6 @@ from reacting_cases import (
     Run,
     draw_case,
 )
-from sampling import slow_except_every
 
 import sim
 from sim.model.events import list_events_of_world
@@ -137,12 +136,14 @@ def assert_runs_equal_their_dates(case: Case, **options: Any) -> None:
             assert list_events(Run(smaller, position), scenario) == list_events(Run(record, run_id), scenario)
 
 
-@pytest.mark.parametrize(("seed", "step"), slow_except_every(13, CASES), ids=str)
+@pytest.mark.sample(13)
+@pytest.mark.parametrize(("seed", "step"), CASES, ids=str)
 def test_each_run_equals_its_dates_written_out_in_any_batch(seed: int, step: Fraction) -> None:
     assert_runs_equal_their_dates(draw_case(seed, step))
 
 
-@pytest.mark.parametrize(("seed", "step"), slow_except_every(3, CASES[:3]), ids=str)
+@pytest.mark.sample(3)
+@pytest.mark.parametrize(("seed", "step"), CASES[:3], ids=str)
 def test_the_same_holds_under_a_custom_rule(seed: int, step: Fraction) -> None:
     assert_runs_equal_their_dates(draw_case(seed, step), agent=Resentful)
 
@@ -190,7 +191,8 @@ def test_scenarios_in_one_batch_equal_separate_batches() -> None:
         np.testing.assert_array_equal(together.reaction_steps[:count, indices == index], separate.reaction_steps)
 
 
-@pytest.mark.parametrize("seed", slow_except_every(5, range(5)))
+@pytest.mark.sample(5)
+@pytest.mark.parametrize("seed", range(5))
 def test_results_do_not_depend_on_the_recorded_columns(seed: int) -> None:
     scenario = load_scenario(replace(draw_case(seed, Fraction(1)), dated=[]).to_content())
     few = simulate(scenario, RUNS, columns=RecordedColumns(countries=("margin",)))

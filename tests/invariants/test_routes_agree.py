@@ -7,7 +7,6 @@ from functools import reduce
 import numpy as np
 import pytest
 import yaml
-from sampling import slow_except_every
 from schema_cases import (
     PAKISTAN,
     SettingCase,
@@ -79,9 +78,8 @@ def column(results: np.ndarray, name: str, countries: int) -> np.ndarray:
     return table[..., COUNTRY_COLUMNS.index(name)]
 
 
-@pytest.mark.parametrize(
-    "settings", slow_except_every(12, bundle_settings()), ids=lambda settings: ",".join(map(str, settings))
-)
+@pytest.mark.sample(84)
+@pytest.mark.parametrize("settings", bundle_settings(), ids=lambda settings: ",".join(map(str, settings)))
 def test_all_routes_give_the_same_numbers(settings, tmp_path, monkeypatch):
     base = settings[0].added_to(BASE)
     values = {setting.path: setting.values[-1] for setting in settings}
@@ -127,6 +125,7 @@ def effort(scenario, country: str) -> float:
     return results[:, -1, scenario.include.index(country)].mean()
 
 
+@pytest.mark.sample(6)
 @pytest.mark.parametrize(
     ("base", "country"),
     [

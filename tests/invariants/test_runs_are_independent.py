@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import numpy as np
 import pytest
-from sampling import slow_except_every
 from schema_cases import draw_random_policies, list_policy_settings, simulate_recorded_values, try_load_scenario
 from sweep_cases import measure_run_outcomes, measure_sweep_outcomes
 
@@ -41,7 +40,8 @@ NUMERIC = [
 ]
 
 
-@pytest.mark.parametrize("setting", slow_except_every(5, NUMERIC), ids=str)
+@pytest.mark.sample(10)
+@pytest.mark.parametrize("setting", NUMERIC, ids=str)
 def test_sweep_point_does_not_depend_on_extreme_points_beside_it(setting, tmp_path):
     base = setting.added_to({**EVENTFUL, "policies": [EASY_PACT]})
     values = [value for value in setting.values if try_load_scenario(base, setting.text(value))]
@@ -52,7 +52,8 @@ def test_sweep_point_does_not_depend_on_extreme_points_beside_it(setting, tmp_pa
     )
 
 
-@pytest.mark.parametrize("seed", slow_except_every(4, range(12)))
+@pytest.mark.sample(4)
+@pytest.mark.parametrize("seed", range(12))
 def test_run_does_not_depend_on_its_batch(seed):
     policies = draw_random_policies(seed)
     scenario = try_load_scenario({**EVENTFUL, "policies": [EASY_PACT, *policies]}) or try_load_scenario(
@@ -85,6 +86,7 @@ def test_results_do_not_depend_on_workers(monkeypatch):
         np.testing.assert_array_equal(getattr(parallel, table), getattr(serial, table))
 
 
+@pytest.mark.sample(8)
 @pytest.mark.parametrize("section", ["levers", "uncertainties"])
 @pytest.mark.parametrize(
     "values",

@@ -7,7 +7,6 @@ from functools import cache
 
 import numpy as np
 import pytest
-from sampling import slow_except_every
 from schema_cases import (
     PAKISTAN,
     SettingCase,
@@ -89,9 +88,8 @@ def probe(setting: SettingCase, scenario: dict, *, dated: bool = False) -> tuple
     return False, warnings
 
 
-@pytest.mark.parametrize(
-    "setting", slow_except_every(10, [*list_parameter_settings(), *list_policy_settings()]), ids=str
-)
+@pytest.mark.sample(30)
+@pytest.mark.parametrize("setting", [*list_parameter_settings(), *list_policy_settings()], ids=str)
 def test_setting_changes_a_result_or_is_reported(setting):
     changes, warnings = probe(setting, PLAIN)
     assert changes or warnings or waits_for_chance(setting), "silently ignored in the status quo"
@@ -106,17 +104,17 @@ def test_setting_changes_a_result_or_is_reported(setting):
     assert changes or any(probe(setting, scenario)[0] for scenario in (TURBULENT, TWO_SUFFICE, *others)), warnings
 
 
-@pytest.mark.parametrize(
-    "setting", slow_except_every(10, (s for s in list_parameter_settings() if s.path.count(".") < 3)), ids=str
-)
+@pytest.mark.sample(10)
+@pytest.mark.parametrize("setting", [s for s in list_parameter_settings() if s.path.count(".") < 3], ids=str)
 def test_dated_parameter_changes_a_result_or_is_reported(setting):
     changes, warnings = probe(setting, PACT, dated=True)
     assert changes or warnings or waits_for_chance(setting)
 
 
+@pytest.mark.sample(10)
 @pytest.mark.parametrize(
     "setting",
-    slow_except_every(10, (s for s in list_parameter_settings(("PAK", "all")) if s.path.startswith("countries."))),
+    [s for s in list_parameter_settings(("PAK", "all")) if s.path.startswith("countries.")],
     ids=str,
 )
 def test_parameter_of_an_added_country_changes_a_result_or_is_reported(setting):
@@ -148,6 +146,7 @@ WITHOUT_MECHANISM = {
 """Scenarios that lack a mechanism, with the coefficients that therefore cannot act."""
 
 
+@pytest.mark.sample(9)
 @pytest.mark.parametrize(("scenario", "names"), WITHOUT_MECHANISM.values(), ids=WITHOUT_MECHANISM)
 def test_coefficient_of_an_absent_mechanism_is_reported(scenario, names):
     settings = {setting.path: setting for setting in list_parameter_settings()}

@@ -33,10 +33,6 @@ TARIFFS = (
 )
 
 
-def seeds(quick: int, total: int) -> list:
-    return [*range(quick), *(pytest.param(seed, marks=pytest.mark.slow) for seed in range(quick, total))]
-
-
 def draw_scenario(rng: random.Random) -> dict:
     countries = {}
     for owner in rng.sample(["all", "allies", "JPN", "VNM"], rng.randint(0, 3)):
@@ -119,7 +115,8 @@ def read_span(text: str) -> tuple[float, float]:
     return numbers[0], numbers[-1]
 
 
-@pytest.mark.parametrize("seed", [*seeds(10, 60), 177])
+@pytest.mark.sample(20)
+@pytest.mark.parametrize("seed", [*range(60), 177])
 def test_changed_lines_state_the_simulated_values(seed: int, tmp_path) -> None:
     original, scenario = draw_valid_case(seed, tmp_path)
     old, new = read_central(original), read_central(scenario)
@@ -164,7 +161,8 @@ def test_changed_lines_state_the_simulated_values(seed: int, tmp_path) -> None:
     assert scenario_from_resolved_dict(scenario.resolved()) == scenario
 
 
-@pytest.mark.parametrize("seed", seeds(4, 20))
+@pytest.mark.sample(10)
+@pytest.mark.parametrize("seed", range(20))
 def test_relative_change_applies_to_each_runs_own_value(seed: int, tmp_path) -> None:
     _, before = draw_valid_case(seed, tmp_path)
     rng = random.Random(seed)

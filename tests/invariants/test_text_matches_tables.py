@@ -522,6 +522,7 @@ def test_sweep_text_with_large_values_small_effects_and_a_short_horizon() -> Non
     assert "Pact in force by 2030" in render_sweep_summary(material)
 
 
+@pytest.mark.sample(2)
 @pytest.mark.parametrize("vary", [{"tariff": "0,40"}, {"Japan.posture": "ally,hedge"}])
 def test_sweep_of_two_scenarios_shows_their_paired_difference(vary: dict[str, str]) -> None:
     options: dict[str, Any] = {"outcome": "trust", "sets": ["horizon.end=2029"], "replicates": 10, "workers": 1}

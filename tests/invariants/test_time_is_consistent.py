@@ -7,7 +7,7 @@ from functools import cache
 
 import numpy as np
 import pytest
-from sampling import slow_except, slow_except_every
+from sampling import slow_except
 from schema_cases import (
     draw_random_policies,
     list_parameter_settings,
@@ -41,7 +41,7 @@ def dated(policy: dict, start, end=None) -> dict:
     return policy | {"start": start, "end": end}
 
 
-@pytest.mark.parametrize("kind", slow_except(KINDS, "minilateral", "tariff", "war"))
+@pytest.mark.parametrize("kind", slow_except(KINDS, "tariff"))
 def test_policy_ignores_the_horizon_and_changes_nothing_before_its_start(kind):
     for index, variant in enumerate(list_policy_variants(kind)):
         with_pact = kind not in ("formal_pact", "minilateral")
@@ -53,6 +53,7 @@ def test_policy_ignores_the_horizon_and_changes_nothing_before_its_start(kind):
         np.testing.assert_array_equal(long[:, :before], baseline(with_pact=with_pact)[:, :before], str(variant))
 
 
+@pytest.mark.slow
 def test_dated_parameters_change_nothing_before_their_start():
     settings = [setting for setting in list_parameter_settings() if setting.path.count(".") < 3]
     numeric = [setting for setting in settings if isinstance(setting.values[0], float)]
@@ -66,7 +67,8 @@ def test_dated_parameters_change_nothing_before_their_start():
         np.testing.assert_array_equal(run([PACT, *policies], parameters=held)[:, :4], unchanged[:, :4])
 
 
-@pytest.mark.parametrize("kind", slow_except_every(4, KINDS))
+@pytest.mark.sample(4)
+@pytest.mark.parametrize("kind", KINDS)
 def test_order_of_policies_of_one_type_does_not_matter(kind):
     policies = []
     for index, variant in enumerate(list_policy_variants(kind)):
@@ -83,7 +85,8 @@ def test_order_of_policies_of_one_type_does_not_matter(kind):
     np.testing.assert_array_equal(run(policies), run(policies[::-1]))
 
 
-@pytest.mark.parametrize("seed", slow_except_every(4, range(10)))
+@pytest.mark.sample(4)
+@pytest.mark.parametrize("seed", range(10))
 def test_random_scenarios_ignore_order_and_horizon(seed):
     policies = draw_random_policies(seed, 8)
     step = 0.5 if seed % 3 == 0 else 1.0

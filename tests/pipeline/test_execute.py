@@ -73,6 +73,7 @@ def test_interrupt_discards_a_study_whose_results_were_not_shown(tmp_path: Path)
     assert list(tmp_path.iterdir()) == []
 
 
+@pytest.mark.slow
 def test_interrupt_before_the_slow_tables_keeps_the_others(tmp_path: Path) -> None:
     class InterruptedEarly(RecordingReporter):
         def show_results(self, results: StudyResults, *, is_complete: bool) -> None:

@@ -12,6 +12,7 @@ from sim.cli import main
 from sim.errors import InputError
 
 
+@pytest.mark.sample(3)
 @pytest.mark.parametrize(
     ("arguments", "scenario", "country"),
     [

@@ -54,6 +54,7 @@ def test_defaults_are_not_recorded() -> None:
     assert RunOptions.from_manifest({"country": "JPN", "year": 2030}) == RunOptions()
 
 
+@pytest.mark.slow
 @every_option
 def test_option_reaches_the_name_the_manifest_and_a_repeat(option: RunOptionSpec, tmp_path: Path) -> None:
     value = choose_other_value(option)

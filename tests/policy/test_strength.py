@@ -9,7 +9,6 @@ import numpy as np
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
-from sampling import slow_except_every
 
 from sim.policy.builtin import registry
 from sim.policy.levers import Levers, SecurityInstitution, TimeGrid
@@ -97,7 +96,8 @@ def test_every_type_is_here() -> None:
     assert set(ZERO) | WITHOUT == set(SMALL) == set(KINDS)
 
 
-@pytest.mark.parametrize("kind", slow_except_every(4, sorted(ZERO)))
+@pytest.mark.sample(4)
+@pytest.mark.parametrize("kind", sorted(ZERO))
 @given(step=STEPS, start=st.integers(2020, 2031), lasts=st.one_of(st.none(), st.integers(0, 8)))
 def test_without_strength_every_lever_is_neutral_to_the_bit(
     kind: str, step: float, start: int, lasts: int | None
@@ -114,7 +114,8 @@ def test_without_strength_every_lever_is_neutral_to_the_bit(
             assert getattr(levers, part.name).tobytes() == getattr(rest, part.name).tobytes(), part.name
 
 
-@pytest.mark.parametrize("kind", slow_except_every(4, sorted(SMALL)))
+@pytest.mark.sample(4)
+@pytest.mark.parametrize("kind", sorted(SMALL))
 @given(step=STEPS, start=st.integers(2020, 2031), lasts=st.one_of(st.none(), st.integers(0, 8)))
 def test_a_policy_acts_in_its_own_time_only(kind: str, step: float, start: int, lasts: int | None) -> None:
     grid = _grid(step)

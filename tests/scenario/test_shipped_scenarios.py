@@ -10,7 +10,6 @@ from pathlib import Path
 
 import numpy as np
 import pytest
-from sampling import slow_except_every
 
 from sim.errors import InputError
 from sim.evidence.loader import Evidence
@@ -110,9 +109,8 @@ def _alike(first: Levers, second: Levers) -> bool:
     )
 
 
-@pytest.mark.parametrize(
-    "together", slow_except_every(8, [EUROPE, TODAY, *([path] for path in HISTORY)]), ids=lambda paths: paths[0].stem
-)
+@pytest.mark.sample(8)
+@pytest.mark.parametrize("together", [EUROPE, TODAY, *([path] for path in HISTORY)], ids=lambda paths: paths[0].stem)
 def test_bundled_scenarios_run(factory: Callable[..., ModelFactory], together: list[Path]) -> None:
     done, failures = simulate_world_batch(factory(*(path.stem for path in together)), np.arange(2))
     assert failures == []

@@ -113,6 +113,7 @@ def test_advice_suggests_mutually_beneficial_deal(initial_state: ClassroomGameSt
     assert "Ask America for trade" in result["deals"][0].text
 
 
+@pytest.mark.slow
 def test_every_seat_has_advice(initial_state: ClassroomGameState) -> None:
     assert all(compute_player_advice(initial_state, seat)["because"] for seat in initial_state.deck.seats)
 

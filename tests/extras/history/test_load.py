@@ -7,7 +7,6 @@ from pathlib import Path
 
 import pytest
 from portable import with_slashes
-from sampling import slow_except_every
 
 from sim.errors import InputError
 from sim.evidence.history_loader import load_alignment_history, validate_history_files
@@ -17,9 +16,10 @@ EditFile = Callable[[str, str, str], Path]
 NZL_LAST = "{begin: 2010, end: 2025, value: 0.45"
 
 
+@pytest.mark.sample(8)
 @pytest.mark.parametrize(
     ("file", "old", "new", "message"),
-    slow_except_every(4, [
+    [
         ("NZL.yaml", "{begin: 1986, end: 2009", "{begin: 1988, end: 2009", "no span covers 1986 to 1987"),
         ("NZL.yaml", "{begin: 1986, end: 2009", "{begin: 1987, end: 2009", "no span covers 1986"),
         ("NZL.yaml", "{begin: 1986, end: 2009", "{begin: 1985, end: 2009", "begins in 1985, before the previous span"),
@@ -48,7 +48,7 @@ NZL_LAST = "{begin: 2010, end: 2025, value: 0.45"
         ("rules.yaml", "at_least: {value: 0.5", "at_leest: {value: 0.5", "did you mean 'at_least'"),
         ("rules.yaml", "unit: share, source: [atop]", "unit: ratio, source: [atop]", "the unit must be share"),
         ("rules.yaml", "end: 2025", "end: 1950", "the record ends in 1950, before it begins in 1951"),
-    ]),
+    ],
 )  # fmt: skip
 def test_error_is_reported_with_its_location(edit_file: EditFile, file: str, old: str, new: str, message: str) -> None:
     problems = [with_slashes(problem) for problem in validate_history_files(edit_file(file, old, new))]

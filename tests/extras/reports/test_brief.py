@@ -6,7 +6,6 @@ import re
 from pathlib import Path
 
 import pytest
-from sampling import slow_except_every
 
 import sim
 from sim.extras.reports.brief import ComparisonBrief, build_brief
@@ -47,6 +46,7 @@ def test_brief_shows_the_summary_in_order(before_after: sim.Comparison) -> None:
     assert brief.shown == "overview"
 
 
+@pytest.mark.slow
 def test_brief_describes_a_policy_that_an_override_adds() -> None:
     study = sim.compare("status_quo", sets=["tariff=25"], replicates=3, until=2029)
     sentence, changes = build_brief(study.material).happens
@@ -106,9 +106,10 @@ def test_brief_states_its_limits(brief: ComparisonBrief) -> None:
         assert "The built-in estimate is 0.48; a 2025 poll found 0.15" in text
 
 
+@pytest.mark.sample(2)
 @pytest.mark.parametrize(
     ("baseline", "scenario", "until"),
-    slow_except_every(2, [("status_quo", "hub_exit", 2030), ("history_1951", "history_1951_pacific_pact", None)]),
+    [("status_quo", "hub_exit", 2030), ("history_1951", "history_1951_pacific_pact", None)],
 )
 def test_japans_trust_is_mentioned_only_for_a_present_day_pact(baseline: str, scenario: str, until: int | None) -> None:
     assert "built-in estimate" not in sim.brief(sim.compare(baseline, scenario, replicates=5, until=until)).markdown()

@@ -15,6 +15,7 @@ SHORT = {"horizon": {"end": 2029}}
 REQUEST = {"scenario": {"extends": "asian_nato", **SHORT}, "against": {"extends": "status_quo", **SHORT}, "worlds": 6}
 
 
+@pytest.mark.slow
 def test_assumptions_apply_to_both_scenarios() -> None:
     trust = {"countries": {"JPN": {"hub_trust": 0.2}}}
     in_files = {**REQUEST, "scenario": REQUEST["scenario"] | trust, "against": REQUEST["against"] | trust}

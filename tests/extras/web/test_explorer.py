@@ -13,7 +13,6 @@ import pandas as pd
 import pytest
 from archives import extract_archive
 from matplotlib.path import Path as Outline
-from sampling import slow_except_every
 
 import sim
 from sim.errors import InputError
@@ -210,7 +209,8 @@ def test_the_map_shows_the_region_of_the_scenario(evidence: Evidence) -> None:
     assert sum(map(len, land.shapes.values())) < 40_000
 
 
-@pytest.mark.parametrize("name", slow_except_every(2, ["compare-status_quo-asian_nato", "compare-asian_nato-summit"]))
+@pytest.mark.slow
+@pytest.mark.parametrize("name", ["compare-status_quo-asian_nato", "compare-asian_nato-summit"])
 def test_comparisons_of_earlier_versions_open(tmp_path: Path, name: str, caplog: pytest.LogCaptureFixture) -> None:
     extract_archive(RELEASED, tmp_path)
     (folder,) = tmp_path.glob(f"*/{name}-*")
@@ -271,6 +271,7 @@ def test_clusters_and_leader_lines_avoid_foreign_land(study: sim.Comparison, pag
                 assert np.hypot(*(home - spot)) * sum(crossed) < 25, (layout["width"], country["name"])
 
 
+@pytest.mark.slow
 def test_layout_separates_many_countries_with_long_names(study: sim.Comparison) -> None:
     land = build_basemap(study.manifest.facts)
     markers = [MapLayoutItem(f"X{k}", "a country without end " * 3, (90.0 * k, 80.0 * k)) for k in range(20)]
@@ -278,6 +279,7 @@ def test_layout_separates_many_countries_with_long_names(study: sim.Comparison) 
         assert len({*layout.spots}) == len(markers)
 
 
+@pytest.mark.slow
 def test_cluster_of_a_landlocked_country_stays_at_home(evidence: Evidence) -> None:
     theatre = load_scenario("whole_theatre", (), evidence)
     known = extract_evidence_for_analysis(evidence.for_scenarios(theatre), theatre.include)

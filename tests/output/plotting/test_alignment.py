@@ -87,6 +87,7 @@ def test_each_further_scenario_has_its_own_line(worlds, tmp_path) -> None:
     assert_is_legible(figure)
 
 
+@pytest.mark.sample(3)
 @pytest.mark.parametrize(
     ("outcome", "column"), [("cooperation", "cooperation"), ("Defense effort", "effort"), ("trust.mean", "trust")]
 )

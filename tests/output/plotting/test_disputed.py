@@ -102,6 +102,7 @@ def test_without_a_significant_trend_there_is_a_reason_instead(results: StudyRes
     )
 
 
+@pytest.mark.slow
 def test_asking_for_the_figure_of_noise_succeeds_and_says_why(
     tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:

@@ -127,6 +127,7 @@ def test_net_utility_is_marked_at_its_value(random_results) -> None:
     assert [line.get_xdata()[0] for line in figure.axes[0].lines] == pytest.approx([0.2, -0.35])
 
 
+@pytest.mark.sample(2)
 @pytest.mark.parametrize("name", ["two", "one"])
 def test_default_figures_have_distinct_titles_and_labelled_axes(worlds, tmp_path, name) -> None:
     """Panels share labels, so each figure needs one for each direction in which it has numbers."""

@@ -110,6 +110,7 @@ def test_study_without_recorded_ties_says_that_it_draws_those_of_the_base_year(d
     assert before == after != {}
 
 
+@pytest.mark.slow
 def test_matching_panels_are_drawn_only_on_request(deepened, tmp_path) -> None:
     same = sim.compare("status_quo", sets={"JPN.median_age": 50.5}, replicates=10, until=2029, workers=1).material
     options = FigureOptions(formats=("svg",))

@@ -152,6 +152,7 @@ def test_title_names_few_movers_and_counts_many(war, moves: dict[str, float], se
     assert describe_alignment(results, build_summary(results)) == sentence
 
 
+@pytest.mark.slow
 def test_single_scenario_shows_levels_and_no_cause() -> None:
     study = sim.run("us_retreat", replicates=5, until=2030, workers=1)
     figure = study.figure("overview")
@@ -163,6 +164,7 @@ def test_single_scenario_shows_levels_and_no_cause() -> None:
     assert_is_legible(figure)
 
 
+@pytest.mark.sample(4)
 @pytest.mark.parametrize("scenario", [ADDED_COUNTRIES, "eastern_flank_2014", "history_1951", "nato_1949"])
 def test_every_country_is_named_on_the_map_and_in_a_row(scenario) -> None:
     study = sim.run(scenario, replicates=2, workers=1)
@@ -178,6 +180,7 @@ def test_votes_name_the_hub_if_it_refuses(pact) -> None:
     assert read_title(figure) == "Easy pact: the US refuses the first offer in 75% of runs"
 
 
+@pytest.mark.slow
 def test_war_is_drawn_with_the_share_of_runs_that_hold_out(war) -> None:
     taiwan = war.table("countries").query("scenario == 'taiwan_attacked' and country == 'TWN' and year == 2029")
     holds = 1 - taiwan.loc[taiwan["war"] == 3, "fallen"].mean()
@@ -202,6 +205,7 @@ def test_flashpoints_are_drawn_at_their_differences(war) -> None:
     assert sorted(points) == pytest.approx(sorted(expected))
 
 
+@pytest.mark.slow
 def test_pact_before_and_after_shares_its_figures() -> None:
     study = sim.compare(EASY_PACT, sets=["Japan.trust_in_us=0.05"], replicates=30, until=2030, workers=1)
     with use_figure_style():
@@ -215,6 +219,7 @@ def test_pact_before_and_after_shares_its_figures() -> None:
     assert_is_legible(study.figure("overview"))
 
 
+@pytest.mark.sample(2)
 @pytest.mark.parametrize(("runs", "title"), [(5, "Too few runs to tell who moves"), (30, "No country moves clearly")])
 def test_title_states_nothing_if_the_scenarios_do_not_differ(runs: int, title: str) -> None:
     same = {"name": "same", "title": "Same", "extends": "status_quo"}
@@ -235,6 +240,7 @@ def test_noise_is_rarely_a_finding() -> None:
     assert rate == pytest.approx(FALSE_FINDING_RATE, abs=0.02)
 
 
+@pytest.mark.slow
 def test_imposed_pact_is_not_drawn_as_a_result(pact: sim.Comparison) -> None:
     imposed = sim.compare("taiwan_attacked", "taiwan_attacked_asian_nato", replicates=4, until=2030, workers=1)
     assert not get_figure_spec("pact").is_worthwhile(imposed.material)

@@ -180,6 +180,7 @@ def sampled_sweep(grid_sweep: StudyResults) -> StudyResults:
     return StudyResults(manifest, {name: pd.DataFrame(rows) for name, rows in tables.items()})
 
 
+@pytest.mark.sample(5)
 @pytest.mark.parametrize("name", ["effects", "response", "tornado", "indices", "indices_by_year"])
 def test_title_states_the_finding(sampled_sweep: StudyResults, name: str) -> None:
     with use_figure_style():

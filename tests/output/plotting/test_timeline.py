@@ -42,6 +42,7 @@ def test_each_event_is_labelled_at_its_year(results: StudyResults) -> None:
     }
 
 
+@pytest.mark.sample(3)
 @pytest.mark.parametrize("start", [2020, 2029, 2032])
 def test_very_long_event_is_truncated(results: StudyResults, start: int) -> None:
     first, *others = draw_and_check(results, {"events": {start: "a tariff is raised once more, " * 9}}).axes[0].texts

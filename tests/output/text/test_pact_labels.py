@@ -2,9 +2,12 @@
 
 from __future__ import annotations
 
+import pytest
+
 import sim
 
 
+@pytest.mark.slow
 def test_willingness_is_labelled_as_such_and_exceeds_signatures() -> None:
     study = sim.run("pacific_pact_1951", replicates=40, until=1953)
     willing = study.table("pact_votes").set_index("country").loc["PHL", "signs"]

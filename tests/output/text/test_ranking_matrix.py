@@ -112,6 +112,7 @@ def test_order_is_by_alignment_while_the_stored_table_keeps_its_own(study, cells
     assert stored["flashpoint_deterrence.mean"].is_monotonic_decreasing
 
 
+@pytest.mark.sample(2)
 @pytest.mark.parametrize(
     ("rank", "first", "last"), [("crises", "relents", "presses"), ("defenders_prevail", "slows", "surges")]
 )
@@ -143,6 +144,7 @@ def test_an_imposed_war_has_its_result_and_cost(study, cells):
     assert cells["retreat"][holds] == cells["retreat"][losses] == ""
 
 
+@pytest.mark.slow
 def test_few_runs_give_counts_and_name_no_absentee():
     study = sim.compare("status_quo", "pact_with_india", "us_retreat", **SMALL)
     _, chance, quorum = RankingMatrix(study.material).pacts
@@ -150,6 +152,7 @@ def test_few_runs_give_counts_and_name_no_absentee():
     assert quorum.cells == {"pact_with_india": "any 3 of 4"}
 
 
+@pytest.mark.slow
 def test_added_countries_continue_in_another_table():
     added = {"add": ["BRN", "KHM", "LAO", "MMR", "MNG", "PNG"]}
     results = sim.compare("status_quo", "us_retreat", "china_presses", sets=added, **SMALL).material

@@ -125,6 +125,7 @@ def test_assumption_is_named_only_if_it_stands_out(pact: sim.Comparison, runner_
     assert ("single out no assumption" in text) != is_named
 
 
+@pytest.mark.slow
 def test_few_runs_are_counted_instead_of_stated_as_shares() -> None:
     war = "policies.war={type: war, start: 2029, flashpoints: [taiwan_strait]}"
     text = read_text(sim.run("asian_nato", sets=[SHORT, war], replicates=19, workers=1).material)
@@ -140,6 +141,7 @@ def test_before_and_after_states_the_change_and_both_chances(tweak: StudyResults
     assert "imposed" not in text
 
 
+@pytest.mark.slow
 def test_imposed_pact_beside_other_policies_is_said_to_stand_alone() -> None:
     results = sim.compare("status_quo", "asian_nato_with_tariffs", sets=["horizon.end=2028"], replicates=4).material
     summary = build_summary(results)
@@ -176,12 +178,14 @@ def test_older_study_shows_what_its_tables_allow(pact: sim.Comparison) -> None:
     assert not any(line.startswith("Countries with") for line in lines)
 
 
+@pytest.mark.slow
 def test_older_study_of_many_scenarios_is_shown_as_a_matrix() -> None:
     results = sim.compare("status_quo", "us_retreat", "hub_exit", sets=[SHORT], replicates=4, workers=1).material
     results = replace(results, tables={name: table for name, table in results.tables.items() if name != "ranking"})
     assert list_lines(results)[0].startswith("2 scenarios vs. Status quo: ")
 
 
+@pytest.mark.slow
 def test_opening_is_the_same_before_and_after_the_study_is_stored(evidence: Evidence) -> None:
     for name in ("asian_nato", "taiwan_attacked"):
         scenarios = tuple(sim.load_scenario(each, {"horizon.end": 2030}) for each in ("status_quo", name))
@@ -191,6 +195,7 @@ def test_opening_is_the_same_before_and_after_the_study_is_stored(evidence: Evid
         assert lay_out_opening(build_summary(preview)) == lay_out_opening(build_summary(stored))
 
 
+@pytest.mark.slow
 def test_many_changes_are_capped_and_a_shared_change_is_flagged() -> None:
     names = ("JPN.trust_in_us", "KOR.trade_dependence", "AUS.dispute", "PHL.nonalignment", "VNM.regime", "IND.dispute")
     sets = [SHORT, *(f"{name}*=0.9" for name in names)]

@@ -24,6 +24,7 @@ def list_headlines(study: sim.Study) -> list[str]:
     ]
 
 
+@pytest.mark.sample(13)
 @pytest.mark.parametrize(
     ("policies", "expected"),
     [
@@ -102,6 +103,7 @@ def test_policies_are_told_as_they_act(policies: list[str], expected: list[str])
     assert list_headlines(simulate(*policies)) == expected
 
 
+@pytest.mark.slow
 def test_a_country_that_a_war_conquers_takes_no_part_in_later_policies() -> None:
     study = simulate(
         "{type: security_guarantee, countries: [TWN], change: -1}",

@@ -51,6 +51,7 @@ def test_finish_writes_the_same_files_twice(worlds, tmp_path) -> None:
     assert [file.name for file in first if first[file] != files().get(file)] == []
 
 
+@pytest.mark.slow
 def test_finish_runs_before_the_folder_appears(small, worlds, tmp_path) -> None:
     study = worlds.write_random_study(tmp_path / "source")
     content = {name: study.table(name) for name in study.manifest.tables}
@@ -72,6 +73,7 @@ def test_baseline_table_names_the_great_powers(worlds, tmp_path) -> None:
     )
 
 
+@pytest.mark.slow
 def test_plot_draws_figures_only(worlds, tmp_path) -> None:
     path = worlds.write_random_study(tmp_path).path
     before = (path / "manifest.json").read_bytes()
@@ -96,6 +98,7 @@ def test_summary_matches_the_tables(worlds, tmp_path) -> None:
         assert len({line.count("|") for line in block.splitlines()}) == 1
 
 
+@pytest.mark.sample(5)
 @pytest.mark.parametrize(
     "changes",
     [{"scenarios": ("asian_nato",)}, {"worlds": 1}, {"facts": {}}, {"pact": False}, {"failures": 3}],

@@ -64,5 +64,6 @@ def test_retired_phrase_is_found(source: str) -> None:
     assert any(map(RETIRED_PHRASES.search, iter_python_strings(source)))
 
 
+@pytest.mark.slow
 def test_no_text_has_a_retired_phrase() -> None:
     assert [f"{location}: {text}" for location, text in iter_user_texts() if RETIRED_PHRASES.search(text)] == []

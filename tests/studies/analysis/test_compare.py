@@ -125,6 +125,7 @@ def test_identical_scenarios_have_zero_difference(small, tmp_path, seed) -> None
     assert (result["drivers"] == "").all()
 
 
+@pytest.mark.slow
 @settings(max_examples=15, deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture])
 @given(st.integers(0, 10_000))
 def test_swapping_scenarios_flips_signs_and_contributions_add_up(small, tmp_path, seed) -> None:

@@ -123,6 +123,7 @@ def study():
     return sim.compare("status_quo", TWO_FALL, replicates=8, sets=SHORT)
 
 
+@pytest.mark.sample(2)
 @pytest.mark.parametrize("keep", [8, 2], ids=["yearly tables", "table of outcomes"])
 def test_study_omits_the_conquered_from_the_region_and_from_groups(study, keep):
     other = sim.compare("status_quo", TWO_FALL, replicates=8, sets=SHORT, keep=keep, rank="side.allies@2030")
@@ -145,6 +146,7 @@ def test_outcome_is_measured_if_only_its_columns_are_recorded(study):
     assert values[0, selected].mean() == pytest.approx(read_free_mean(study, 2031, ALLIES))
 
 
+@pytest.mark.slow
 def test_study_of_an_earlier_model_still_counts_the_conquered(tmp_path):
     study = sim.open_study(
         sim.compare("status_quo", TWO_FALL, replicates=2, sets=SHORT).to_folder(tmp_path, figures=False)

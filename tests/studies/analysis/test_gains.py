@@ -228,6 +228,7 @@ def test_own_outcome_keeps_its_stem(study) -> None:
     assert resolver.match("utility") == ["utility.mean"]
 
 
+@pytest.mark.slow
 def test_effect_of_an_imposed_pact_is_not_titled_as_that_of_a_changed_value() -> None:
     study = sim.compare("asian_nato", sets={"ageing": 0}, replicates=4, until=2028, workers=1)
     table = build_gains_blocks(study.material, study.scenarios[1])[-1]

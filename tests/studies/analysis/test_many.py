@@ -83,6 +83,7 @@ def write_partial_study(small: Any, root: Path, frames: dict[str, pd.DataFrame])
         return open_study(write_study(root, "part", small.make_manifest(SCENARIOS), written))
 
 
+@pytest.mark.slow
 def test_outcome_table_gives_the_same_results_as_full_trajectories(small: Any, tmp_path: Path) -> None:
     frames = make_random_frames(small)
     full = build_study_analysis_tables(small.write_small_study(tmp_path / "every", frames, SCENARIOS))
@@ -97,6 +98,7 @@ def test_outcome_table_gives_the_same_results_as_full_trajectories(small: Any, t
     assert partial["paths"]["worlds"].unique().tolist() == [SAVED_WORLDS]
 
 
+@pytest.mark.sample(2)
 @pytest.mark.parametrize("part", [False, True])
 @pytest.mark.parametrize("max_values", [pytest.param(1, marks=pytest.mark.slow), 3000])
 def test_chunk_size_does_not_affect_results(

@@ -16,6 +16,7 @@ from sim.studies.analysis import samples
 from sim.studies.analysis.tables import build_study_analysis_tables
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("keep", [12, 9], ids=["all runs kept", "some runs kept"])
 def test_analysis_from_memory_equals_analysis_from_files(keep: int, monkeypatch: pytest.MonkeyPatch) -> None:
     made = sim.compare("us_retreat", "status_quo", replicates=12, keep=keep, until=2029, progress=False)
@@ -28,6 +29,7 @@ def test_analysis_from_memory_equals_analysis_from_files(keep: int, monkeypatch:
         pd.testing.assert_frame_equal(study.table(name), from_files, check_exact=True, obj=name)
 
 
+@pytest.mark.slow
 def test_scenarios_of_a_study_need_the_same_flashpoints(tmp_path: Path) -> None:
     def add_flashpoint(scenario: str, name: str, hazard: float) -> Path:
         path = tmp_path / f"{scenario}.yaml"

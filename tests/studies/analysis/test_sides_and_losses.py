@@ -48,6 +48,7 @@ def test_economic_loss_adds_a_quarter_of_the_yearly_trade_loss_to_the_cost_of_a_
     assert total == pytest.approx(trade / 4 + by_war)
 
 
+@pytest.mark.slow
 def test_war_raises_the_economic_loss_and_an_imposed_conquest_has_none_to_compare():
     conquest = {"name": "falls", "policies": [{"type": "conquest", "start": 2028, "countries": ["TWN"]}]}
     study = sim.compare("status_quo", "taiwan_attacked", conquest, replicates=20, until=2030, workers=1)
@@ -55,6 +56,7 @@ def test_war_raises_the_economic_loss_and_an_imposed_conquest_has_none_to_compar
     assert build_summary(study.material, "falls").find_row("economic_loss.sum") is None
 
 
+@pytest.mark.slow
 def test_effects_of_an_imposed_pact_are_those_of_a_comparison_with_it():
     offered = {"name": "offered", "policies": [PACT]}
     imposed = {"name": "imposed", "policies": [{**PACT, "in_force": True}]}

@@ -148,6 +148,7 @@ def test_changed_random_generator_does_not_alter_stored_draws(
     assert "the evidence or the model has changed since" in warning
 
 
+@pytest.mark.slow
 def test_custom_countries_have_their_own_ranges() -> None:
     """Both scenarios use the same random draw for PAK but map it to different ranges."""
     custom = [
@@ -161,6 +162,7 @@ def test_custom_countries_have_their_own_ranges() -> None:
     assert "countries.PAK.hub_trust" not in set(study.table("draws")["parameter"])
 
 
+@pytest.mark.slow
 def test_row_has_settings_draws_and_outcomes(tmp_path: Path) -> None:
     study = sim.compare(
         "status_quo", "tariffs_rise", replicates=4,
@@ -187,6 +189,7 @@ def test_row_has_settings_draws_and_outcomes(tmp_path: Path) -> None:
     assert codebook["label"]["trust.mean.JPN"] == "Trust in the US, JPN"
 
 
+@pytest.mark.slow
 def test_sweep_rows_have_the_values_of_their_points() -> None:
     design = {
         "base": "status_quo",
@@ -212,6 +215,7 @@ def test_large_sweep_omits_drawn_parameters(monkeypatch: pytest.MonkeyPatch) -> 
     assert warnings == ["tidy omits the drawn parameters because there are 162 runs"]
 
 
+@pytest.mark.slow
 def test_empty_sweep_cell_takes_the_scenario_value(tmp_path: Path) -> None:
     (tmp_path / "points.csv").write_text("policies.pact.quorum,countries.JPN.hub_trust\n2,0.4\n,\n")
     (tmp_path / "few.yaml").write_text(
@@ -233,6 +237,7 @@ class Counts(sim.Country):
         return super().choose()
 
 
+@pytest.mark.slow
 def test_custom_record_has_a_column_per_country(tmp_path: Path) -> None:
     study = sim.run("status_quo", country=Counts, replicates=3, sets={"horizon.end": 2028})
     rows, countries = study.table("tidy"), study.table("countries")
@@ -254,6 +259,7 @@ def test_study_without_worlds_has_no_tidy_table() -> None:
         sim.ask("landscape", scenario="status_quo").table("tidy")
 
 
+@pytest.mark.slow
 def test_custom_country_parameters_are_labelled(tmp_path: Path) -> None:
     custom = {"extends": "status_quo", "countries": {"PAK": {"name": "Pakistan", "like": "IDN", "near": "IND"}}}
     study = sim.run(custom, replicates=2, sets={"horizon.end": 2027})

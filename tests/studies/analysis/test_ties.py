@@ -54,6 +54,7 @@ def test_outcome_is_the_mean_over_all_pairs(study) -> None:
     assert study.difference("mean_tie").value == pytest.approx(difference)
 
 
+@pytest.mark.slow
 def test_new_tie_is_listed_only_for_its_scenario() -> None:
     offer = {"type": "minilateral", "start": 2027, "members": ["TWN", "NZL"], "depth": 0.9}
     scenario = {"name": "new_tie", "extends": "status_quo", "policies": [offer]}

@@ -81,6 +81,7 @@ def test_summary_matches_the_wars_table(study: sim.Comparison) -> None:
     assert printed == pytest.approx([*(100 * share for share in shares), rows.loc["TWN", "loss"]], abs=0.501)
 
 
+@pytest.mark.slow
 def test_conquered_countries_take_no_side(study: sim.Comparison) -> None:
     fallen = study.table("countries").query("fallen == 1")
     assert set(fallen["posture"]) == {"conquered"}
@@ -96,6 +97,7 @@ def test_war_table_shows_published_cost_estimates(study: sim.Comparison) -> None
     assert next(row for name, row in cells.items() if "Australia" in name)[-1] == "\N{EM DASH}"
 
 
+@pytest.mark.slow
 def test_explanation_reports_how_often_the_country_is_conquered() -> None:
     explanation = sim.explain("taiwan_attacked", "TWN", 2032, worlds=60)
     fallen = explanation.table("countries").query("country == 'TWN' and year == 2032")["fallen"].mean()

@@ -9,6 +9,7 @@ import pytest
 import sim
 
 
+@pytest.mark.sample(6)
 @pytest.mark.parametrize(
     ("scenario", "country", "sets", "year"),
     [

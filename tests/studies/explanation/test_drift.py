@@ -118,6 +118,7 @@ def test_no_drift_without_graded_cooperation(make_model: MakeModel) -> None:
     ).any()
 
 
+@pytest.mark.sample(4)
 @pytest.mark.parametrize(
     ("overrides", "cause", "sign"),
     [

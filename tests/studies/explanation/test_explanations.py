@@ -120,6 +120,7 @@ def test_base_year_has_the_observed_posture(factory: MakeFactory) -> None:
     assert (choices["held"] == (choices["probability"] == 1)).all()
 
 
+@pytest.mark.slow
 def test_overrides_of_an_intervention_reproduce_its_result(
     factory: MakeFactory, read_scenario: Callable[..., Scenario], pact: Tables
 ) -> None:
@@ -136,6 +137,7 @@ def test_overrides_of_an_intervention_reproduce_its_result(
     assert flips["limit"]["difference"] > 0
 
 
+@pytest.mark.slow
 def test_only_applicable_interventions_are_tried(factory: MakeFactory, pact: Tables) -> None:
     japan = get_flips(pact, "JPN")
     assert japan["limit"]["meaning"] == "Japan gives up article 9"
@@ -188,6 +190,7 @@ def test_comparison_has_interventions_for_countries_that_refuse(factory: MakeFac
     assert not flips["sets"].str.contains("pact.", regex=False).any()  # `pact_changes` covers other terms
 
 
+@pytest.mark.slow
 def test_parts_of_domestic_politics_add_up_and_are_named(factory: MakeFactory, pact: Tables) -> None:
     terms = pact["terms"].query("country == 'JPN' and term == 'home'")
     choices = pact["choices"].query("country == 'JPN'")

@@ -38,6 +38,7 @@ def record(factory: ModelFactory) -> RecordedWorlds:
     return RecordedWorlds(factory, batch)
 
 
+@pytest.mark.sample(2)
 @pytest.mark.parametrize("rule", [None, GrowsImpatient])
 def test_pact_tables_are_the_same_with_recorded_worlds(
     factory: MakeFactory, read_scenario: ReadScenario, rule: type[sim.Country] | None

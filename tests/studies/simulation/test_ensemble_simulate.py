@@ -42,6 +42,7 @@ def test_summary_matches_the_trajectories(model_factory: ModelFactory, worlds: W
     assert summary.postures == pytest.approx(shares)
 
 
+@pytest.mark.slow
 def test_keep_end_returns_the_last_year(model_factory: ModelFactory, worlds: Worlds) -> None:
     end = simulate(model_factory, IDS, scenario=1, keep="end")
     assert isinstance(end, Worlds)

@@ -115,6 +115,7 @@ def test_all_points_use_common_random_numbers(read: Read, evidence: Evidence) ->
     assert select_point(frame, 0, 7) == select_point(frame, 1, 7)
 
 
+@pytest.mark.sample(2)
 @pytest.mark.parametrize(("unit", "block"), [pytest.param(1, 512, marks=pytest.mark.slow), (17, 3), (96, 512)])
 def test_results_do_not_depend_on_unit_or_batch_size(
     read: Read, evidence: Evidence, monkeypatch: pytest.MonkeyPatch, unit: int, block: int
@@ -274,6 +275,7 @@ def test_changed_narrative_does_not_prevent_resuming(read: Read, evidence: Evide
     )
 
 
+@pytest.mark.slow
 def test_changed_version_or_evidence_restarts_sweep(
     sweep: PreparedSweep, evidence: Evidence, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -334,6 +336,7 @@ def test_sweep_of_older_model_version_restarts_in_new_folder(
         resume_sweep(old, evidence)
 
 
+@pytest.mark.slow
 def test_full_disk_keeps_finished_units(
     sweep: PreparedSweep, evidence: Evidence, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -364,6 +367,7 @@ def test_stored_plan_has_relative_file_path(sweep: PreparedSweep, evidence: Evid
     assert resume_sweep(store.folder, evidence).store.plan.file == sweep.plan.file
 
 
+@pytest.mark.slow
 def test_checkpoint_is_locked_while_running(sweep: PreparedSweep, evidence: Evidence, tmp_path: Path) -> None:
     store = make_checkpoint(tmp_path, sweep, evidence)
     with sweep_lock(store.folder), pytest.raises(InputError, match=r"another process.* --resume"):

@@ -202,6 +202,7 @@ def test_failed_worlds_are_counted_and_named(read: Read, study: Callable[..., Pa
     assert summary.loc[0, "mean"].notna().all()
 
 
+@pytest.mark.slow
 def test_tables_do_not_depend_on_unit_size_or_format(
     read: Read, study: Callable[..., Path], monkeypatch: pytest.MonkeyPatch, digests: Callable[[Path], dict[str, str]]
 ) -> None:

@@ -13,7 +13,6 @@ import pyarrow.parquet as pq
 import pytest
 from openpyxl import load_workbook
 from pandas.io.stata import StataReader
-from sampling import slow_except_every
 
 from sim.common.schema.registry import get_question_table_schemas
 from sim.common.schema.tables import CORE_TABLES
@@ -28,7 +27,8 @@ StudyFactory = Callable[..., StoredStudy]
 TABLES = {**CORE_TABLES, **get_question_table_schemas()}
 
 
-@pytest.mark.parametrize("file_format", slow_except_every(4, EXPORT_FORMATS))
+@pytest.mark.sample(4)
+@pytest.mark.parametrize("file_format", EXPORT_FORMATS)
 def test_every_table_can_be_exported(make_study: StudyFactory, tmp_path: Path, file_format: str) -> None:
     study = make_study()
     written = export_study(study, tmp_path / "out", file_format)

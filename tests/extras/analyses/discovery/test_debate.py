@@ -85,6 +85,7 @@ def test_debate_is_saved_as_a_study(tmp_path: Path, capsys: pytest.CaptureFixtur
     assert folder.name not in text
 
 
+@pytest.mark.sample(6)
 @pytest.mark.parametrize(
     ("args", "expected"),
     [

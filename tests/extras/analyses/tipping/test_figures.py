@@ -8,7 +8,6 @@ from pathlib import Path
 import pytest
 from legible import RenderedFigure
 from matplotlib.figure import Figure
-from sampling import slow_except_every
 
 import sim
 from sim.output.plotting.renderer import draw_figure_by_name
@@ -37,17 +36,15 @@ def draw_study(tmp_path: Path) -> Callable[..., FigureWithThresholds]:
     return make
 
 
+@pytest.mark.sample(4)
 @pytest.mark.parametrize(
     ("until", "title"),
-    slow_except_every(
-        4,
-        [
-            ("MEAN(trust.end.JPN) >= 0.4", "is at least 0.4 where Japan's trust in the US is at least 0."),
-            ("MEAN(trust.end.JPN) < 0.4", "is below 0.4 where Japan's trust in the US is at most 0."),
-            ("MEAN(trust.end.JPN) > 2", "as Japan's trust in the US goes from 0.05 to 0.95"),
-            ("P(trust.end.JPN > -1) > 0.5", "from 100% of runs to 100% of runs as Japan's trust in the US goes"),
-        ],
-    ),
+    [
+        ("MEAN(trust.end.JPN) >= 0.4", "is at least 0.4 where Japan's trust in the US is at least 0."),
+        ("MEAN(trust.end.JPN) < 0.4", "is below 0.4 where Japan's trust in the US is at most 0."),
+        ("MEAN(trust.end.JPN) > 2", "as Japan's trust in the US goes from 0.05 to 0.95"),
+        ("P(trust.end.JPN > -1) > 0.5", "from 100% of runs to 100% of runs as Japan's trust in the US goes"),
+    ],
 )
 def test_response_figure_shows_limit_thresholds_and_current_value(
     until: str, title: str, draw_study: Callable[..., FigureWithThresholds]

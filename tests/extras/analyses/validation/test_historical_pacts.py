@@ -64,6 +64,7 @@ def test_responses_are_scored_by_log_loss() -> None:
     assert [response.observed for response in responses] == [1, 1, 0, 0]
 
 
+@pytest.mark.slow
 def test_all_recorded_responses_come_from_invited_states(evidence: Evidence) -> None:
     for name, responses in read_yaml(find_evidence_folder() / "offers.yaml", []).data["pacts"].items():
         (pact,) = load_scenario(name, (), evidence).policies
