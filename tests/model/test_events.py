@@ -44,6 +44,7 @@ class Restless(Country):
 SCRIPTS = [
     {"type": "administration", "start": 2031, "end": 2034, "holder": "internationalist"},
     {"type": "decision", "country": "THA", "start": 2030, "posture": "accommodate"},
+    {"type": "coercion", "strength": 1.5, "while": "crisis"},
 ]
 CASES: dict[str, tuple[Any, type[Country] | None]] = {
     "pact": ({"extends": "asian_nato", "parameters": {"step": 0.2, "offer": 0.2}, "policies": SCRIPTS}, None),
@@ -52,7 +53,6 @@ CASES: dict[str, tuple[Any, type[Country] | None]] = {
     "war": ("taiwan_attacked_asian_nato", None),
     "government": ("korea_turns", None),
     "drift": ("thailand_drifts", None),
-    "reaction": ("us_punishes_drift", None),
     "short steps": ({"extends": "asian_nato", "step": 0.5, "horizon": {"end": 2034}}, None),
     "rule": ({"extends": "asian_nato", "parameters": {"step": 0.3}, "horizon": {"end": 2030}}, Restless),
 }
