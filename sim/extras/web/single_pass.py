@@ -168,7 +168,7 @@ def _build_result(
         breakdowns=breakdowns.get(inputs.steps - 1, {}),
         pact_votes=pact_votes,
         politics=politics,
-        reactions=build_reaction_rows(count_reactions_in_batch(factory, batch)),
+        reactions=build_reaction_rows(count_reactions_in_batch(factory, batch.reaction_steps)),
         notes=list(describe_unfollowed_decision_policies(factory, batch)),
         ratified=ratified.mean(-1),
     )

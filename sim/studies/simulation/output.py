@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import numpy as np
 from numpy.typing import NDArray
@@ -17,13 +17,11 @@ from sim.common.schema.measurement import BatchTableArrays, YearlyTableArrays
 from sim.common.schema.outcome_columns import OutcomeColumns
 from sim.common.schema.outcomes import ALL
 from sim.model.event_log import EVENT_DTYPE, EventArray
+from sim.model.numerics import Ints
 from sim.model.recorder import BatchResultRecorder
 from sim.scenario.schedule import get_category_labels
 from sim.studies.simulation.factory import ModelFactory, WorldIds
-
-if TYPE_CHECKING:
-    from sim.model.numerics import Ints
-    from sim.studies.simulation.reaction_counts import ReactionCounts
+from sim.studies.simulation.reaction_counts import ReactionCounts
 
 Floats = NDArray[np.float64]
 

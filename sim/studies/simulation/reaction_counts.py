@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import json
 from collections import Counter, defaultdict
+from collections.abc import Sequence
 from typing import Any, NamedTuple
 
 import numpy as np
@@ -16,7 +17,6 @@ from sim.model.numerics import Ints
 from sim.policy.base import get_condition
 from sim.scenario.reaction_texts import name_reaction
 from sim.studies.simulation.factory import ModelFactory
-from sim.studies.simulation.output import BatchResult
 
 
 class ReactionKey(NamedTuple):
@@ -47,10 +47,10 @@ def count_reactions(scenario: str, arrays: ScenarioArrays, first_steps: Ints) ->
     return counts
 
 
-def count_reactions_in_batch(factory: ModelFactory, batch: BatchResult) -> ReactionCounts:
+def count_reactions_in_batch(factory: ModelFactory, reaction_steps: Sequence[Ints]) -> ReactionCounts:
     """Count the runs of a batch that holds every scenario of a factory."""
     counts: ReactionCounts = Counter()
-    for scenario, arrays, steps in zip(factory.scenarios, factory.scenario_arrays, batch.reaction_steps, strict=True):
+    for scenario, arrays, steps in zip(factory.scenarios, factory.scenario_arrays, reaction_steps, strict=True):
         counts.update(count_reactions(scenario.name, arrays, steps))
     return counts
 

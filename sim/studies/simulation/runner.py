@@ -159,5 +159,9 @@ def _run_batch_job(factory: ModelFactory, job: _BatchJob) -> FinishedBatch:
             tables = get_result_tables_of_scenario(factory, batch, scenario)
             outcomes.append(measure_outcome_columns([catalogue[name] for name in job.measure], tables))
     return FinishedBatch(
-        batch.replicates, batch.head(job.keep), outcomes, failures, count_reactions_in_batch(factory, batch)
+        batch.replicates,
+        batch.head(job.keep),
+        outcomes,
+        failures,
+        count_reactions_in_batch(factory, batch.reaction_steps),
     )

@@ -232,8 +232,8 @@ def test_story_groups_countries_and_names_the_condition() -> None:
     lines = tell("{type: tariff, change: 5, countries: [JPN, AUS], while: alignment > -1 and year < 2028}", IN_2029)
     assert [line for line in lines if "“" in line] == [
         "2027 As “alignment > -1 and year < 2028” held, the US raises its tariffs on Japan and Australia by 5 points.",
-        "2029 As “alignment > -1 and year < 2028” no longer held, the US takes back its rise in tariffs on "
-        "Japan and Australia.",
+        "2029 As “alignment > -1 and year < 2028” no longer held, the US lowers its tariffs on "
+        "Japan and Australia again.",
         "2029 As “year >= 2028” held, the US cuts its forces for the region by 50%.",
         "2031 Forces of the US for the region return to their previous level (begun when “year >= 2028” held).",
     ]
