@@ -41,7 +41,8 @@ _HEADING = "Simulation tests of the essays' claims"
 
 _READING_GUIDE = (
     "Both scenarios of an experiment share random draws and parameter values; means have 95% CIs. The "
-    "expectations were written down from the claims before any run. A claim is supported if every interval lies where "
+    "expectations were written down from the claims before their experiments ran. "
+    "A claim is supported if every interval lies where "
     "it is expected, and contradicted if one lies entirely on the other side. It depends on a parameter if "
     "runs with a low and with a high value give opposite answers. Otherwise it is undecided. A claim is assumed "
     "instead of supported if a coefficient or policy builds it into the model. As expected: share of runs that agree "
