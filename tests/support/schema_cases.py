@@ -16,6 +16,7 @@ from sim.errors import InputError
 from sim.evidence.loader import load_evidence
 from sim.evidence.region_builder import MAP_PARAMETERS
 from sim.evidence.retired import VALUELESS_PARAMETERS
+from sim.policy.base import TIMING_FIELDS
 from sim.policy.builtin import registry
 from sim.scenario.file_schema import list_settable_parameters
 from sim.scenario.loader import load_scenario
@@ -39,9 +40,12 @@ TEXT_FIELD_VALUES = {  # values for fields that the schema declares only as text
     "invite": ["KOR"],
     "only_if": ["PHL", "AUS"],
     "exempt": {"ally": 1.0},
+    "when": "serious_crisis",
+    "while": "government < 0",
 }
 COMPANION_FIELDS = {  # what must change with a field to keep the example valid
     ("tariff", "rate"): {"change": None},
+    ("tariff", "duration"): {"end": None},
     ("arms_and_technology", "withheld"): {"trust": -1.0},
     ("administration", "holder"): {"first": None},
     ("formal_pact", "minimum"): {"preparedness": 1.0, "duty": "consult"},
@@ -135,8 +139,8 @@ def list_policy_settings() -> tuple[SettingCase, ...]:
         if not model.__module__.startswith("sim."):
             continue
         for field, schema in model.model_json_schema()["properties"].items():
-            if field in ("type", "id"):
-                continue
+            if field in ("type", "id") or (field in TIMING_FIELDS and kind != "tariff"):
+                continue  # all types share the code of the timing fields, which has its own property test
             entry = get_example_policy(kind) | COMPANION_FIELDS.get((kind, field), {})
             entry = {name: value for name, value in entry.items() if value is not None}
             candidates = [value for value in _iter_candidate_values(field, schema, entry) if value != entry.get(field)]
