@@ -52,14 +52,13 @@ class BatchModel(WorldBatch):
         """
         policies = policies or WorldPolicies.combine([self.inputs])
         self.start_scenario(parameters, policies)
-        if policies.reactions:
-            self.reactions = BatchReactions(self, policies.reactions)
+        self.reactions = reactions = BatchReactions(self, policies.reactions) if policies.reactions else None
         apply_parameter_changes(self)
         initialise_state(self)
         self.extend_residual()
         self.record = BatchResultRecorder(self, rule_columns, columns)
-        if self.reactions is not None:
-            self.record.reaction_steps = self.reactions.first_steps
+        if reactions is not None:
+            self.record.reaction_steps = reactions.first_steps
 
     def record_events(self) -> None:
         """Keep a log of the events from now on, in `record.events`."""

@@ -89,6 +89,8 @@ def _name_shared_difference(acting: Levers, without: Levers, possible: Levers) -
     changed = acting.find_changed_arrays(without)
     if acting.bodies != without.bodies or {"offers", "tie_gain"} & changed.keys():
         return "the ties between countries"
+    if any(without.is_pact(body) != acting.is_pact(body) for body in without.bodies):
+        return "which of two alliances is the pact"
     if "only_if" in changed:
         return "who signs only together with whom"
     numbers = [[(name, value, steps.tobytes()) for name, value, steps in each.numbers] for each in (acting, without)]

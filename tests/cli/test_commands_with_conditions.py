@@ -21,6 +21,11 @@ def test_vary_reaches_the_duration_and_the_condition(inside, tmp_path):
     assert long / brief == pytest.approx(3, rel=0.1)
 
 
+def test_a_sweep_does_not_call_a_pact_with_a_condition_impossible(inside):
+    said = inside("sweep", "pact_after_crisis", "--vary", "pact.quorum=2,3", "--runs", "2", "--no-figures")
+    assert (said.code, "can never" in said.err + said.out) == (0, False)
+
+
 @pytest.mark.parametrize("command", [("coalitions",), ("play", "--no-browser")])
 def test_an_analysis_that_needs_dates_says_so(inside, tmp_path, command):
     said = inside(*command, "pact_after_crisis")

@@ -167,6 +167,12 @@ def test_nobody_starts_as_a_member_of_a_pact_that_may_never_be_offered():
         load("{type: formal_pact, invited: [JPN, AUS], when: war}", sets=["Japan.posture=pact"])
 
 
+def test_a_pact_with_a_condition_cannot_displace_an_alliance():
+    alliance = "{type: minilateral, members: [JPN, KOR], depth: 0.5, duty: true}"
+    with pytest.raises(InputError, match="which of two alliances"):
+        load(alliance, "{type: formal_pact, invited: [JPN, AUS], when: war}")
+
+
 # --- Dates ---
 
 

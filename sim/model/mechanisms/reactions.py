@@ -35,7 +35,6 @@ class BatchReactions:
     """The state of the policies with a condition in all worlds of a batch.
 
     Attributes:
-        record: the columns that the conditions read. A model's own record may leave them out.
         first_steps: the step in which each such policy of a world's scenario first acted, or 0 if it has not;
             shape (policies, worlds).
     """
@@ -55,9 +54,13 @@ class BatchReactions:
             batch.pact = replace(batch.pact, invited=batch.levers.pact_invited, open=batch.levers.pact_open)
 
         reactions = [reaction for schedule, _ in schedules for reaction in schedule.reactions]
-        self.record = BatchResultRecorder(batch, columns=_list_columns(reactions))
+        self._record = BatchResultRecorder(batch, columns=_list_columns(reactions))
         count = max(len(schedule.reactions) for schedule, _ in schedules)
         self.first_steps: Ints = np.zeros((count, batch.worlds), np.intp)
+
+    def observe(self, batch: WorldBatch) -> None:
+        """Record the columns that the conditions read. A model's own record may leave them out."""
+        self._record.write(batch, {})
 
     def update(self, batch: WorldBatch) -> None:
         """Start and end policies in the current step, and write their levers."""
@@ -75,8 +78,8 @@ class BatchReactions:
         grid = batch.inputs.grid
         if value.column.name == YEAR:
             return np.full((1, len(worlds)), grid.starts[step])
-        column = getattr(self.record.columns, value.table).index(value.recorded_column)
-        values: Floats = np.atleast_2d(getattr(self.record, value.table)[step, ..., column, :])[:, worlds]
+        column = getattr(self._record.columns, value.table).index(value.recorded_column)
+        values: Floats = np.atleast_2d(getattr(self._record, value.table)[step, ..., column, :])[:, worlds]
         if value.units:
             units = getattr(grid, value.table)
             values = sum_in_order(values[[units.index(unit) for unit in value.units]])[None] / len(value.units)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Sequence
 
-from sim.scenario.ineffective.context import IneffectiveSetting, iter_possible_contexts
+from sim.scenario.ineffective.context import IneffectiveSetting, IneffectiveSettingContext, find_in_every_context
 from sim.scenario.ineffective.parameters import find_ineffective_parameters
 from sim.scenario.ineffective.policies import find_ineffective_policies
 from sim.scenario.models import Scenario
@@ -22,13 +22,13 @@ def find_ineffective_settings(scenario: Scenario, changed: Collection[str] = ())
     """
     paths = (*changed, *(override.path for override in scenario.overrides))
     explicit = {resolve_setting_path_aliases(path, scenario) for path in paths}
-    findings, *under_conditions = (
-        (*find_ineffective_parameters(context), *find_ineffective_policies(context))
-        for context in iter_possible_contexts(scenario)
-    )
-    for others in under_conditions:
-        findings = tuple(finding for finding in findings if finding in others)
+    findings = find_in_every_context(scenario, _find_parameters_and_policies)
     return [finding for finding in findings if not finding.is_default or finding.path in explicit]
+
+
+def _find_parameters_and_policies(context: IneffectiveSettingContext) -> Iterator[IneffectiveSetting]:
+    yield from find_ineffective_parameters(context)
+    yield from find_ineffective_policies(context)
 
 
 def describe_ineffective_settings(scenarios: Sequence[Scenario]) -> Iterator[str]:

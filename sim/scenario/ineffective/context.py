@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from functools import cached_property
 from typing import Any
@@ -210,3 +210,11 @@ def iter_possible_contexts(scenario: Scenario) -> Iterator[IneffectiveSettingCon
         yield IneffectiveSettingContext(scenario, reacting)
     for policy in reacting:
         yield IneffectiveSettingContext(scenario, [policy])
+
+
+def find_in_every_context(
+    scenario: Scenario, find: Callable[[IneffectiveSettingContext], Iterable[IneffectiveSetting]]
+) -> list[IneffectiveSetting]:
+    """Return the findings of a rule that hold whichever of a scenario's conditions do."""
+    findings, *others = (list(find(context)) for context in iter_possible_contexts(scenario))
+    return [finding for finding in findings if all(finding in other for other in others)]

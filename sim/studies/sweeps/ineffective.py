@@ -17,7 +17,7 @@ from sim.evidence.canonical_names import canonicalize_setting_path
 from sim.scenario.files import is_built_in_scenario_file
 from sim.scenario.ineffective import IneffectiveSetting, find_ineffective_settings
 from sim.scenario.ineffective.caveats import find_caveats
-from sim.scenario.ineffective.context import IneffectiveSettingContext
+from sim.scenario.ineffective.context import IneffectiveSettingContext, find_in_every_context
 from sim.scenario.ineffective.obstacles import find_obstructed_policies
 from sim.scenario.input_warnings import describe_unsimulated_actors
 from sim.scenario.loader import ScenarioSource, override_resolved_scenario, read_unvalidated_scenario
@@ -188,19 +188,17 @@ def iter_caveats_of_points(
 ) -> Iterator[str]:
     """Yield a warning for each setting that does not act as written at any one of the checked points of a sweep."""
     for base in bases:
-        contexts = []
+        scenarios = []
         for point in _select_points_to_check(dimensions, points, n_spaced=2):
             with suppress(InputError):  # reported as a failed point
-                contexts.append(
-                    IneffectiveSettingContext(_build_scenario_at_design_point(base, point, dimensions, points))
-                )
+                scenarios.append(_build_scenario_at_design_point(base, point, dimensions, points))
         for find in (find_caveats, find_obstructed_policies):
             by_path: dict[str, list[IneffectiveSetting]] = {}
-            for context in contexts:
-                for finding in find(context):
+            for scenario in scenarios:
+                for finding in find_in_every_context(scenario, find):
                     by_path.setdefault(finding.path, []).append(finding)
             for findings in by_path.values():
-                if len(findings) < len(contexts):
+                if len(findings) < len(scenarios):
                     yield f"{base.name}, at some points: {findings[0]}"
                 else:
                     yield f"{base.name}: {findings[0]}"
