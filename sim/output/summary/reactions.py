@@ -38,7 +38,7 @@ def describe_all_reactions(results: StudyResults, max_lines: int | None = None) 
     if not lines:
         return []
     if max_lines is not None and len(lines) > max_lines:
-        lines = [*never_acted[:max_lines], f"When the {len(lines)} policies with a condition start: see --details."]
+        lines = [*never_acted[:max_lines], "When each policy with a condition starts: see --details."]
     elif results.manifest.kind == "sweep":
         lines.append("These starts are counted over all points.")
     return [*lines, UNFORESEEN_NOTE]

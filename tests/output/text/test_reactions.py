@@ -137,7 +137,7 @@ def test_ranking_has_the_table_of_a_comparison(study: sim.Comparison, tmp_path: 
     assert f"Before: {LINE_NEVER}" in format_study_summary_markdown(ranking.material).replace("\\", "")
     assert describe_all_reactions(ranking.material, max_lines=2) == [
         f"Before: {LINE_NEVER}",
-        "When the 3 policies with a condition start: see --details.",
+        "When each policy with a condition starts: see --details.",
         NOTE,
     ]
 
