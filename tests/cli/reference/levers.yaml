@@ -48,7 +48,8 @@ pactsim levers:
   - the US (a wedge strategy).
   - assertiveness Scales China's pressure on its neighbours, regardless of
   - their posture.
-  - war Forces a war at a flashpoint when the policy starts.
+  - war Forces a war or a crisis at a flashpoint when the policy
+  - starts.
   - conquest Forces the permanent conquest of a country by China.
   - Growth and government
   - growth A power grows faster or slower than expected, through
@@ -96,6 +97,15 @@ pactsim levers tariff:
   - 'end # to # or date none last year or day in force;'
   - the end of the run by
   - default
+  - 'when condition none condition: the policy'
+  - starts once, in the step
+  - after it holds
+  - 'while condition none condition: the policy is'
+  - in force in each step
+  - after one in which it
+  - holds
+  - duration number, years none time for which the policy
+  - is in force
   - id name none name by which a child
   - scenario or --set refers
   - to this policy

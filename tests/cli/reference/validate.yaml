@@ -37,7 +37,7 @@ pactsim validate --replicates 2 --workers 1 --no-figures --json:
       rows: 78
       columns: [number, test, measure, unit, model, seen, least, most, rival, rival_value, lead, lead_low, lead_high,
         verdict, note, targets]
-      content: cf1c052c
+      content: 2a93b132
 pactsim validate --replicates 1:
   exit: 2
   names: [--replicates, --runs, --worlds]

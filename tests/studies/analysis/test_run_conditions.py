@@ -10,7 +10,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from sim.common.parsing.country_resolver import CountryResolver
-from sim.common.schema.expressions import OPERATORS, ComparisonWithConstant
+from sim.common.schema.expressions import ComparisonWithConstant
 from sim.common.schema.outcome_catalogue import build_outcome_catalogue
 from sim.common.schema.outcome_resolver import OutcomeResolver, ScopedOutcome
 from sim.errors import InputError, InputProblem
@@ -29,7 +29,7 @@ SCOPED_OUTCOMES = [(name, "") for name in OUTCOME_NAMES] + [
     ("side.end@2030", "KOR"),
     ("hub_side.end", "JPN"),
 ]
-thresholds = st.builds(ComparisonWithConstant, st.sampled_from(sorted(OPERATORS)), st.floats(-1e9, 1e9))
+thresholds = st.builds(ComparisonWithConstant, st.sampled_from(["<", "<=", ">", ">="]), st.floats(-1e9, 1e9))
 condition_terms = st.tuples(st.sampled_from(SCOPED_OUTCOMES), st.booleans(), thresholds).map(
     lambda drawn: make_term(*drawn[0], *drawn[1:])
 )
@@ -79,7 +79,7 @@ def test_unambiguous_outcome_names_can_be_shortened() -> None:
     ("text", "column", "name"),
     [
         ("", 1, "the end"),
-        ("hazard == 1", 8, "'='"),
+        ("hazard == 1", 8, "'=='"),
         ("hazard < 1 or trust > 1", 12, "'or'"),
         ("trade_loss > 2 %", 16, "'%'"),
         ("side@2031 < 1", 1, "'side.end@2030'"),
