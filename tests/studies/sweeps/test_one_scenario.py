@@ -18,8 +18,7 @@ PAIR = ("status_quo", "asian_nato")
 )
 def test_a_point_equals_the_comparison_with_that_set(path: str, value: float) -> None:
     shared: dict[str, Any] = {"replicates": 8, "until": 2029, "workers": 1}
-    swept = sim.sweep(*PAIR, vary={path: [value / 2, value]}, **shared).table("tidy")
-    runs = swept[swept["point"] == 1]  # `query` takes a second on a table this wide
+    runs = sim.sweep(*PAIR, vary={path: [value / 2, value]}, **shared).table("tidy").query("point == 1")
     expected = sim.compare(*PAIR, sets={path: value}, **shared).table("tidy")
     inputs = [] if "allies" in path else ["countries.JPN.hub_trust"]
     for column in ("side.end", "trust.mean", "hazard.mean", "parameters.provocation", *inputs):
