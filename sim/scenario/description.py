@@ -607,7 +607,8 @@ def label_varied_parameter(manifest: Manifest, row: Mapping[str, Any]) -> str:
 def label_parameter_in_sentence(manifest: Manifest, row: Mapping[str, Any]) -> str:
     """Return a varied parameter's label with an article where it needs one, such as `the rise in US tariffs`."""
     label = label_varied_parameter(manifest, row)
-    return f"the {label}" if str(row["path"]).startswith("policies.") else label
+    is_possessive = label.partition(" ")[0].endswith("'s")
+    return f"the {label}" if str(row["path"]).startswith("policies.") and not is_possessive else label
 
 
 def label_parameter_with_unit(manifest: Manifest, row: Mapping[str, Any]) -> str:

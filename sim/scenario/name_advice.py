@@ -21,6 +21,7 @@ from sim.evidence.loader import Evidence
 from sim.evidence.records import ALL_COUNTRIES
 from sim.evidence.retired import describe_deprecated_parameter
 from sim.evidence.what_if import WHAT_IF
+from sim.policy.builtin import registry
 from sim.scenario.short_paths import TARIFF, expand_short_path, is_short_path
 
 PARAMETER_LIST_HINT = "`pactsim countries --all` lists the parameters"
@@ -78,8 +79,17 @@ def advise_on_parameter_name(
     if not parent and "." in key:
         return _advise_on_dotted_key(key, evidence)
     if parent in ((), ("parameters",)):
-        return _advise_on_missing_country(key, evidence, is_override=is_override)
+        advice = _advise_on_missing_country(key, evidence, is_override=is_override)
+        return advice or (_advise_on_policy_type(key) if is_override and not parent else None)
     return None
+
+
+def _advise_on_policy_type(key: str) -> ErrorWithSuggestion | None:
+    """Describe a type of policy that is set as if it were a number; None for any other key."""
+    if key not in registry():
+        return None
+    paths = (f"{key}.{field}" for field in registry()[key].numbers)
+    return ErrorWithSuggestion(f"is a type of policy; `pactsim levers {key}` lists its fields", next(paths, None))
 
 
 def _advise_on_threat(owner: str, key: str, evidence: Evidence, *, is_override: bool) -> ErrorWithSuggestion | None:

@@ -108,6 +108,7 @@ def test_a_pact_that_needed_all_invitees_needs_all_who_remain(
         (["Japan.risk_tolerance=0.9"], "did you mean 'dispute'"),
         (["Japan.dispute_with_china=0"], "did you mean 'dispute'"),
         (["Japan.dispute_with_korea=0"], "did you mean 'JPN.mistrust.KOR'"),
+        (["assertiveness=2"], "is a type of policy.*did you mean 'assertiveness.strength'"),
         (["end_year=2035"], "--until.*did you mean 'horizon.end'"),
     ],
 )

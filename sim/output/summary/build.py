@@ -9,7 +9,7 @@ from sim.common.utils.formatting import format_count
 from sim.common.utils.messages import Message
 from sim.output.summary.model import Column, ScenarioSummary
 from sim.output.summary.pact import build_pact
-from sim.output.summary.policies import imposes_war, is_pact_the_only_change
+from sim.output.summary.policies import imposes_war, is_pact_the_only_change, list_policies
 from sim.output.summary.reactions import describe_reactions
 from sim.output.summary.reversals import build_reversals
 from sim.output.summary.rows import build_alignment, build_outcome_rows, build_side_rows, list_bases
@@ -93,6 +93,8 @@ def _list_notes(results: StudyResults, scenario: str, bases: Sequence[str]) -> t
     if results.is_comparison and IF_IMPOSED in bases and not is_pact_the_only_change(results, scenario):
         notes.append(LAST_COLUMN_NOTE)
     compared = (results.scenarios[0], scenario)
+    if any(policy["type"] == "war" for name in compared for policy in list_policies(results, name)):
+        notes.append(Message("Crises and wars include the scripted ones."))
     if any(imposes_war(results, name) or list_imposed_conquests(results.manifest.scenarios[name]) for name in compared):
         notes.append(Message("A conquered country counts as \N{MINUS SIGN}1 in its own row, and not in the mean."))
         notes.append(Message("Its crises end, which is no gain."))

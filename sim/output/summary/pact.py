@@ -78,7 +78,7 @@ def build_pact(results: StudyResults, scenario: str) -> Pact | None:
         range=chance_range,
         votes=tuple(votes),
         chance_sentence=join_sentences(sentences),
-        range_sentence=_describe_range(chance_range) if rows else "",
+        range_sentence=_describe_range(chance_range, rows[0]) if rows else "",
         votes_sentence=_describe_votes(results, scenario, votes) or _describe_members(results, scenario, terms),
     )
 
@@ -156,9 +156,11 @@ def _stands_out(rows: Sequence[Row]) -> bool:
     return all(abs(first["correlation"]) - abs(row["correlation"]) > margin for row in others if not row["significant"])
 
 
-def _describe_range(chance_range: ChanceRange | None) -> str:
+def _describe_range(chance_range: ChanceRange | None, first: Row) -> str:
+    if chance_range is None and first["significant"]:
+        return Message("These runs cannot tell which assumption changes this chance most; more runs might.")
     if chance_range is None:
-        return Message("These runs single out no assumption that changes this chance; more runs might.")
+        return Message("These runs show no assumption that changes this chance; more runs might.")
     return Message(
         "The chance is {low} to {high} as “{meaning}” varies.",
         low=format_percent(chance_range.low),

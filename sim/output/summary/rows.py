@@ -74,7 +74,7 @@ def build_alignment(results: StudyResults, scenario: str) -> Alignment:
     return Alignment(
         heading=heading,
         countries=tuple(filter(None, rows)),
-        mean=_build_row(results, scenario, replace(outcome, decimals=3), ALL, Message("Mean of the countries")),
+        mean=_build_row(results, scenario, replace(outcome, decimals=3), ALL, Message("Mean of unconquered countries")),
         postures={} if results.is_comparison else _describe_postures(results, scenario),
     )
 

@@ -18,7 +18,7 @@ pactsim brief results/compare-*:
     #), Philippines # of #, the US # of # (America First).'
   - '| Alignment in # (China #, the US #) | Status quo | Change if offered | Change if imposed |'
   - '| --- | ---: | ---: | ---: |'
-  - '| Mean of the countries | # | #? | #? |'
+  - '| Mean of unconquered countries | # | #? | #? |'
   - '| Countries with the US in # | # | # | # |'
   - '| Countries with China in # | # | # | # |'
   - '| Defenders win a clash, mean to #, % | # | #? | # |'

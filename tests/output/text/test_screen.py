@@ -122,7 +122,7 @@ def test_assumption_is_named_only_if_it_stands_out(pact: sim.Comparison, runner_
     second = {**first, "rank": 2, "parameter": "parameters.order", "significant": False, "correlation": runner_up}
     text = read_text(with_tables(pact.material, assumptions=[first, second]))
     assert ("Weight of domestic politics" in text) == is_named
-    assert ("single out no assumption" in text) != is_named
+    assert ("cannot tell which assumption" in text) != is_named
 
 
 @pytest.mark.slow

@@ -54,9 +54,9 @@ def list_headlines(study: sim.Study) -> list[str]:
                 "{type: embargo, start: 2030, countries: [JPN], share: 0.2}",
             ],
             [
-                "2027 China blocks half the exports of Australia and Japan.",
+                "2027 China blocks half its imports from Australia and Japan.",
                 "2030 China lifts its embargo on Australia.",
-                "2030 China blocks a fifth of the exports of Japan.",
+                "2030 China blocks a fifth of its imports from Japan.",
             ],
         ),
         (

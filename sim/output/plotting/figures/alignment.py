@@ -155,7 +155,7 @@ def _draw_difference_path(axes: Axes, path: pd.DataFrame, style: ScenarioStyle, 
 def _caption_panel(axes: Axes, row: Row, colour: str) -> None:
     """Write the final difference and both levels between a panel and its title."""
     before, after = (format_fixed_decimals(level) for level in (row["mean"] - row["difference"], row["mean"]))
-    levels = f"{before} \N{RIGHTWARDS ARROW} {after}"
+    levels = f"{after} vs. {before}"
     add_text_annotation(axes, levels, (0, 1), (0, 8), xycoords="axes fraction", size=8.5, color=MUTED_COLOUR)
     difference = format_signed(row["difference"])
     add_text_annotation(
