@@ -37,8 +37,8 @@ def in_bash(pactsim: Call, typed: str) -> list[str]:
     ("typed", "offered"),
     [
         ("pactsim comp", ["compare"]),
-        ("pactsim compare us_", ["us_retreat"]),
-        ("pactsim compare status_quo us_", ["us_retreat"]),
+        ("pactsim compare us_r", ["us_retreat"]),
+        ("pactsim compare status_quo us_r", ["us_retreat"]),
         ("pactsim run history_19", ["history_1951", "history_1951_pacific_pact", "history_1970", "history_1990"]),
         ("pactsim explain asian_nato J", ["JPN"]),
         ("pactsim explain asian_nato JPN --against dialogue_f", ["dialogue_first"]),
@@ -55,9 +55,9 @@ def test_bash_completions(pactsim: Call, typed: str, offered: list[str]) -> None
 
 
 def test_zsh_and_fish_get_the_same_completions(pactsim: Call) -> None:
-    zsh = pactsim(_TYPER_COMPLETE_ARGS="pactsim compare us_", **{COMPLETION_VARIABLE: "complete_zsh"})
+    zsh = pactsim(_TYPER_COMPLETE_ARGS="pactsim compare us_r", **{COMPLETION_VARIABLE: "complete_zsh"})
     fish = pactsim(
-        _TYPER_COMPLETE_ARGS="pactsim compare us_",
+        _TYPER_COMPLETE_ARGS="pactsim compare us_r",
         _TYPER_COMPLETE_FISH_ACTION="get-args",
         **{COMPLETION_VARIABLE: "complete_fish"},
     )
@@ -72,7 +72,7 @@ def test_bash_completion_script_works(tmp_path: Path) -> None:
     program.chmod(0o755)
     line = (
         f'eval "$({COMPLETION_VARIABLE}=source_bash pactsim)"; '
-        'COMP_WORDS=(pactsim compare asian_nato us_); COMP_CWORD=3; _pactsim_completion pactsim; echo "${COMPREPLY[@]}"'
+        'COMP_WORDS=(pactsim compare asian_nato us_r); COMP_CWORD=3; _pactsim_completion pactsim; echo "${COMPREPLY[@]}"'
     )
     paths = {"PATH": f"{tmp_path}:{os.environ['PATH']}", "PYTHONPATH": str(ROOT)}
     done = subprocess.run(["bash", "-c", line], env={**os.environ, **paths}, capture_output=True, text=True, timeout=60)
@@ -97,7 +97,7 @@ def test_a_completion_imports_nothing_heavy(tmp_path: Path) -> None:
         "atexit.register(lambda: print(*sys.modules, sep='\\n', file=sys.stderr)); main([])"
     )
     asked = {
-        "COMP_WORDS": "pactsim compare us_",
+        "COMP_WORDS": "pactsim compare us_r",
         "COMP_CWORD": "2",
         COMPLETION_VARIABLE: "complete_bash",
         "PYTHONPATH": str(ROOT),
