@@ -13,6 +13,8 @@ import pytest
 import sim
 from sim.studies.simulation import runner
 
+pytestmark = pytest.mark.slow  # the tests share a study that takes seconds
+
 SMALL: dict[str, Any] = {"replicates": 4, "until": 2028}
 
 
@@ -43,7 +45,6 @@ def comparison() -> sim.Comparison:
     return sim.compare("asian_nato", country=Sceptic, **SMALL)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("side", "rule"), [(0, None), (1, Sceptic)])
 def test_each_side_equals_a_run_under_its_rule(comparison: sim.Comparison, side: int, rule: Any) -> None:
     alone = sim.run("asian_nato", country=rule, **SMALL)
@@ -68,7 +69,6 @@ def test_rule_that_changes_nothing_gives_no_difference() -> None:
     assert set(differences["difference"].dropna()) == {0}
 
 
-@pytest.mark.sample(3)
 @pytest.mark.parametrize(
     ("scenarios", "options"),
     [

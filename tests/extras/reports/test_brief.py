@@ -12,6 +12,8 @@ from sim.extras.reports.brief import ComparisonBrief, build_brief
 from sim.output.text.scorecard import describe_model_limitations, load_validation_scores
 from sim.studies.analysis.results import StudyResults
 
+pytestmark = pytest.mark.slow  # the tests share a study that takes seconds
+
 SCENARIOS = ("status_quo", "asian_nato", "hub_exit", "dialogue_first", "korea_turns")
 
 
@@ -46,7 +48,6 @@ def test_brief_shows_the_summary_in_order(before_after: sim.Comparison) -> None:
     assert brief.shown == "overview"
 
 
-@pytest.mark.slow
 def test_brief_describes_a_policy_that_an_override_adds() -> None:
     study = sim.compare("status_quo", sets=["tariff=25"], replicates=3, until=2029)
     sentence, changes = build_brief(study.material).happens
@@ -75,7 +76,6 @@ def test_brief_gives_the_year_of_its_data(brief: ComparisonBrief) -> None:
     assert "Data as of 2026." in brief.html()
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("scenarios", "overrides"),
     [
@@ -106,7 +106,6 @@ def test_brief_states_its_limits(brief: ComparisonBrief) -> None:
         assert "The built-in estimate is 0.48; a 2025 poll found 0.15" in text
 
 
-@pytest.mark.sample(2)
 @pytest.mark.parametrize(
     ("baseline", "scenario", "until"),
     [("status_quo", "hub_exit", 2030), ("history_1951", "history_1951_pacific_pact", None)],
@@ -122,7 +121,6 @@ def test_numbers_match_the_tables(before_after: sim.Comparison) -> None:
     assert [*map(float, numbers)] == pytest.approx([before, after - before], abs=0.051)
 
 
-@pytest.mark.slow
 def test_user_text_is_escaped(tmp_path: Path) -> None:
     (tmp_path / "own.yaml").write_text(
         'extends: hub_exit\ntitle: "</title><b>*x*"\nquestion: "Is <i>this</i> *so*?"\n', encoding="utf-8"

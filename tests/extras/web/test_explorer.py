@@ -27,6 +27,8 @@ from sim.studies.analysis.stored_worlds import StoredWorldTrajectories
 from sim.studies.explanation.utility_breakdown import BREAKDOWN_TERMS
 from sim.studies.simulation.provenance import extract_evidence_for_analysis
 
+pytestmark = pytest.mark.slow  # the tests share a study that takes seconds
+
 TITLE = "</script><b>bold</b> & {{ 7 * 7 }}"
 MAX_PAGE_BYTES = 1_000_000
 GALLERY_PAGE = Path(__file__).parents[3] / "results" / "explorer.html"
@@ -64,7 +66,6 @@ def test_gallery_page_is_small() -> None:
     assert GALLERY_PAGE.stat().st_size < MAX_PAGE_BYTES
 
 
-@pytest.mark.slow
 def test_table_of_beliefs_offers_only_parameters_with_a_trend_in_its_result(tmp_path: Path) -> None:
     study = sim.compare("status_quo", "asian_nato", replicates=2000, keep=2000, sets={"horizon.end": 2036})
     data = explored.decode_explorer_page(sim.explore(study, tmp_path / "page.html").read_text(encoding="utf-8")).data
@@ -106,7 +107,6 @@ BELIEF_PARAMETERS = {
 }
 
 
-@pytest.mark.slow
 def test_every_number_of_an_answer_follows_from_the_tables(
     study: sim.Comparison, page: explored.ExplorerPageData
 ) -> None:
@@ -127,7 +127,6 @@ def test_every_number_of_an_answer_follows_from_the_tables(
             assert shown == pytest.approx(levels, abs=rounding), (key, overview["labels"][row])
 
 
-@pytest.mark.slow
 def test_reasons_are_those_of_the_same_worlds(study: sim.Comparison, page: explored.ExplorerPageData) -> None:
     why = sim.explain("us_retreat", "JPN", 2036, worlds=150, sets={"horizon.end": 2036}).table("terms")
     posture, alternative, terms, _ = page.data["views"][""]["why"][1][
@@ -145,7 +144,6 @@ def test_reasons_are_those_of_the_same_worlds(study: sim.Comparison, page: explo
     ]
 
 
-@pytest.mark.slow
 def test_pact_votes_are_recomputed_for_a_subset_of_worlds(evidence: Evidence) -> None:
     offered = sim.compare("status_quo", "asian_nato", replicates=60, sets={"horizon.end": 2030})
     choices = rerun_to_record_final_choices(offered.store, evidence, np.arange(60), print, lambda *_: None)
@@ -167,7 +165,6 @@ def test_pact_votes_are_recomputed_for_a_subset_of_worlds(evidence: Evidence) ->
     assert low < formed < high  # of thirty worlds, by Wilson's interval
 
 
-@pytest.mark.slow
 def test_only_scenarios_of_the_same_years_are_offered(page: explored.ExplorerPageData, tmp_path: Path) -> None:
     assert page.data["controls"]["scenarios"] == []  # those that ship run to 2045
     alike = sim.compare("pacific_pact_1951", "pacific_pact_1951_without_japan", replicates=2)
@@ -209,7 +206,6 @@ def test_the_map_shows_the_region_of_the_scenario(evidence: Evidence) -> None:
     assert sum(map(len, land.shapes.values())) < 40_000
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", ["compare-status_quo-asian_nato", "compare-asian_nato-summit"])
 def test_comparisons_of_earlier_versions_open(tmp_path: Path, name: str, caplog: pytest.LogCaptureFixture) -> None:
     extract_archive(RELEASED, tmp_path)
@@ -231,7 +227,6 @@ def test_study_that_is_not_a_comparison_is_rejected(tmp_path: Path) -> None:
     assert not list(tmp_path.iterdir())
 
 
-@pytest.mark.slow
 def test_link_preview_is_written_beside_the_page(study: sim.Comparison, tmp_path: Path) -> None:
     path = sim.explore(study, tmp_path / "my page.html", address="https://example.org/asia/")
     html = path.read_text(encoding="utf-8")
@@ -244,7 +239,6 @@ def test_link_preview_is_written_beside_the_page(study: sim.Comparison, tmp_path
     assert not (tmp_path / "other.html").exists()
 
 
-@pytest.mark.slow
 def test_a_comparison_without_uncertain_numbers_has_no_beliefs(tmp_path: Path) -> None:
     sets: dict[str, Any] = {"horizon.end": 2030, "draws": "central", "include": ["JPN", "PHL"]}
     plain = sim.compare("status_quo", "us_retreat", replicates=3, sets=sets)
@@ -271,7 +265,6 @@ def test_clusters_and_leader_lines_avoid_foreign_land(study: sim.Comparison, pag
                 assert np.hypot(*(home - spot)) * sum(crossed) < 25, (layout["width"], country["name"])
 
 
-@pytest.mark.slow
 def test_layout_separates_many_countries_with_long_names(study: sim.Comparison) -> None:
     land = build_basemap(study.manifest.facts)
     markers = [MapLayoutItem(f"X{k}", "a country without end " * 3, (90.0 * k, 80.0 * k)) for k in range(20)]
@@ -279,7 +272,6 @@ def test_layout_separates_many_countries_with_long_names(study: sim.Comparison) 
         assert len({*layout.spots}) == len(markers)
 
 
-@pytest.mark.slow
 def test_cluster_of_a_landlocked_country_stays_at_home(evidence: Evidence) -> None:
     theatre = load_scenario("whole_theatre", (), evidence)
     known = extract_evidence_for_analysis(evidence.for_scenarios(theatre), theatre.include)

@@ -21,6 +21,8 @@ from sim.output.text.disputed_table import tabulate_disputed_parameter_effects
 from sim.studies.analysis.loader import load_stored_study_results
 from sim.studies.analysis.results import StudyResults
 
+pytestmark = pytest.mark.slow  # the tests share a study that takes seconds
+
 PACT = "pact_in_force.ten_years"
 RELEASED = Path(__file__).parents[2] / "released" / "format_2.tar.xz"
 
@@ -102,7 +104,6 @@ def test_without_a_significant_trend_there_is_a_reason_instead(results: StudyRes
     )
 
 
-@pytest.mark.slow
 def test_asking_for_the_figure_of_noise_succeeds_and_says_why(
     tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:

@@ -20,6 +20,8 @@ from sim.output.text.terminal import study_to_dict
 from sim.pipeline.save import redraw_study_figures
 from sim.studies.analysis.results import StudyResults
 
+pytestmark = pytest.mark.slow  # the tests share a study that takes seconds
+
 RUNS = 600
 
 
@@ -83,7 +85,6 @@ def test_study_without_the_table_has_no_section_or_chart(pact: sim.Comparison) -
     assert build_brief(results).answer
 
 
-@pytest.mark.slow
 def test_run_uses_the_runs_that_are_not_kept() -> None:
     full, partial = (
         sim.run("asian_nato", replicates=40, keep=keep, sets=["horizon.end=2032"], workers=1).table("assumptions")
