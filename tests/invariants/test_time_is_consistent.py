@@ -38,7 +38,7 @@ def baseline(*, with_pact: bool, end: int = LONG_END) -> np.ndarray:
 
 
 def dated(policy: dict, start, end=None) -> dict:
-    return policy | {"start": start, "end": end}
+    return policy | {"start": start, "end": None if "duration" in policy else end}  # a policy cannot have both
 
 
 @pytest.mark.parametrize("kind", slow_except(KINDS, "tariff"))
