@@ -72,7 +72,8 @@ def test_bash_completion_script_works(tmp_path: Path) -> None:
     program.chmod(0o755)
     line = (
         f'eval "$({COMPLETION_VARIABLE}=source_bash pactsim)"; '
-        'COMP_WORDS=(pactsim compare asian_nato us_r); COMP_CWORD=3; _pactsim_completion pactsim; echo "${COMPREPLY[@]}"'
+        "COMP_WORDS=(pactsim compare asian_nato us_r); COMP_CWORD=3; "
+        '_pactsim_completion pactsim; echo "${COMPREPLY[@]}"'
     )
     paths = {"PATH": f"{tmp_path}:{os.environ['PATH']}", "PYTHONPATH": str(ROOT)}
     done = subprocess.run(["bash", "-c", line], env={**os.environ, **paths}, capture_output=True, text=True, timeout=60)

@@ -37,6 +37,7 @@ def test_study_without_expected_wars_shows_the_count(results):
 def test_imposed_war_is_reported_with_its_cost(results):
     summary = build_summary(results, "taiwan_attacked")
     assert summary.wars[0].sentences[-1].startswith("The war costs Taiwan")
+    assert "Crises and wars include the scripted ones." in summary.notes
     assert summary.find_row("economic_loss.sum").changes["all"].difference > 1
 
 
@@ -48,7 +49,7 @@ def test_crises_that_a_conquest_ends_are_no_finding():
     )
     assert study.material.comparison_rows("expected_wars.sum", "falls")["all"]["ci_high"] < 0
     text = " ".join(str(study).split())
-    assert "Crises and wars include the scripted ones" in text
+    assert "scripted ones" not in text  # a conquest is no war
     assert "Its crises end, which is no gain" in text
     assert "more wars" not in text
 
