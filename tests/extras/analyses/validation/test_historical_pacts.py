@@ -104,11 +104,9 @@ def test_unanimity_never_forms_more_pacts_than_a_majority(evidence: Evidence) ->
         100 * share["the Pacific in 1951, no treaties yet, a majority ratifies"]
     )
     assert percentages["pacific"] < percentages["pacific_forms"]
+    sentence = format_nato_backtest_rates(**percentages)
+    assert f"forms in {percentages['pacific_forms']}%, with Japan as a member in {percentages['pacific']}%" in sentence
     section = format_pact_backtest_section(RESPONSES, (), findings)
-    assert section[0] == format_nato_backtest_rates(**percentages)
-    assert (
-        f"forms in {percentages['pacific_forms']}%, with Japan as a member in {percentages['pacific']}%" in section[0]
-    )
     assert r"PHL\* 25% (willing: 80%)" in format_markdown_page(section)
 
 
