@@ -203,7 +203,7 @@ function fieldControl(field, policy, policyIndex) {
 /**
  * Name a policy with its year, or with its condition if that decides when it starts.
  * @param {Policy} policy
- * @param {string} title
+ * @param {Phrase} title
  */
 function labelPolicyForm(policy, title) {
   const key = findCondition(policy);
