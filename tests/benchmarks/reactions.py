@@ -22,23 +22,21 @@ TRIAL_RUN_COUNT = 4
 
 
 class Case(NamedTuple):
-    """Policies that are added to `asian_nato`, with the ratio that is aimed at."""
+    """Policies that are added to `asian_nato`."""
 
     label: str
-    aim: str
     policies: list[Entry]
 
 
 TARIFF = {"type": "tariff", "change": 25}
 OFTEN_SWITCHING = TARIFF | {"while": "government < 0"}
 CASES = (
-    Case("Tariff `when: serious_crisis`", "1.2", [TARIFF | {"when": "serious_crisis"}]),
-    Case("Embargo `when: member`", "1.2", [{"type": "embargo", "share": 0.3, "when": "member", "duration": 3}]),
-    Case("Tariff on all countries `while: alignment < 0.6`", "2.5", [TARIFF | {"while": "alignment < 0.6"}]),
-    Case("Tariff on all countries `while: government < 0`", "2.5", [OFTEN_SWITCHING]),
+    Case("Tariff `when: serious_crisis`", [TARIFF | {"when": "serious_crisis"}]),
+    Case("Embargo `when: member`", [{"type": "embargo", "share": 0.3, "when": "member", "duration": 3}]),
+    Case("Tariff on all countries `while: alignment < 0.6`", [TARIFF | {"while": "alignment < 0.6"}]),
+    Case("Tariff on all countries `while: government < 0`", [OFTEN_SWITCHING]),
     Case(
         "The same, and slower growth `while: crisis`",
-        "",
         [OFTEN_SWITCHING, {"type": "growth", "power": "challenger", "change": -2, "while": "crisis"}],
     ),
 )
@@ -69,17 +67,17 @@ def measure_ratio(case: Case, runs: int) -> float:
 def measure_reactions(*, is_trial: bool = False) -> str:
     """Measure the cases and a large comparison, and format the results with their method."""
     runs, compared_runs = (TRIAL_RUN_COUNT, TRIAL_RUN_COUNT) if is_trial else (BATCH_SIZE, COMPARISON_RUN_COUNT)
-    rows = [(case.label, f"{measure_ratio(case, runs):.2f}", case.aim) for case in CASES]
+    rows = [(case.label, f"{measure_ratio(case, runs):.2f}") for case in CASES]
     command = f"{COMPARISON} {compared_runs}"
     return f"""\
 ## Policies that react
 
 The CPU time of simulating {runs} runs of `asian_nato` with these policies, relative to the same policies with a date. Each time is the least of {REPEATS} repeats.
 
-{format_table(("Policies", "CPU ratio", "Aim"), rows)}
+{format_table(("Policies", "CPU ratio"), rows)}
 
 The cost grows with the number of different histories. In the last row almost every run has its own, because lost growth lasts.
-`{command}` peaks at {measure_command(command.split()).memory:,.0f} MB in its largest process; the aim is 1 GB.
+`{command}` peaks at {measure_command(command.split()).memory:,.0f} MB in its largest process.
 """  # noqa: E501
 
 
