@@ -20,6 +20,7 @@ REGIONAL_ROWS = [
     ("Mean of unconquered countries", "alignment.end", 1),
     ("Countries with", "hub_countries.end", 1),
     ("Countries with", "challenger_countries.end", 1),
+    ("Pact members", "members.end", 1),
     ("Defenders win", "flashpoint_deterrence.mean", 100),
     ("Crises by", "crises.sum", 1),
     ("Expected wars by", "expected_wars.sum", 1),
@@ -49,6 +50,11 @@ def select(study: sim.Study, table: str, **keys: object) -> list[dict[Any, Any]]
     return [row for row in rows if all(row[key] == value for key, value in keys.items())]
 
 
+def has_pact(study: sim.Study, scenario: str) -> bool:
+    policies = study.manifest.scenarios[scenario].get("policies", ())
+    return any(policy["type"] == "formal_pact" or policy.get("duty") for policy in policies)
+
+
 def check_change(text: str, row: dict[Any, Any], factor: int) -> None:
     """A change is printed as in its table. Unless it is significant, it is marked or as good as zero."""
     assert rounds_to(text.removesuffix("?"), factor * row["difference"])
@@ -66,6 +72,8 @@ def check_table(study: sim.Study) -> None:
     assert sorted(row[0] for row in table.rows[: len(codes)]) == sorted(codes)
 
     expected = [(row[0], "alignment.end", 1) for row in table.rows[: len(codes)]] + REGIONAL_ROWS
+    if sum(has_pact(study, name) for name in study.scenarios) < 2:
+        expected = [row for row in expected if row[1] != "members.end"]
     for (label, *cells), (start, outcome, factor) in zip(table.rows, expected, strict=True):
         assert label.startswith(start)
         assert outcome == "alignment.end" or last_year in label

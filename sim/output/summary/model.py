@@ -197,15 +197,13 @@ class Reversal:
         outcomes: The names of the outcomes that reverse.
         assumption: The assumption.
         side: Whether they reverse `below` or `above` the turning point.
-        turning_point: The value beyond which all of them reverse.
-        threshold: The side and the turning point in words.
+        threshold: The side and the turning point in words, as a range if the outcomes turn at different values.
         effects: The reversed changes in words.
     """
 
     outcomes: tuple[str, ...]
     assumption: Assumption
     side: str
-    turning_point: float
     threshold: str
     effects: str
 
@@ -229,7 +227,7 @@ class ScenarioSummary:
         columns: The bases of the changes. A single scenario has none, unless it offers a pact.
         main_basis: The basis that shows best what the scenario does: the imposed pact if that is its only change.
         alignment: Each country's alignment.
-        sides: The number of countries on each side.
+        sides: The number of countries on each side, and in the pact if both scenarios have one.
         outcomes: The fixed list of outcomes, followed by the user's own.
         reversals: What would reverse a change on the main basis, starting with what does so in most runs.
         reversal_sentence: The same in words. Empty if the study has not examined the assumptions.

@@ -55,6 +55,12 @@ def offers_pact(results: StudyResults, scenario: str) -> bool:
     return find_offered_pact(results, scenario) is not None or bool(results.scenario_rows("pact_votes", scenario))
 
 
+def has_pact(results: StudyResults, scenario: str) -> bool:
+    """Return whether a scenario offers or imposes a pact, with or without the hub."""
+    policy = find_pact(results, scenario) or find_offered_alliance(results, scenario)
+    return policy is not None or offers_pact(results, scenario)
+
+
 def is_pact_the_only_change(results: StudyResults, scenario: str) -> bool:
     """Return whether a scenario differs from the baseline only by offering a pact in every run."""
     baseline = results.scenarios[0]

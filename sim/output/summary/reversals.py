@@ -63,16 +63,15 @@ def _build_reversal(results: StudyResults, rows: Sequence[Row]) -> Reversal:
     """Describe the effects that reverse at the same end of one assumption."""
     side = rows[0]["side"]
     turning_points = [float(row["turning_point"]) for row in rows]
-    turning_point = min(turning_points) if side == "below" else max(turning_points)
-    threshold = Message(
-        "below about {value}" if side == "below" else "above about {value}",
-        value=attach_unit(format_number(turning_point, 4), format_unit(rows[0]["unit"])),
-    )
+    lowest, highest = min(turning_points), max(turning_points)
+    value = attach_unit(format_number(highest, 4), format_unit(rows[0]["unit"]))
+    if lowest < highest:
+        value = Message("{low} to {high}", low=format_number(lowest, 4), high=value)
+    threshold = Message("below about {value}" if side == "below" else "above about {value}", value=value)
     return Reversal(
         outcomes=tuple(row["outcome"] for row in rows),
         assumption=describe_assumption(results, rows[0]),
         side=side,
-        turning_point=turning_point,
         threshold=threshold,
         effects=join_list([Conclusion(results, {**row, "sign": -row["sign"]}).direction for row in rows]),
     )

@@ -12,7 +12,7 @@ from sim.common.schema.tables import ALL_RUNS, CONQUERED, IF_IMPOSED
 from sim.common.utils.formatting import MINUS, PERCENT, format_outcome_difference, format_outcome_value
 from sim.common.utils.messages import Message, translatable
 from sim.output.summary.model import UNCLEAR_MARK, Alignment, Change, SummaryRow
-from sim.output.summary.policies import offers_pact
+from sim.output.summary.policies import has_pact, offers_pact
 from sim.output.summary.shares import format_share
 from sim.output.text.phrases import get_great_power_names, is_significant_row, pact_effect_to_comparison_row
 from sim.studies.analysis.caveats import is_void
@@ -20,6 +20,7 @@ from sim.studies.analysis.results import Row, StudyResults
 
 ALIGNMENT = "alignment.end"
 ECONOMIC_LOSS = "economic_loss.sum"
+MEMBERS = "members.end"
 TRADE_LOSS = "trade_loss.mean"
 
 SIDES = ("hub_countries.end", "challenger_countries.end")
@@ -28,6 +29,7 @@ _LABELS = translatable(
     {
         "hub_countries.end": "Countries with {hub} in {year}",
         "challenger_countries.end": "Countries with {challenger} in {year}",
+        MEMBERS: "Pact members in {year}",
         "flashpoint_deterrence.mean": "Defenders win a clash, mean to {year}",
         "crises.sum": "Crises by {year}",
         EXPECTED_WARS: "Expected wars by {year}",
@@ -41,7 +43,7 @@ _LABELS = translatable(
 
 _UNITS = translatable({"effort.mean": "% of GDP", ECONOMIC_LOSS: "% of a year's GDP", TRADE_LOSS: "% of GDP a year"})
 
-_DECIMALS = {"hub_countries.end": 1, "challenger_countries.end": 1, "crises.sum": 1, ECONOMIC_LOSS: 1}
+_DECIMALS = {"hub_countries.end": 1, "challenger_countries.end": 1, MEMBERS: 2, "crises.sum": 1, ECONOMIC_LOSS: 1}
 
 _PERIODS = translatable(
     {"end": "{outcome} in {year}", "mean": "{outcome}, mean to {year}", "other": "{outcome} by {year}"}
@@ -79,9 +81,16 @@ def build_alignment(results: StudyResults, scenario: str) -> Alignment:
     )
 
 
+def list_side_outcomes(results: StudyResults, scenario: str) -> tuple[str, ...]:
+    """List the counts of countries. Two pacts with the same chance can differ in size, so their members count too."""
+    if results.is_comparison and has_pact(results, results.scenarios[0]) and has_pact(results, scenario):
+        return (*SIDES, MEMBERS)
+    return SIDES
+
+
 def build_side_rows(results: StudyResults, scenario: str) -> tuple[SummaryRow, ...]:
-    """Build the rows on how many countries end on each side. An older study has none."""
-    return _build_builtin_rows(results, scenario, SIDES)
+    """Build the rows on how many countries end on each side. An older study lacks those of the two powers."""
+    return _build_builtin_rows(results, scenario, list_side_outcomes(results, scenario))
 
 
 def list_fixed_outcomes(results: StudyResults) -> list[str]:

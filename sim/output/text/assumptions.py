@@ -26,7 +26,7 @@ from sim.common.utils.text_table import TextTable
 from sim.errors import SourceLocation
 from sim.output.summary.assumptions import label_assumption
 from sim.output.summary.policies import get_pact_formation_outcome
-from sim.output.summary.rows import ALIGNMENT, SIDES, list_fixed_outcomes
+from sim.output.summary.rows import ALIGNMENT, list_fixed_outcomes, list_side_outcomes
 from sim.output.text.main_outcomes import list_stored_main_outcomes
 from sim.output.text.pages import list_scenarios_needing_own_answer
 from sim.output.text.phrases import format_country_name, format_posture_as_verb_phrase
@@ -54,14 +54,14 @@ def choose_main_differences(results: StudyResults) -> dict[str, list[OutcomeAndS
     """Return the differences whose sign is tested in each scenario: its headline result and the main outcomes."""
     if not results.is_comparison:
         return {}
-    shown = [(name, ALL) for name in (ALIGNMENT, *SIDES, *list_fixed_outcomes(results))]
-    shown = [(name, scope) for name, scope in shown if results.level_rows(results.scenarios[0], name)]
-    shown += [(row.outcome.name, row.scope) for row in list_stored_main_outcomes(results)]
+    in_details = [(row.outcome.name, row.scope) for row in list_stored_main_outcomes(results)]
     chosen = {}
     for scenario in results.scenarios[1:]:
+        names = (ALIGNMENT, *list_side_outcomes(results, scenario), *list_fixed_outcomes(results))
+        in_summary = [(name, ALL) for name in names if results.level_rows(results.scenarios[0], name)]
         headline = _choose_headline_result(results, scenario)
         leading = [(headline.outcome, headline.scope)] if headline and headline.measure == "difference" else []
-        chosen[scenario] = list(dict.fromkeys([*leading, *shown]))
+        chosen[scenario] = list(dict.fromkeys([*leading, *in_summary, *in_details]))
     return chosen
 
 

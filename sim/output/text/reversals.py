@@ -31,6 +31,7 @@ _REGIONAL_DIRECTIONS = translatable(
         "alignment.end": ("closer alignment with {hub}", "looser alignment with {hub}"),
         "hub_countries.end": ("more countries with {hub}", "fewer countries with {hub}"),
         "challenger_countries.end": ("more countries with {challenger}", "fewer countries with {challenger}"),
+        "members.end": ("more pact members", "fewer pact members"),
         "economic_loss.sum": ("higher economic losses", "lower economic losses"),
         "nuclear.end": ("more nuclear-armed countries", "fewer nuclear-armed countries"),
         "pact_in_force.ten_years": ("a pact forms more often", "a pact forms less often"),

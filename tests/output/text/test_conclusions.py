@@ -95,9 +95,9 @@ def test_reversals_are_grouped_by_assumption_and_the_most_common_lead(pact: sim.
         {**REVERSAL, "outcome": "nuclear.end", "parameter": "parameters.heed", "reversed_difference": -0.001},
     ]
     summary = build_summary(replace(pact.material, tables={**pact.material.tables, "pact_reversals": rows}))
-    assert [(found.assumption.name, found.outcomes, found.turning_point) for found in summary.reversals] == [
-        ("home", ("effort.mean",), 0.5),
-        ("provocation", ("crises.sum", "expected_wars.sum"), 0.3),
+    assert [(found.assumption.name, found.outcomes, found.threshold) for found in summary.reversals] == [
+        ("home", ("effort.mean",), "above about 0.5"),
+        ("provocation", ("crises.sum", "expected_wars.sum"), "below about 0.3 to 0.5"),
     ]
     assert summary.reversal_sentence.endswith("Also decisive: “Provocation caused by a pact”.")
 
@@ -109,6 +109,15 @@ def test_assumption_that_reverses_at_both_ends_is_named_once(pact: sim.Compariso
         "fewer crises if “How easily China is provoked” is below about 0.5 (range 0 to 2); "
         "fewer wars if it is above about 1.5."
     )
+
+
+def test_two_pacts_are_compared_by_their_members(pact: sim.Comparison) -> None:
+    """Both pacts are certain, so their chances do not show that one has a fourth member."""
+    assert build_summary(pact.material).find_row("members.end") is None
+    study = sim.compare("asian_nato", "pact_with_korea", sets=["pact.in_force=true"], until=2028, replicates=4)
+    row = build_summary(study.material).find_row("members.end")
+    assert (row.label, row.level_text, row.changes[ALL_RUNS].text) == ("Pact members in 2028", "3.00", "+1.00")
+    assert find_effect_rows(study.material, "pact_with_korea")["members.end", "all"]["sign"] == 1
 
 
 def test_python_gives_every_basis(pact: sim.Comparison) -> None:
