@@ -1,5 +1,5 @@
 title: Twenty-five coefficients at once
-question: Which coefficients determine the effects of a pact, alone and in interaction?
+question: Which coefficients determine the outcomes under a pact, alone and in interaction?
 description: >-
   A Sobol' design over 25 coefficients, each within its range in the evidence, with the pact imposed. It estimates main
   effects and interactions. The 13,312 points of 40 runs take some minutes on two cores; --points 16 gives a first look.

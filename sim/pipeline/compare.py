@@ -43,7 +43,7 @@ def run_scenario_comparison(
         ),
     ] = None,
     replicates: options.ReplicatesOption = None,
-    all_scenarios: Annotated[bool, typer.Option("--all", help="Rank all that `pactsim scenarios` lists.")] = False,
+    all_scenarios: Annotated[bool, typer.Option("--all", help="Rank all present-day scenarios of Asia.")] = False,
     rank: Annotated[
         str | None,
         options.make_cli_value_option("--rank", "OUTCOME", "Rank by this outcome. [default: order by alignment]"),

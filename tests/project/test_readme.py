@@ -63,12 +63,18 @@ def test_chance_of_the_pact_is_as_printed() -> None:
 def test_effects_of_the_imposed_pact_are_as_printed(evidence: Evidence) -> None:
     for outcome in ("Defenders win a clash, mean to 2045, %", "Crises by 2045"):
         assert re.search(rf"{outcome} \S+ \S+ \+[\d.]+ ", MAIN_COMPARISON), "the imposed pact must clearly raise it"
-    threshold = re.search(r"Below ([\d.]+), the pact brings fewer crises", PROSE)[1]
-    assert re.search(
-        rf"fewer crises[a-z ]* if “How easily China is provoked” is below about {threshold} ", MAIN_COMPARISON
-    )
     provocation = evidence.law["provocation"]
     assert f"from {provocation.low:g} to {provocation.high:g}, around {provocation.value:g}." in PROSE
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("sign", [-1, 1])
+def test_effect_on_crises_turns_at_the_stated_provocation(sign: int) -> None:
+    threshold = float(re.search(r"Below about ([\d.]+), the pact brings fewer crises", PROSE)[1])
+    pact = {"name": "pact", "extends": "asian_nato", "policies": [{"id": "pact", "in_force": True}]}
+    study = sim.compare("status_quo", pact, sets={"provocation": threshold + 0.1 * sign}, replicates=600, workers=1)
+    effect = study.difference("crises")
+    assert min(sign * effect.low, sign * effect.high) > 0
 
 
 def test_tariffs_push_every_country_away_in_the_matrix() -> None:
