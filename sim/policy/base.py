@@ -386,13 +386,20 @@ def list_timing_fields(policy_class: type[Policy]) -> tuple[str, ...]:
     return policy_class._timing_fields
 
 
-def list_exclusive_fields(policy_class: type[Policy], given: Collection[str]) -> list[tuple[str, ...]]:
-    """Return the groups of fields of which a policy can have only one, given the fields that it has."""
+def list_displaced_fields(policy_class: type[Policy], field: str, given: Collection[str]) -> list[str]:
+    """Return the fields that setting `field` removes from a policy, given the fields that it has.
+
+    `duration` leaves `while` for validation to refuse: without its condition the policy would act in every run.
+    """
+    if field in policy_class.either:
+        return [name for name in policy_class.either if name != field]
     timing = {"end", *policy_class._timing_fields}
-    pairs = [("when", "while"), ("while", "duration")]
+    if field not in timing:
+        return []
+    displaced = {"when": ["while"], "while": ["when", "duration"]}
     if timing.intersection(given).isdisjoint(CONDITION_KEYWORDS):
-        pairs.append(("end", "duration"))
-    return [policy_class.either, *(pair for pair in pairs if timing.issuperset(pair))]
+        displaced |= {"end": ["duration"], "duration": ["end"]}
+    return [name for name in displaced.get(field, ()) if name in timing]
 
 
 def copy_with_span(policy: Policy, start: float, end: float) -> Policy:

@@ -187,15 +187,20 @@ def _check_policy_dates(entries: Sequence[_PolicyEntry], horizon: Horizon | Scen
 
 
 def _check_conflicting_policies(entries: Sequence[_PolicyEntry]) -> Iterator[InputProblem]:
-    """Reject two dated policies that fix the same variable at the same time."""
-    entries = [entry for entry in entries if entry.policy is not None and not get_condition(entry.policy)]
+    """Reject two policies that fix the same variable at the same time, unless the later one can take over."""
     for index, entry in enumerate(entries):
         for earlier in entries[:index]:
-            if entry.policy is None or earlier.policy is None:
+            if entry.policy is None or earlier.policy is None or _can_take_turns(entry.policy, earlier.policy):
                 continue
             if variable := _describe_policy_conflict(entry.policy, earlier.policy):
                 message = f"{earlier.path} fixes {variable} at the same time"
                 yield InputProblem(entry.node.key_location, entry.path, message)
+
+
+def _can_take_turns(*policies: Policy) -> bool:
+    """Return whether one policy has a condition, so that the last to start holds. Nothing overrides an imposed pact."""
+    dated = [policy for policy in policies if not get_condition(policy)]
+    return len(dated) < len(policies) and not any(isinstance(policy, FormalPact) for policy in dated)
 
 
 def _describe_policy_conflict(policy: Policy, earlier: Policy) -> str:

@@ -16,7 +16,7 @@ from sim.evidence.canonical_names import canonicalize_names_within_scenario
 from sim.evidence.custom_actors import iter_added_countries
 from sim.evidence.region_builder import MAP_PARAMETERS
 from sim.evidence.what_if import WHAT_IF, split_what_ifs_from_definitions
-from sim.policy.base import list_exclusive_fields
+from sim.policy.base import list_displaced_fields
 from sim.policy.builtin import find_policy_class
 from sim.scenario.files import locate_scenario_file
 from sim.scenario.models import DESCRIPTIVE_KEYS, MEMBERSHIP_KEYS
@@ -286,12 +286,12 @@ def find_mutually_exclusive_fields(policy: YamlNode, fields: Container[str | int
     policy_class = find_policy_class(policy)
     if policy_class is None:
         return ()
-    given = {name for name in policy_class.model_fields if name in fields or policy.child(name) is not None}
+    given = [name for name in policy_class.model_fields if name in fields or policy.child(name) is not None]
     displaced = []
-    for group in list_exclusive_fields(policy_class, given):
-        if any(name in fields for name in group):
-            displaced += [name for name in group if name in given and name not in fields]
-    return tuple(displaced)
+    for name in given:
+        if name in fields:
+            displaced += list_displaced_fields(policy_class, name, given)
+    return tuple(name for name in given if name in displaced and name not in fields)
 
 
 def _describe_reset_fields(policy: YamlNode, replacement: YamlNode) -> Iterator[str]:

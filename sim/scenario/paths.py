@@ -9,7 +9,7 @@ from typing import NamedTuple
 from sim.errors import InputError, InputProblem, SourceLocation, suggest_similar_name
 from sim.evidence.records import DYAD_PARAMETERS
 from sim.evidence.what_if import WHAT_IF
-from sim.policy.base import find_policy_index, list_exclusive_fields
+from sim.policy.base import find_policy_index, list_displaced_fields
 from sim.policy.builtin import registry
 from sim.scenario.models import Scenario
 from sim.scenario.short_paths import expand_path_for_scenarios
@@ -115,7 +115,7 @@ def setting_overwrites_earlier(path: str, earlier: str, scenario: Scenario) -> b
     if policy_class is None:
         return False
     given = [] if index is None else [name for name, value in scenario.policies[index] if value is not None]
-    return any({field, earlier_field} <= set(group) for group in list_exclusive_fields(policy_class, given))
+    return earlier_field in list_displaced_fields(policy_class, field, given)
 
 
 def _find_policy(name: str, scenario: Scenario) -> int | None:

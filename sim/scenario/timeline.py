@@ -13,7 +13,7 @@ from sim.common.schema.tables import CONQUERED
 from sim.policy import builtin
 from sim.policy.base import Policy
 from sim.policy.levers import TimeGrid
-from sim.scenario.ineffective.context import IneffectiveSettingContext
+from sim.scenario.ineffective.context import IneffectiveSettingContext, iter_reacting_contexts
 from sim.scenario.ineffective.obstacles import (
     WHOLE,
     Obstacle,
@@ -62,9 +62,10 @@ def build_timeline(
         events: The events of one run, to leave out also what did not happen in that run.
     """
     run = _Run(events, context) if context and events is not None else None
+    contexts = [context, *iter_reacting_contexts(context.scenario)] if context else []
     changes = []
     for policy in policies:
-        obstacles = find_obstacles(policy, context, run.conquered if run else None) if context else []
+        obstacles = _find_certain_obstacles(policy, contexts, run.conquered if run else None) if contexts else []
         obstacles_to_start = [*obstacles, *(run.find_unrealised_parts(policy) if run else ())]
         scheduled = find_scheduled_steps(policy, grid)
         parts_by_step: dict[int, list[str]] = {}
@@ -79,6 +80,20 @@ def build_timeline(
         started = [part for parts in parts_by_step.values() for part in parts]
         changes += _find_end(policy, started, obstacles, policies, grid)
     return sorted(changes, key=lambda change: (change.year, change.date, change.is_start))
+
+
+def _find_certain_obstacles(
+    policy: Policy, contexts: Sequence[IneffectiveSettingContext], conquered: NDArray[np.bool_] | None
+) -> list[Obstacle]:
+    """Return the obstacles that no policy with a condition can remove."""
+    obstacles, *alternatives = (find_obstacles(policy, context, conquered) for context in contexts)
+    certain = []
+    for obstacle in obstacles:
+        steps = obstacle.steps
+        for others in alternatives:
+            steps = steps & ~exclude_obstructed_steps(steps, obstacle.part, others)
+        certain.append(obstacle._replace(steps=steps))
+    return certain
 
 
 def _find_end(
@@ -153,10 +168,11 @@ class _Run:
                 yield from (Obstacle(code, ~self._find_steps("posture", code)) for code in parts)
             case builtin.Embargo():
                 aligned = list(filter(self._context.sides_with_hub, self._context.grid.postures))
-                for code in parts:
-                    is_aligned = np.isin(self._postures[code], aligned)
+                for part in parts:
+                    codes = list(self._postures) if part == WHOLE else [part]
+                    is_aligned = np.asarray(np.isin([self._postures[code] for code in codes], aligned).any(0))
                     was_aligned = np.append(False, is_aligned[:-1])
-                    yield Obstacle(code, ~is_aligned & ~was_aligned)
+                    yield Obstacle(part, ~is_aligned & ~was_aligned)
             case builtin.Decision():
                 yield from self._find_unrealised_decisions(policy)
             case builtin.SetParameter(value=0 | 1) if policy.parameter.endswith(".nuclear_armed"):

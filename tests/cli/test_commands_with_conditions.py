@@ -21,6 +21,18 @@ def test_vary_reaches_the_duration_and_the_condition(inside, tmp_path):
     assert long / brief == pytest.approx(3, rel=0.1)
 
 
+def test_a_sweep_checks_at_every_point_that_a_policy_can_follow_its_condition(inside):
+    policy = "policies.g={type: government, countries: [JPN], orientation: 0, while: crisis}"
+    said = inside("sweep", "status_quo", "--set", policy, "--vary", "g.to=0,0.5", "--runs", "2", "--no-figures")
+    assert (said.code, "depends on its end" in said.err) == (2, True)
+
+
+def test_a_changed_tariff_is_described_with_its_duration(inside, tmp_path):
+    (tmp_path / "mine.yaml").write_text("extends: status_quo\npolicies: [{type: tariff, rate: 30, duration: 3}]")
+    said = inside("run", "mine.yaml", "--set", "tariff.rate=40", "--runs", "2", "--no-figures")
+    assert "Tariff on all countries from 2027 for 3 years: 30% -> 40%" in said.out
+
+
 def test_a_sweep_does_not_call_a_pact_with_a_condition_impossible(inside):
     said = inside("sweep", "pact_after_crisis", "--vary", "pact.quorum=2,3", "--runs", "2", "--no-figures")
     assert (said.code, "can never" in said.err + said.out) == (0, False)

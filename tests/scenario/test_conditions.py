@@ -189,6 +189,24 @@ def test_of_two_rates_the_one_that_started_last_holds():
     assert rates[1:7, 0] == pytest.approx([20, 20, 50, 50, 20, 20])
 
 
+def test_a_later_posture_takes_the_place_of_a_decision_for_the_pact():
+    stays = "{type: decision, country: JPN, posture: pact, effort: 3}"
+    leaves = "{type: decision, country: JPN, posture: hedge, when: war, duration: 2}"
+    schedule = schedule_of(load(stays, leaves, extends="asian_nato"))
+    levers = schedule.apply([(Spell(2, 2029.0, 2031.0), None)])
+    japan = schedule.grid.countries.index("JPN")
+    assert levers.signature[1:7, japan].tolist() == [1, 1, 0, 0, 1, 1]
+    assert levers.effort[1:7, japan].tolist() == [3] * 6
+
+
+def test_a_condition_cannot_take_a_country_out_of_an_imposed_pact(tmp_path):
+    pact = "{type: formal_pact, invited: [JPN, AUS], in_force: true, %s}"
+    hedges = "{type: decision, country: JPN, posture: hedge, %s}"
+    assert "fixes the posture of JPN" in refuse(tmp_path, pact % "start: 2030", hedges % "when: war").sentence
+    load(pact % "start: 2030", hedges % "when: war, end: 2029")
+    load(pact % "when: war", hedges % "start: 2027")
+
+
 # --- Overrides ---
 
 
@@ -207,6 +225,12 @@ def test_of_two_rates_the_one_that_started_last_holds():
 def test_an_override_replaces_the_fields_that_it_excludes(fields, override, expected):
     (entry,) = load(TARIFF % fields, sets=[override]).resolved()["policies"]
     assert {name: entry[name] for name in ("when", "while", "duration", "end") if name in entry} == expected
+
+
+@pytest.mark.parametrize(("fields", "earlier"), [("while: war", []), ("start: 2030", ["tariff.while=war"])])
+def test_a_duration_does_not_remove_a_condition(fields, earlier):
+    with pytest.raises(InputError, match="use 'when', or remove 'duration'"):
+        load(TARIFF % fields, sets=[*earlier, "tariff.duration=3"])
 
 
 def test_a_tariff_on_everyone_is_not_the_one_that_reacts():

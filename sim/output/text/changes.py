@@ -216,6 +216,8 @@ def _describe_tariff(facts: StudyReferenceData, resolved: Mapping[str, Any], pat
     """State who pays an overridden tariff, when, and the old and the new rate."""
     tariff = _find_policy(path.split(".")[1], resolved)
     period = f"from {tariff['start']}" + (f" to {tariff['end']}" if "end" in tariff else "")
+    if years := tariff.get("duration"):
+        period += " for 1 year" if years == 1 else f" for {years:g} years"
     if not effect.values:
         return f"Tariff {period}: no simulated country pays it"
     payers = _name_countries(facts, resolved, list(effect.values))

@@ -205,6 +205,11 @@ def iter_possible_contexts(scenario: Scenario) -> Iterator[IneffectiveSettingCon
     A setting has no effect only if it has none in any of these.
     """
     yield IneffectiveSettingContext(scenario)
+    yield from iter_reacting_contexts(scenario)
+
+
+def iter_reacting_contexts(scenario: Scenario) -> Iterator[IneffectiveSettingContext]:
+    """Yield those of `iter_possible_contexts` in which a condition holds."""
     reacting = [policy for policy in scenario.policies if get_condition(policy)]
     if len(reacting) > 1:
         yield IneffectiveSettingContext(scenario, reacting)

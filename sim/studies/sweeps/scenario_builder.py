@@ -15,6 +15,7 @@ from sim.scenario.contradictions import has_contradictory_policies
 from sim.scenario.file_schema import build_policy_pydantic_context
 from sim.scenario.loader import override_resolved_scenario
 from sim.scenario.models import Scenario
+from sim.scenario.reaction_checks import find_invalid_reactions
 from sim.scenario.schedule import find_impossible_decisions
 
 PolicyNumbers = Mapping[str, float]
@@ -102,7 +103,9 @@ def _replace_policy_numbers(template: Scenario, numbers: PolicyNumbers) -> Scena
             return None
 
     scenario = template.model_copy(update={"policies": tuple(policies)})
-    if has_contradictory_policies(scenario) or any(find_impossible_decisions(evidence, scenario)):
+    if has_contradictory_policies(scenario) or any(find_invalid_reactions(scenario)):
+        return None
+    if any(find_impossible_decisions(evidence, scenario)):
         return None
     return scenario
 

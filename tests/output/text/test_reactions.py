@@ -93,6 +93,21 @@ def test_condition_of_a_type_that_is_not_loaded_is_described() -> None:
     assert get_or_generate_scenario_texts(resolved).sentence == "When “war” holds, drill begins."
 
 
+@pytest.mark.parametrize("timing", ["start: 2029", "when: year >= 2028"])
+def test_story_tells_an_embargo_that_names_no_country(timing: str) -> None:
+    (line,) = (line for line in tell(f"{{type: embargo, share: 0.3, {timing}}}") if "imports from the region" in line)
+    assert line.startswith("2029")
+
+
+def test_policy_that_a_reaction_makes_possible_is_described() -> None:
+    ends = "{type: treaty_offer, countries: [JPN], ended: true, when: year >= 2027, duration: 1}"
+    renews = "{type: treaty_offer, countries: [JPN], %s}"
+    texts = get_or_generate_scenario_texts(load_scenario(define(ends, renews % "start: 2031")).resolved())
+    assert [year for year, _ in texts.events] == [2031]
+    story = tell(ends, renews % "when: year >= 2030")
+    assert "2031 As “year >= 2030” held, the US offers Japan a defence treaty." in story
+
+
 # --- The table ---
 
 
