@@ -137,7 +137,7 @@ class Pact:
     """A pact that the scenario offers or imposes.
 
     Attributes:
-        is_imposed: Whether it is in force whatever countries choose.
+        is_imposed: Whether it is in force in every run, whatever countries choose.
         is_led: Whether the hub is a member.
         invited: The codes of the invited countries.
         quorum_text: How many must ratify, such as "needs all 3". Empty for the pact of a custom policy.

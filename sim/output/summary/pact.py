@@ -19,6 +19,7 @@ from sim.output.summary.policies import (
     find_pact,
     find_year_of_offer,
     get_pact_formation_outcome,
+    has_conditional_pact,
 )
 from sim.output.summary.rows import build_change
 from sim.output.summary.shares import format_share, format_share_of_runs
@@ -54,20 +55,22 @@ def build_pact(results: StudyResults, scenario: str) -> Pact | None:
     if results.is_comparison and _read_terms(results, results.scenarios[0]):
         change = build_change(results.outcomes[outcome], results.comparison_rows(outcome, scenario)[ALL])
 
-    if terms.is_imposed:
-        quorum_text: str = Message("imposed")
+    quorum_text = _describe_quorum(terms)
+    is_always_imposed = terms.is_imposed and not has_conditional_pact(results, scenario)
+    if is_always_imposed:
         sentences: list[str] = [Message("The pact is imposed: no country is asked.")]
     else:
-        quorum_text = _describe_quorum(terms)
         sentences = [describe_chance(results, deadline, chance_text, change)]
-        if quorum_text:
+        if terms.is_imposed:
+            sentences.append(Message("It is then imposed: no country is asked."))
+        elif quorum_text:
             sentences.append(Message("It {needs} to ratify.", needs=quorum_text))
 
     votes = _list_votes(results, scenario)
     rows = _list_examined_assumptions(results, scenario, outcome)
     chance_range = _find_chance_range(results, rows)
     return Pact(
-        is_imposed=terms.is_imposed,
+        is_imposed=is_always_imposed,
         is_led=terms.is_led,
         invited=terms.invited,
         quorum_text=quorum_text,
@@ -104,6 +107,8 @@ def _read_terms(results: StudyResults, scenario: str) -> _Terms | None:
 
 
 def _describe_quorum(terms: _Terms) -> str:
+    if terms.is_imposed:
+        return Message("imposed")
     if terms.quorum is None:
         return ""
     if terms.quorum == len(terms.invited):

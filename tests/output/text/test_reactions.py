@@ -16,6 +16,7 @@ from sim.errors import Interrupted
 from sim.output.summary.build import build_summary
 from sim.output.summary.policies import imposes_war
 from sim.output.summary.reactions import describe_all_reactions, describe_reactions
+from sim.output.summary.title import describe_finding
 from sim.output.text.ranking import build_ranking_page
 from sim.output.text.summary import format_study_summary_markdown
 from sim.output.text.sweep_page import render_sweep_summary
@@ -264,3 +265,14 @@ def test_story_tells_a_scripted_crisis_and_response_once() -> None:
 def test_single_run_says_that_a_policy_did_not_start() -> None:
     text = " ".join(str(sim.run(define(NEVER), replicates=1, **SHORT).story()).split())
     assert f"Inducement when “year > 2100”: does not start in this run. {NOTE}" in text
+
+
+def test_pact_that_is_imposed_on_a_condition_has_a_chance() -> None:
+    pact = "{type: formal_pact, invited: [JPN, AUS], in_force: true, when: serious_crisis.south_china_sea}"
+    study = sim.compare("status_quo", define(pact), replicates=50, **SHORT)
+    share = study.table("theatre").query("scenario == 'mine' and year == 2032")["pact_in_force"].mean()
+    assert 0 < share < 1
+    chance = f"The pact forms by 2032 in {share:.0%} of runs."
+    summary = build_summary(study.material)
+    assert summary.pact.chance_sentence == f"{chance} It is then imposed: no country is asked."
+    assert chance in describe_finding(study.material, summary)
