@@ -50,6 +50,7 @@ def test_explain_says_in_how_many_runs_the_pact_is_on_offer(inside):
 
     said = inside("explain", "pact_after_crisis", "Japan", "--year", "2036", "--runs", "10", "--no-figures")
     assert "of the runs, too few to say whether it signs" in " ".join(said.out.split())
+    assert "intervention" not in said.out.lower()
 
 
 def test_a_mesa_model_reacts_to_a_value_that_was_assigned():

@@ -346,6 +346,8 @@ def build_counterfactual_choices_table(results: StudyResults, choice: ChoiceKey)
     rows = sorted(_read_choice_rows(results, "flips", choice), key=lambda row: -float(row["difference"]))
     if rows and not isinstance(rows[0]["sets"], str):
         return _tabulate_legacy_flip_thresholds(results, rows)
+    # An offer that is made in only a few of the runs supports no shares.
+    rows = [row for row in rows if row["worlds"] >= min(MIN_RUNS_FOR_SHARE, results.world_count)]
     helpful = [row for row in rows if row["difference"] >= MIN_REPORTED_EFFECT and row["ci_low"] > 0]
     harmful = [row for row in rows if row["difference"] <= -MIN_REPORTED_EFFECT and row["ci_high"] < 0]
     ineffective = [row for row in rows if row not in helpful and row not in harmful]
