@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from typing import Any
 
+import numpy as np
 import yaml
 from sentence_checks import matches_share, normalise, rounds_to
 
@@ -46,8 +47,11 @@ def simulate_with_parent(name: str, seed: int = 2026) -> sim.Study:
 
 
 def select(study: sim.Study, table: str, **keys: object) -> list[dict[Any, Any]]:
-    rows = study.table(table).to_dict("records") if table in study.material.tables else []
-    return [row for row in rows if all(row[key] == value for key, value in keys.items())]
+    if table not in study.material.tables:
+        return []
+    frame = study.material.tables[table]
+    matches = np.all([frame[key] == value for key, value in keys.items()], axis=0)
+    return frame[matches].to_dict("records")
 
 
 def has_pact(study: sim.Study, scenario: str) -> bool:
