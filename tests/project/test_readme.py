@@ -95,4 +95,4 @@ def test_tariffs_that_leave_trust_intact_hardly_move_allies() -> None:
 
 def test_readme_stays_short() -> None:
     assert len(README.splitlines()) < 178
-    assert len(README.split()) < 1400
+    assert len(README.split()) < 1300
