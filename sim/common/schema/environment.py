@@ -69,7 +69,7 @@ def package_versions(names: Iterable[str] = COMPUTING_PACKAGES) -> dict[str, str
 def git_commit(module: Path | None = None) -> str | None:
     """Return the commit that the program runs from, or None outside a git checkout.
 
-    The suffix `-dirty` is added if tracked files have changed.
+    The suffix `-dirty` is added if tracked files have changed, other than the example results.
 
     Args:
         module: A tracked file three folders below the root of the checkout. Defaults to this module.
@@ -83,7 +83,7 @@ def git_commit(module: Path | None = None) -> str | None:
     commit = git("rev-parse", "--verify", "HEAD")
     if not commit:
         return None
-    changed_files = git("status", "--porcelain", "--untracked-files=no")
+    changed_files = git("status", "--porcelain", "--untracked-files=no", "--", ":(top)", ":(top,exclude)results")
     return f"{commit}-dirty" if changed_files else commit
 
 

@@ -39,6 +39,20 @@ def test_changed_checkout_is_marked_dirty(checkout) -> None:
     assert re.fullmatch("[0-9a-f]{40}-dirty", str(git_commit(checkout / "kept.py")))
 
 
+def test_regenerated_results_do_not_mark_the_checkout_dirty(checkout) -> None:
+    for file in (checkout / "sim" / "module.py", checkout / "results" / "summary.md"):
+        file.parent.mkdir()
+        file.write_text("1")
+    subprocess.run(["git", "-C", str(checkout), "add", "."], check=True)
+    identity = ["-c", "user.name=A", "-c", "user.email=a@example.org"]
+    subprocess.run(["git", "-C", str(checkout), *identity, "commit", "-q", "-m", "second"], check=True)
+
+    (checkout / "results" / "summary.md").write_text("2")
+    assert re.fullmatch("[0-9a-f]{40}", str(git_commit(checkout / "sim" / "module.py")))
+    (checkout / "kept.py").write_text("2")  # outside the module's folder
+    assert str(git_commit(checkout / "sim" / "module.py")).endswith("-dirty")
+
+
 def test_source_fingerprint_depends_on_content_and_path(tmp_path, monkeypatch) -> None:
     monkeypatch.setattr("sim.common.schema.environment.__file__", str(tmp_path / "common/schema/environment.py"))
     (tmp_path / "law").mkdir()
