@@ -2,14 +2,21 @@
 
 from __future__ import annotations
 
+import ast
+import lzma
+import pickle
 import re
 from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
+import explored
 import pytest
+from PIL import Image
 
 from sim.extras.gallery import GALLERY_PARTS
+from sim.extras.web.explorer.bundle import build_browser_model_archive
+from sim.version import program_version
 
 pytestmark = pytest.mark.end_to_end
 
@@ -22,6 +29,33 @@ def test_committed_gallery_is_up_to_date(inside: Callable[..., Any], part: str) 
     """Run `pactsim gallery` if it is not, and check the README's figures too. The explorer has no text to compare."""
     said = inside("gallery", part, "--check", "--results", str(RESULTS))
     assert (said.code, said.err) == (0, ""), said.out
+
+
+@pytest.mark.release
+def test_pictures_were_drawn_by_this_version_from_a_clean_checkout() -> None:
+    linked = re.findall(r"\(([\w/]+\.png)\)", (RESULTS / "README.md").read_text(encoding="utf-8"))
+    linked.remove("example/explorer.png")  # a screenshot
+    assert "example/overview.png" in linked
+    for name in linked:
+        with Image.open(RESULTS / name) as picture:
+            assert picture.info["Software"] == f"pactsim {program_version()}", name
+            assert "-dirty" not in picture.info["Description"], name
+
+
+def read_modules(archive: bytes) -> dict[str, str]:
+    """Return the syntax trees of our modules in a page's archive. Their text depends on the version of Python."""
+    files = pickle.loads(lzma.decompress(archive))
+    return {name: ast.dump(ast.parse(files[name])) for name in files if re.fullmatch(r"sim/.*\.py", name)}
+
+
+@pytest.mark.release
+def test_page_runs_the_present_model() -> None:
+    html = (RESULTS / "explorer.html").read_text(encoding="utf-8")
+    assert f"pactsim {program_version()}," in html
+    embedded = read_modules(explored.decode_base85_block(html, "model"))
+    present = read_modules(build_browser_model_archive())
+    assert "sim/model/phases.py" in present
+    assert [name for name in present if embedded.get(name) != present[name]] == []
 
 
 def test_check_reports_only_the_edited_line_of_a_new_gallery(
