@@ -15,12 +15,7 @@ from sim.errors import InputError
 from sim.extras.analyses.discovery import CATEGORY_SEPARATOR, DISCOVERY_PAGE, DISCOVERY_TABLES
 from sim.extras.analyses.discovery.prim import DEFAULT_MAX_BOXES, DEFAULT_MIN_MASS
 from sim.extras.analyses.discovery.report import attach_discovery_markdown_page, format_boxes_and_tree
-from sim.extras.analyses.discovery.space import (
-    MIN_CASES_PER_CLASS,
-    DiscoverySearchSpace,
-    ScenarioDiscoveryResult,
-    search_with_prim_and_tree,
-)
+from sim.extras.analyses.discovery.space import MIN_CASES_PER_CLASS, ScenarioDiscoveryResult, search_with_prim_and_tree
 from sim.extras.analyses.discovery.sweep_cases import read_sweep_as_discovery_cases
 from sim.extras.analyses.discovery.tables import (
     build_box_limit_rows,
@@ -32,7 +27,7 @@ from sim.pipeline.completion import complete_study_names
 from sim.pipeline.options import MAX_SEED, make_cli_value_option
 from sim.pipeline.question import Answer, AnswerBasis, QuestionSession, TargetStudy, question
 from sim.studies.analysis.outcome_resolvers import build_study_outcome_resolver
-from sim.studies.analysis.run_conditions import WHERE_OPTION, parse_run_condition
+from sim.studies.analysis.run_conditions import parse_run_condition
 
 DEFAULT_DEBATE_REPLICATES = 1000
 DEFAULT_DEBATE_SEED = 2026
@@ -155,21 +150,9 @@ def find_condition_boxes_in_sweep(
     baseline_title = manifest.title(study.scenarios[0])
     condition = " and ".join(term.describe(baseline_title) for term in terms)
     space = read_sweep_as_discovery_cases(study, terms, worlds=worlds)
-    _check_condition_divides_cases(space)
     if seed is None:
         seed = manifest.seed
     return search_with_prim_and_tree(where, condition, space, seed, min_mass, max_boxes)
-
-
-def _check_condition_divides_cases(space: DiscoverySearchSpace) -> None:
-    """Raise an `InputError` if the condition holds for no case, or for all."""
-    counts = space.cases.count_all()
-    if 0 < counts.of_interest < counts.cases:
-        return
-    cases = format_count(counts.cases, space.case_noun)
-    extent = f"all {cases}" if counts.of_interest else f"none of the {cases}"
-    message = f"the condition is true for {extent}; the values range from {join_words(space.value_ranges)}"
-    raise InputError.at(WHERE_OPTION, ". ".join([message, *space.notes]))
 
 
 def _describe_case_counts(discovery: ScenarioDiscoveryResult) -> list[str]:
@@ -178,7 +161,9 @@ def _describe_case_counts(discovery: ScenarioDiscoveryResult) -> list[str]:
     counts = space.cases.count_all()
     cases = format_count(counts.cases, space.case_noun)
     sentences = [f"The condition holds in {counts.of_interest:,} of {cases} ({format_percent(counts.density)})."]
-    if not space.is_searchable:
+    if not space.is_divided:
+        sentences.append(f"There is nothing to search for. The values range from {join_words(space.value_ranges)}.")
+    elif not space.is_searchable:
         sentences.append(
             f"The result is unreliable: the condition should be true for at least {MIN_CASES_PER_CLASS} "
             f"and false for at least {MIN_CASES_PER_CLASS}."

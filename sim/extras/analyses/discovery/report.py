@@ -112,6 +112,8 @@ def describe_classification_tree(discovery: ScenarioDiscoveryResult) -> str:
 
 def format_boxes_and_tree(discovery: ScenarioDiscoveryResult) -> list[TextTable | str]:
     """Format the boxes with their limits, followed by the classification tree."""
+    if not discovery.space.is_divided:
+        return []
     details: list[TextTable | str] = []
     if discovery.boxes:
         numbers = range(1, len(discovery.boxes) + 1)

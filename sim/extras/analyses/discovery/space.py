@@ -61,6 +61,12 @@ class DiscoverySearchSpace:
     notes: Sequence[str] = ()
 
     @property
+    def is_divided(self) -> bool:
+        """Whether the condition holds for some cases, but not for all."""
+        counts = self.cases.count_all()
+        return 0 < counts.of_interest < counts.cases
+
+    @property
     def is_searchable(self) -> bool:
         """Whether there are enough cases of interest, and enough other cases."""
         counts = self.cases.count_all()
@@ -98,6 +104,9 @@ def search_with_prim_and_tree(
 
     See `ScenarioDiscoveryResult` and `find_prim_boxes` for the arguments.
     """
+    if not space.is_divided:
+        empty_tree = ClassificationTree(leaves=[], accuracy=1.0, baseline_accuracy=1.0)
+        return ScenarioDiscoveryResult(question, condition, space, [], empty_tree)
     boxes = find_prim_boxes(space.cases, seed, min_mass, max_boxes)
     tree = fit_classification_tree(space.cases, min_mass, seed)
     return ScenarioDiscoveryResult(question, condition, space, boxes, tree)

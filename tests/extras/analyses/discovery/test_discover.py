@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import shutil
 from pathlib import Path
 from typing import Any
 
@@ -67,14 +68,28 @@ def test_boxes_agree_with_the_sweep_tables(study: Path, capsys: pytest.CaptureFi
     assert names == {"boxes_old1.png", "boxes_old1.svg", "boxes-annotated.png"}  # they show the previous search
 
 
+@pytest.mark.parametrize(("condition", "count"), [("trust < 9", 99), ("trust > 9", 0)])
+def test_condition_that_always_or_never_holds_is_answered(
+    study: Path, tmp_path: Path, capsys: pytest.CaptureFixture[str], condition: str, count: int
+) -> None:
+    """Whether it does depends on the runs, so a script must not fail on it."""
+    copy = shutil.copytree(study, tmp_path / study.name, ignore=shutil.ignore_patterns("*_old*"))
+    discover_low_trust(capsys, copy, "--no-figures")
+    earlier_page = (copy / "discovery.md").read_bytes()
+
+    assert main(["discover", str(copy), "--where", condition]) == 0
+    text = " ".join(capsys.readouterr().out.split())
+    assert f"holds in {count} of 99 points" in text
+    assert "values range from" in text
+    assert "pattern" not in text
+    assert "tree finds" not in text
+    assert pd.read_parquet(copy / "tables" / "boxes.parquet").empty
+    assert pd.read_parquet(copy / "tables" / "cases.parquet")["interest"].sum() == count
+    assert earlier_page in [path.read_bytes() for path in copy.glob("discovery_old*.md")]
+
+
 @pytest.mark.parametrize(
-    ("condition", "expected"),
-    [
-        ("trust < 9", "99 points"),
-        ("trust > 9", "99 points"),
-        ("CHANGE(trust) > 0", "CHANGE"),
-        ("trst.mean < 1", "'trust.mean'"),
-    ],
+    ("condition", "expected"), [("CHANGE(trust) > 0", "CHANGE"), ("trst.mean < 1", "'trust.mean'")]
 )
 def test_invalid_condition_leaves_the_study_unchanged(
     study: Path, capsys: pytest.CaptureFixture[str], condition: str, expected: str
