@@ -102,3 +102,21 @@ def test_invalid_outcome_is_reported_with_its_line(
     assert said.code == 2
     assert "Saved:" not in said.out  # a formula is first evaluated after the headline has been printed
     assert [name for name in names if name not in said.err] == []
+
+
+UNBOUNDED = """\
+import sim
+
+gap = sim.Outcome("gap.mean", "Gap", "% of GDP", "countries", "effort", "mean", "mean", formula=lambda r: -r["effort"])
+years = sim.Outcome("pact_years.sum", "Years with a pact", "years", "theatre", "pact_in_force", "sum", "only")
+"""
+
+
+def test_interval_of_a_sweep_contains_its_mean(inside: Call, tmp_path: Path) -> None:
+    (tmp_path / "mine.py").write_text(UNBOUNDED, encoding="utf-8")
+    options = ("--outcome", "gap", "--outcome", "pact_years", "--runs", "20", "--no-figures", "--workers", "1")
+    assert inside("sweep", "asian_nato", "--vary", "tariff=0,25", *OWN, *options).code == 0
+    (study,) = (tmp_path / "results").iterdir()
+    rows = sim.open_study(study).table("summary").query("outcome in ['gap.mean', 'pact_years.sum']")
+    assert rows["outcome"].nunique() == 2
+    assert rows["mean"].between(rows["ci_low"], rows["ci_high"]).all()

@@ -245,14 +245,13 @@ def _build_point_summary_table(
     columns["failures"] = pa.array(np.repeat(n_failures, n_columns).astype(np.int32))
 
     # Unlike Student's, Wilson's interval for a share of worlds has a width even if no world or every world counts.
-    is_share = [
-        catalogue[outcome].column in _EVENT_COLUMNS and catalogue[outcome].when != "mean" for outcome, _ in keys
-    ]
+    outcomes = [catalogue[outcome] for outcome, _ in keys]
+    is_share = [item.column in _EVENT_COLUMNS and item.when != "mean" and item.bounds == (0, 1) for item in outcomes]
     for n_failed in np.unique(n_failures[n_failures < n_replicates - 1]).tolist():
         cells = np.ix_(n_failures == n_failed, is_share)
         n_worlds = n_replicates - n_failed
         ci_low[cells], ci_high[cells] = wilson_interval(mean[cells] * n_worlds, n_worlds)
-    minimum, maximum = np.transpose([catalogue[outcome].bounds for outcome, _ in keys])
+    minimum, maximum = np.transpose([outcome.bounds for outcome in outcomes])
     for name, end in (("ci_low", ci_low), ("ci_high", ci_high)):
         columns[name] = pa.array(np.clip(end, minimum, maximum).reshape(-1), from_pandas=True)
     return pa.table(columns)

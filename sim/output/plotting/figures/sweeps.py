@@ -338,7 +338,8 @@ def _format_response_y_axis(axes: Axes, response: _SweepResponseCurve, label: st
         bottom = 0.0
     padding = 0.03 * ((top - bottom) or 1.0)
     factor, _ = get_axis_multiplier_and_unit(outcome)
-    axes.set_ylim(factor * (bottom - padding), factor * min(top + 2 * padding, outcome.bounds[1] + padding))
+    ceiling = max(top, outcome.bounds[1])  # a stored outcome has lost its formula, so it may exceed its column
+    axes.set_ylim(factor * (bottom - padding), factor * min(top + 2 * padding, ceiling + padding))
     format_value_axis(axes, ticks=6)
     if response.is_difference:
         axes.yaxis.set_major_formatter(format_signed_tick)
