@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import math
+
 import numpy as np
 import pytest
 from model_runs import build_model, get_column, get_row, run_model, run_until
@@ -102,3 +104,24 @@ def test_crises_are_wars_serious_or_minor_in_the_given_proportions() -> None:
     model.draws.yearly["level"][model.t, taiwan] = [0.09, 0.11, 0.39, 0.41, 0.09]
     draw_crises(model)
     assert model.state.severity[taiwan].tolist() == [WAR, SERIOUS_CRISIS, SERIOUS_CRISIS, MINOR_CRISIS, NO_CRISIS]
+
+
+def test_offered_tie_closes_a_share_of_the_gap_to_one():
+    offer = {"type": "minilateral", "start": 2027, "members": ["AUS", "JPN"], "depth": 0.5}
+    model = build_model(offer, parameters={"adjustment": math.log(2)})
+    pair = get_row(model, "AUS"), get_row(model, "JPN")
+    assert model.ties[0][pair] > 0
+    assert model.offered_ties[1][pair] == pytest.approx((1 - model.ties[0][pair]) * 0.5 / 2)
+
+
+@pytest.mark.parametrize(("threshold", "first_step"), [(0.79, 1), (0.81, 0)])
+def test_condition_on_a_group_reads_its_mean(threshold, first_step):
+    """Every ally has the side 0.8."""
+    model = build_model({"type": "tariff", "change": 10, "when": f"side.allies > {threshold}"})
+    assert (model.run().reaction_steps == first_step).all()
+
+
+def test_end_cuts_the_duration_of_a_reaction_short():
+    tariff = {"type": "tariff", "change": 10, "start": 2027, "end": 2028}
+    reacting = run_model(tariff | {"when": "year >= 2026", "duration": 4})
+    assert get_column(reacting, "tariff_loss") == pytest.approx(get_column(run_model(tariff), "tariff_loss"))

@@ -6,7 +6,6 @@ import os
 import re
 import shutil
 import subprocess
-import sys
 
 import pytest
 
@@ -14,10 +13,10 @@ from sim.common.schema.environment import git_commit, hash_source_code
 
 
 @pytest.fixture
-def checkout(tmp_path):
+def checkout(tmp_path, monkeypatch):
     if shutil.which("git") is None:
-        stop = pytest.skip if sys.platform == "win32" else pytest.fail  # Windows does not come with git
-        stop("git is needed to test the commit recorded in manifests")
+        pytest.skip("git is needed to test the commit recorded in manifests")
+    monkeypatch.setenv("GIT_CONFIG_GLOBAL", os.devnull)  # the user may sign commits or have hooks
 
     def git(*arguments: str) -> None:
         identity = ["-c", "user.name=A", "-c", "user.email=a@example.org"]

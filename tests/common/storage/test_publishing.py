@@ -7,6 +7,7 @@ import os
 import sys
 from pathlib import Path
 
+import pyarrow as pa
 import pytest
 
 from sim.common.storage import table_reader
@@ -15,7 +16,7 @@ from sim.common.storage.publishing import publish_study
 from sim.common.storage.staging import clean_up_abandoned_temp_folders, stage_output_files
 from sim.common.storage.studies import find_study_folder, open_study
 from sim.common.storage.study_writer import add_tables_to_study, record_generated_files, stage_study
-from sim.common.storage.table_comparison import compare_tables, describe_reproduction
+from sim.common.storage.table_comparison import _are_columns_close, compare_tables, describe_reproduction
 from sim.errors import InputError
 
 
@@ -210,3 +211,8 @@ def test_other_folder_does_not_hide_a_study(save, tmp_path, monkeypatch, name) -
     (tmp_path / ".home" / "s").mkdir()
     monkeypatch.chdir(tmp_path / ".home")
     assert find_study_folder(Path(name), tmp_path) == folder
+
+
+def test_missing_values_agree_with_each_other() -> None:
+    left, right = (pa.chunked_array([[None, value]]) for value in (1.0, 1.0 + 1e-12))
+    assert _are_columns_close(left, right, holds_commands=False)

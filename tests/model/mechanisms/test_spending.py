@@ -54,3 +54,10 @@ def test_buildup_scales_chinas_part_of_the_threat(evidence, switch):
     other_threat = model.conditions.other_threat[:, 0]
     assert other_threat[get_row(model, "KOR")] > 0
     assert raised / usual == pytest.approx(np.sqrt((1 + 2 * switch + other_threat) / (1 + other_threat)))
+
+
+def test_demand_reaches_only_countries_that_side_with_the_hub():
+    plain = run_model(end=2027)
+    pressed = run_model({"type": "burden_demand", "start": 2027, "target": 5}, end=2027)
+    assert get_column(pressed, "effort", "JPN")[-1, 0] > get_column(plain, "effort", "JPN")[-1, 0]
+    assert get_column(pressed, "effort", "MYS")[-1, 0] == get_column(plain, "effort", "MYS")[-1, 0]

@@ -245,3 +245,8 @@ def test_imposed_pact_is_not_drawn_as_a_result(pact: sim.Comparison) -> None:
     imposed = sim.compare("taiwan_attacked", "taiwan_attacked_asian_nato", replicates=4, until=2030, workers=1)
     assert not get_figure_spec("pact").is_worthwhile(imposed.material)
     assert get_figure_spec("pact").is_worthwhile(pact.material)
+
+
+def test_key_says_away_on_the_left_and_closer_on_the_right(war) -> None:
+    labels = {"\N{LEFTWARDS ARROW} away from the US", "closer \N{RIGHTWARDS ARROW}"}
+    assert labels <= set(list_texts(war.figure("overview")))

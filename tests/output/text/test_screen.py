@@ -6,11 +6,13 @@ import re
 from dataclasses import replace
 from typing import Any
 
+import pandas as pd
 import pytest
 from rich.cells import cell_len
 
 import sim
 from sim.api.display import render_rich_as_text
+from sim.common.schema.tables import PACT_TERMS
 from sim.evidence.loader import Evidence
 from sim.output.summary.build import build_summary
 from sim.output.text.compact_layout import wrap_lines
@@ -221,3 +223,19 @@ def test_custom_posture_and_wide_title_fit_with_two_runs() -> None:
 
 def test_control_codes_in_a_title_do_not_reach_the_terminal() -> None:
     assert wrap_lines("red\x1b[31m\nline") == ["red [31m line"]
+
+
+def test_main_obstacle_is_the_most_negative_term(pact: sim.Comparison) -> None:
+    results = pact.material
+    terms = {**dict.fromkeys(PACT_TERMS, 0.0), PACT_TERMS[0]: 1.0, PACT_TERMS[1]: -0.5}
+    votes = pact.table("pact_votes").assign(**terms)
+    summary = build_summary(replace(results, tables={**results.tables, "pact_votes": votes}))
+    assert summary.pact.votes[0].obstacle == results.term_label(PACT_TERMS[1])
+
+
+def test_imposed_column_ignores_the_pacts_of_other_scenarios(pact: sim.Comparison) -> None:
+    results = pact.material
+    effects = pact.table("pact_effects")
+    both = pd.concat([effects.assign(scenario="other", difference=9.0), effects])
+    summary = build_summary(replace(results, tables={**results.tables, "pact_effects": both}))
+    assert summary.alignment == build_summary(results).alignment
