@@ -7,7 +7,7 @@ import inspect
 import math
 import re
 from abc import ABC, abstractmethod
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from typing import TYPE_CHECKING, Annotated, Any, ClassVar, Literal, NamedTuple
 
 from pydantic import (
@@ -419,15 +419,15 @@ def _to_date(time: float, *, closing: bool = False) -> int | datetime.date | flo
     return day if to_decimal_year(day, closing=closing) == time else time
 
 
-def find_policy_index(name: str, ids: Sequence[str | None], types: Sequence[str | None]) -> int | None:
+def find_policy_index(name: str, policies: Iterable[object]) -> int | None:
     """Return the index of the policy that a name refers to, or None if there is none.
 
     Args:
         name: A policy's id, its index, or its type if no other policy has that type. Beside another tariff, those
             that overrides such as `Japan.tariff=25` have added do not count.
-        ids: The ids of the scenario's policies.
-        types: The types of the scenario's policies.
+        policies: The scenario's policies, as objects or as plain data, which need not be valid.
     """
+    ids, types = list_ids_and_types(policies)
     if name in ids:
         return ids.index(name)
     if name.isascii() and name.isdigit() and int(name) < len(ids):
@@ -436,6 +436,23 @@ def find_policy_index(name: str, ids: Sequence[str | None], types: Sequence[str 
     if len(indices) > 1:
         indices = [index for index in indices if not IMPLIED_TARIFF_ID.fullmatch(str(ids[index]))]
     return indices[0] if len(indices) == 1 else None
+
+
+def list_ids_and_types(policies: Iterable[object]) -> tuple[list[str | None], list[str | None]]:
+    """Return the `id` and the `type` of each policy, or None where it has no such text."""
+
+    def read(policy: object, key: str) -> str | None:
+        value = policy.get(key) if isinstance(policy, Mapping) else getattr(policy, key, None)
+        return value if isinstance(value, str) else None
+
+    policies = list(policies)
+    return [read(policy, "id") for policy in policies], [read(policy, "type") for policy in policies]
+
+
+def name_policy(index: int, policies: Sequence[object]) -> str:
+    """Return a policy's id, else its type if that is unique, else its index."""
+    ids, types = list_ids_and_types(policies)
+    return str(ids[index] or (types[index] if find_policy_index(str(types[index]), policies) == index else index))
 
 
 def path_to_parameter_name(path: str) -> str:

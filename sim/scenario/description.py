@@ -45,10 +45,11 @@ from sim.evidence.custom_actors import entry_adds_country
 from sim.evidence.loader import Evidence, get_builtin_evidence
 from sim.evidence.records import ALL_COUNTRIES, ALLIES
 from sim.evidence.what_if import WHAT_IF, apply_what_if_values_to_evidence
-from sim.policy.base import CONDITION_KEYWORDS, TIMING_FIELDS, DisplayNames, Policy, find_policy_index, get_condition
+from sim.policy.base import CONDITION_KEYWORDS, TIMING_FIELDS, DisplayNames, Policy, get_condition
 from sim.policy.builtin import Decision, FormalPact, Minilateral, offers_pact, registry
 from sim.policy.levers import Levers, TimeGrid
 from sim.scenario.ineffective.context import IneffectiveSettingContext
+from sim.scenario.lookup import get_scenario_entry
 from sim.scenario.models import DESCRIPTIVE_KEYS, MAX_LABEL_LENGTH, OVERRIDE_SECTIONS, Horizon
 from sim.scenario.reaction_texts import describe_reaction
 from sim.scenario.reactions import Reaction, list_policy_countries, parse_reaction
@@ -560,11 +561,7 @@ def _label_coefficient(name: str, meaning: str) -> str:
 
 def _find_policy_entry(scenario: Mapping[str, Any], reference: str) -> Mapping[str, Any]:
     """Return the policy entry that an id, type or index refers to or would add, or an empty mapping."""
-    entries: Sequence[Mapping[str, Any]] = scenario.get("policies") or ()
-    ids = [entry.get("id") for entry in entries]
-    types = [entry["type"] for entry in entries]
-    index = find_policy_index(reference, ids, types)
-    return (build_implied_policy(reference) or {}) if index is None else entries[index]
+    return get_scenario_entry(scenario, f"policies.{reference}") or build_implied_policy(reference) or {}
 
 
 def build_possessive_names(records: Mapping[str, Any]) -> DisplayNames:

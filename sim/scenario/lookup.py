@@ -5,8 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from sim.common.parsing.yaml_tree import YamlNode, yaml_node_from_data
-from sim.errors import SourceLocation
+from sim.common.parsing.yaml_tree import YamlNode
 from sim.evidence.loader import Evidence
 from sim.evidence.records import (
     ALL_COUNTRIES,
@@ -16,21 +15,35 @@ from sim.evidence.records import (
     country_pair_key,
 )
 from sim.evidence.region_builder import MAP_PARAMETERS
+from sim.evidence.what_if import DEFINING_KEYS, WHAT_IF, apply_what_if_values_to_evidence
+from sim.policy.base import find_policy_index
 from sim.policy.builtin import find_policy_class
+from sim.scenario.effective import is_range_entry
 from sim.scenario.models import Scenario, ScenarioFileSchema
 from sim.scenario.tree_paths import find_node_at_override_path
+
+
+def get_scenario_entry(resolved: Mapping[str, Any], path: str) -> Any:
+    """Return what a resolved scenario holds under a `--set` path, preferring a what-if; None if it holds nothing."""
+    section, *keys = path.split(".")
+    entry = resolved.get(section)
+    if section in DEFINING_KEYS:
+        entry = apply_what_if_values_to_evidence(entry or {})
+    for key in keys:
+        if isinstance(entry, list | tuple) and entry and isinstance(entry[0], Mapping):
+            index = find_policy_index(key, entry)
+            entry = None if index is None else entry[index]
+        else:
+            entry = entry.get(key) if isinstance(entry, Mapping) else None
+    return entry
 
 
 def get_numeric_scenario_setting(scenario: Scenario, path: str) -> float | None:
     """Return the number that a scenario sets under a `--set` path, or the centre of a range; None if it sets none."""
     countries = {**scenario.countries, **scenario.by_country}
-    tree = yaml_node_from_data({**scenario.resolved(), "countries": countries}, SourceLocation(""))
-    entry = find_node_at_override_path(tree, path.split("."))
-    if entry is not None and entry.child("low") is not None:
-        entry = entry.child("value")
-    if entry is None or isinstance(entry.value, bool) or not isinstance(entry.value, int | float):
-        return None
-    return float(entry.value)
+    entry = get_scenario_entry({**scenario.resolved(), "countries": countries}, path.replace(f".{WHAT_IF}.", "."))
+    value = entry["value"] if is_range_entry(entry) else entry
+    return float(value) if isinstance(value, int | float) and not isinstance(value, bool) else None
 
 
 def find_evidence_value(

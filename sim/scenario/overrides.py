@@ -15,7 +15,7 @@ from sim.evidence.canonical_names import canonicalize_names_within_scenario, can
 from sim.evidence.loader import Evidence
 from sim.evidence.records import ALL_COUNTRIES, COUNTRY_GROUPS
 from sim.evidence.what_if import DEFINING_KEYS, WHAT_IF
-from sim.policy.base import find_policy_index
+from sim.policy.base import find_policy_index, list_ids_and_types
 from sim.policy.builtin import FormalPact
 from sim.scenario.defaults import complete_scenario_tree
 from sim.scenario.effective import is_range_entry
@@ -28,7 +28,7 @@ from sim.scenario.inheritance import (
 from sim.scenario.models import DESCRIPTIVE_KEYS, MEMBERSHIP_KEYS, NARRATIVE_KEYS
 from sim.scenario.relative_changes import RELATIVE_OPERATORS, SettingPath, resolve_relative_change
 from sim.scenario.short_paths import build_implied_policy, expand_short_path, is_short_path, split_path
-from sim.scenario.tree_paths import convert_override_path_to_keys, find_node_at_override_path, list_ids_and_types
+from sim.scenario.tree_paths import convert_override_path_to_keys, find_node_at_override_path
 
 _SYNTAX_MESSAGE = "must have the form path=value, such as Japan.trust_in_us=0.4"
 _GROUP = rf"({'|'.join(COUNTRY_GROUPS)})\b"
@@ -328,10 +328,10 @@ def _create_missing_policy(policies: YamlNode, path: Sequence[str], entry: YamlN
     scenario lacks, and `policies.tariff_JPN.FIELD=value` adds a tariff on one country.
     """
     name = path[1]
-    ids, types = list_ids_and_types(policies)
-    if not policies.is_list or name.isdigit() or find_policy_index(name, ids, types) is not None:
+    if not policies.is_list or name.isdigit() or find_policy_index(name, policies.data) is not None:
         return None
     if len(path) == 2:
         return yaml_node_from_data({"id": name, **entry.data}, entry.value_location) if entry.get_text("type") else None
+    _, types = list_ids_and_types(policies.data)
     policy = None if name in types else build_implied_policy(name)
     return yaml_node_from_data(policy, entry.value_location) if policy else None

@@ -9,7 +9,7 @@ from typing import NamedTuple
 from sim.errors import InputError, InputProblem, SourceLocation, suggest_similar_name
 from sim.evidence.records import DYAD_PARAMETERS
 from sim.evidence.what_if import WHAT_IF
-from sim.policy.base import find_policy_index, list_displaced_fields
+from sim.policy.base import find_policy_index, list_displaced_fields, name_policy
 from sim.policy.builtin import registry
 from sim.scenario.models import Scenario
 from sim.scenario.short_paths import expand_path_for_scenarios
@@ -74,12 +74,7 @@ def select_scenarios(
 
 def get_policy_path_in_scenario(scenario: Scenario, index: int) -> str:
     """Return the path of a policy: by its id, else by its type if that is unique, else by its index."""
-    policy = scenario.policies[index]
-    if policy.id:
-        return f"policies.{policy.id}"
-    if _find_policy(policy.type, scenario) == index:
-        return f"policies.{policy.type}"
-    return f"policies.{index}"
+    return f"policies.{name_policy(index, scenario.policies)}"
 
 
 def resolve_setting_path_aliases(path: str, scenario: Scenario) -> str:
@@ -89,7 +84,7 @@ def resolve_setting_path_aliases(path: str, scenario: Scenario) -> str:
     """
     parts = [part for part in path.split(".") if part != WHAT_IF]
     match parts:
-        case ["policies", name, *fields] if (index := _find_policy(name, scenario)) is not None:
+        case ["policies", name, *fields] if (index := find_policy_index(name, scenario.policies)) is not None:
             return ".".join([get_policy_path_in_scenario(scenario, index), *fields])
         case ["countries", country, "exposure", flashpoint]:
             return f"flashpoints.{flashpoint}.exposure.{country}"
@@ -110,15 +105,9 @@ def setting_overwrites_earlier(path: str, earlier: str, scenario: Scenario) -> b
     earlier_policy, _, earlier_field = earlier.removeprefix("policies.").rpartition(".")
     if policy != earlier_policy:
         return False
-    index = _find_policy(policy, scenario)
+    index = find_policy_index(policy, scenario.policies)
     policy_class = registry().get(policy if index is None else scenario.policies[index].type)
     if policy_class is None:
         return False
     given = [] if index is None else [name for name, value in scenario.policies[index] if value is not None]
     return earlier_field in list_displaced_fields(policy_class, field, given)
-
-
-def _find_policy(name: str, scenario: Scenario) -> int | None:
-    ids = [policy.id for policy in scenario.policies]
-    types = [policy.type for policy in scenario.policies]
-    return find_policy_index(name, ids, types)

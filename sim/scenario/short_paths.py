@@ -27,6 +27,7 @@ from sim.policy.base import (
     Policy,
     find_policy_index,
     list_timing_fields,
+    name_policy,
     parameter_name_to_path,
 )
 from sim.policy.builtin import registry
@@ -118,7 +119,7 @@ def _expand_bare_name(name: str, evidence: Evidence, policies: PolicyEntries) ->
         own = [index for index in owners if name not in list_timing_fields(registry()[policies[index]["type"]])]
         owners = own or [index for index in owners if policies[index].get(name) is not None]
     if len(owners) == 1 and (name in TIMING_FIELDS or name not in Policy.model_fields):
-        return ["policies", _name_policy(owners[0], policies), name]
+        return ["policies", name_policy(owners[0], policies), name]
     return []
 
 
@@ -184,10 +185,9 @@ def _find_actor(name: str, evidence: Evidence) -> tuple[str, str] | None:
 
 def _find_policy(name: str, policies: PolicyEntries) -> tuple[str, str | None]:
     """Return the name to use in a path and the type of the policy that a name may refer to; empty if there is none."""
-    ids = [policy.get("id") for policy in policies]
     types = [policy.get("type") for policy in policies]
     for spelling in (name, name.casefold()):
-        if not spelling.isdigit() and (index := find_policy_index(spelling, ids, types)) is not None:
+        if not spelling.isdigit() and (index := find_policy_index(spelling, policies)) is not None:
             return spelling, types[index]
         if implied := build_implied_policy(spelling):
             return spelling, implied["type"]
@@ -210,7 +210,7 @@ def _name_general_tariff(policies: PolicyEntries) -> str:
         return TARIFF
     if not general or any(policy.get("id") == f"{TARIFF}_{ALL_COUNTRIES}" for policy in tariffs.values()):
         return f"{TARIFF}_{ALL_COUNTRIES}"
-    return _name_policy(general[0], policies) if len(general) == 1 else TARIFF  # an error lists the ids of several
+    return name_policy(general[0], policies) if len(general) == 1 else TARIFF  # an error lists the ids of several
 
 
 def _has_at_most_general_tariff(policies: PolicyEntries) -> bool:
@@ -225,15 +225,6 @@ def _has_at_most_general_tariff(policies: PolicyEntries) -> bool:
 
 def _is_always_on_all_countries(tariff: Mapping[str, Any]) -> bool:
     return all(tariff.get(field) is None for field in ("countries", *CONDITION_KEYWORDS))
-
-
-def _name_policy(index: int, policies: PolicyEntries) -> str:
-    """Return a policy's id, else its type if that is unique, else its index."""
-    policy = policies[index]
-    ids = [other.get("id") for other in policies]
-    types = [other.get("type") for other in policies]
-    is_only_one_of_type = find_policy_index(str(policy.get("type")), ids, types) == index
-    return str(policy.get("id") or (policy.get("type") if is_only_one_of_type else index))
 
 
 def _list_policy_fields(policy_type: object) -> Collection[str]:

@@ -8,7 +8,7 @@ from contextlib import suppress
 from sim.common.parsing.yaml_tree import YamlNode
 from sim.errors import InputError, InputProblem, SourceLocation, format_key_path, suggest_similar_name
 from sim.evidence.what_if import WHAT_IF
-from sim.policy.base import find_policy_index
+from sim.policy.base import find_policy_index, list_ids_and_types
 
 
 def find_node_at_override_path(tree: YamlNode, path: Sequence[str]) -> YamlNode | None:
@@ -34,8 +34,8 @@ def convert_override_path_to_keys(tree: YamlNode, path: Sequence[str], address: 
 
 def _find_list_item_index(entries: YamlNode, path: Sequence[str | int], name: str, location: SourceLocation) -> int:
     """Return the index of the list item with a given id, index or unique type, or raise an `InputError`."""
-    ids, types = list_ids_and_types(entries)
-    index = find_policy_index(name, ids, types)
+    ids, types = list_ids_and_types(entries.data)
+    index = find_policy_index(name, entries.data)
     if index is not None:
         return index
 
@@ -50,9 +50,3 @@ def _find_list_item_index(entries: YamlNode, path: Sequence[str | int], name: st
         message += "; the list is empty"
     suggestion = None if name in types else suggest_similar_name(name, [*valid_ids, *filter(None, types)])
     raise InputError([InputProblem(location, format_key_path(path), message, suggestion)])
-
-
-def list_ids_and_types(entries: YamlNode) -> tuple[list[str | None], list[str | None]]:
-    """Return the `id` and the `type` of each item of a list."""
-    items = entries.child_nodes()
-    return [item.get_text("id") for item in items], [item.get_text("type") for item in items]

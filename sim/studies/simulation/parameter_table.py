@@ -26,12 +26,12 @@ from sim.evidence.region_builder import MAP_PARAMETERS
 from sim.evidence.what_if import DEFINING_KEYS, apply_what_if_values_to_evidence
 from sim.model.draws import sample_parameter_values
 from sim.model.inputs import ScenarioArrays, ValueRange
-from sim.policy.base import find_policy_index, get_field_unit, parameter_name_to_path, path_to_parameter_name
+from sim.policy.base import get_field_unit, parameter_name_to_path, path_to_parameter_name
 from sim.policy.builtin import registry
 from sim.scenario.effective import EffectiveValue, is_range_entry
 from sim.scenario.file_schema import list_settable_parameters
 from sim.scenario.loader import scenario_from_resolved_dict
-from sim.scenario.lookup import find_evidence_value, is_relation
+from sim.scenario.lookup import find_evidence_value, get_scenario_entry, is_relation
 from sim.studies.simulation.factory import ModelFactory
 
 if TYPE_CHECKING:
@@ -79,7 +79,7 @@ def get_scenario_value(scenario: ResolvedScenario, path: str) -> Any:
     A country without its own value gets the one under `countries.all`. Lists are joined with `+`, as in the points of
     a sweep.
     """
-    value = _get_scenario_entry(scenario, path)
+    value = get_scenario_entry(scenario, path)
     section, _, rest = path.partition(".")
     if value is None and section == "countries":
         _, _, parameter = rest.partition(".")
@@ -89,30 +89,6 @@ def get_scenario_value(scenario: ResolvedScenario, path: str) -> Any:
     if isinstance(value, list) and not any(isinstance(item, Mapping) for item in value):
         return "+".join(map(str, value)) or "none"
     return value if isinstance(value, int | float | str) else None
-
-
-def _get_scenario_entry(scenario: ResolvedScenario, path: str) -> Any:
-    """Return whatever a resolved scenario holds at a path, preferring a what-if; None if it holds nothing."""
-    section, *keys = path.split(".")
-    entry = scenario.get(section)
-    if section in DEFINING_KEYS:
-        entry = apply_what_if_values_to_evidence(entry or {})
-    for key in keys:
-        entry = _get_by_key_or_policy(entry, key)
-    return entry
-
-
-def _get_by_key_or_policy(parent: Any, key: str) -> Any:
-    """Look up a key in a mapping or a policy in a list of policies. Returns None if it is absent."""
-    if isinstance(parent, Mapping):
-        return parent.get(key)
-    if isinstance(parent, list) and parent and isinstance(parent[0], Mapping):
-        ids = [policy.get("id") for policy in parent]
-        types = [policy.get("type") for policy in parent]
-        index = find_policy_index(key, ids, types)
-        if index is not None:
-            return parent[index]
-    return None
 
 
 def iter_overridden_parameter_paths(scenario: ResolvedScenario) -> Iterator[str]:
@@ -281,7 +257,7 @@ def _sample_ranges(
     limits = np.tile([-np.inf, np.inf], (len(ranges), 1))
     for index, (name, path, scenario, value_range) in enumerate(ranges):
         low, _, high = value_range
-        entry = _get_scenario_entry(scenario, path) if low < high else None
+        entry = get_scenario_entry(scenario, path) if low < high else None
         if entry and is_range_entry(entry) and (unclipped := EffectiveValue.from_entry(entry).unclipped):
             value_range = unclipped
             limits[index] = low, high

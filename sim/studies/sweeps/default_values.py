@@ -59,7 +59,7 @@ def _find_policy_field_values(
 ) -> ValueRange | list[Any] | None:
     """Return the range of a numeric field, or both values of a switch. `name` is a policy's id, index or type."""
     policies = scenario.policies
-    index = find_policy_index(name, [policy.id for policy in policies], [policy.type for policy in policies])
+    index = find_policy_index(name, policies)
     policy_type = (build_implied_policy(name) or {}).get("type", "") if index is None else policies[index].type
     policy_class: type[Policy] | None = registry().get(policy_type)
     if policy_class is None or field not in policy_class.model_fields:

@@ -159,9 +159,7 @@ class SweepDimension(BaseModel):
         name, _, field = rest.partition(".")
         if section != "policies" or not field or build_implied_policy(name):
             return True
-        policies = scenario["policies"]
-        ids = [policy.get("id") for policy in policies]
-        return find_policy_index(name, ids, [policy["type"] for policy in policies]) is not None
+        return find_policy_index(name, scenario["policies"]) is not None
 
     def quantiles(self, probabilities: Floats) -> DimensionColumn:
         """Return the quantiles of the dimension's distribution at probabilities in [0, 1]."""

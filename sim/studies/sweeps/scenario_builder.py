@@ -113,6 +113,4 @@ def _replace_policy_numbers(template: Scenario, numbers: PolicyNumbers) -> Scena
 def _locate_policy_field(scenario: Scenario, path: str) -> tuple[int | None, list[str]]:
     """Return the index of the policy that a path names, or None, and the keys of the field within the policy."""
     _, name, *keys = path.split(".")
-    ids = [policy.id for policy in scenario.policies]
-    types = [policy.type for policy in scenario.policies]
-    return find_policy_index(name, ids, types), keys
+    return find_policy_index(name, scenario.policies), keys
