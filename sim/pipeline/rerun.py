@@ -16,7 +16,7 @@ from sim.evidence.loader import Evidence
 from sim.pipeline.question import QuestionSession
 from sim.pipeline.ranking import resolve_ranked_outcome
 from sim.pipeline.simulate import count_requested_worlds, select_options_for_manifest
-from sim.scenario.held_values import describe_one_sided_ranges
+from sim.scenario.held_values import describe_one_sided_ranges, hold_one_sided_ranges, list_unmatched_values
 from sim.scenario.loader import scenario_from_resolved_dict
 from sim.scenario.models import DESCRIPTIVE_KEYS, Scenario
 from sim.scenario.override_records import restore_override_records
@@ -94,6 +94,10 @@ def apply_cli_overrides_to_request(
         session.warn(["--set changes only the second scenario, because the two would otherwise be the same"])
         sets = restrict_overrides_to_second_scenario(session.sets)
         changed_scenarios = session.load_scenarios(*request.scenarios, replicates=replicates, sets=sets)
+    if request.rank is not None:
+        # The built-in scenarios that a pattern brought in caused no hold, and still cause none.
+        changed_scenarios = hold_one_sided_ranges(changed_scenarios, exempt=list_unmatched_values(request.scenarios))
+        session.warn(describe_one_sided_ranges(changed_scenarios))
     scenarios = sync_variant_names_with_overrides(request.scenarios, changed_scenarios)
     year = request.year
     if year is not None and year >= scenarios[0].end + 1:

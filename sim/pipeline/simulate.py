@@ -30,6 +30,7 @@ from sim.scenario.calibration_mode import (
     group_changes_by_calibration_mode,
     list_replaced_ranges,
 )
+from sim.scenario.differences import build_difference_records
 from sim.scenario.override_records import build_override_records
 from sim.studies.analysis.in_memory import InMemoryOutcomes
 from sim.studies.analysis.loader import is_single_run
@@ -348,6 +349,7 @@ def build_simulation_manifest(
         options["skipped"] = dict(request.skipped)
     if request.country:
         name_parts.append(request.country)
+    baseline_first = request.scenarios[::-1] if request.kind == "explain" else request.scenarios
     return create_manifest(
         request.kind,
         collect_study_inputs(request, evidence, replicates),
@@ -355,6 +357,7 @@ def build_simulation_manifest(
         name_parts=name_parts,
         scenarios={scenario.name: scenario.resolved() for scenario in request.scenarios},
         overrides=build_override_records(request.scenarios),
+        differences=build_difference_records(baseline_first),
         modes=group_changes_by_calibration_mode((scenario.resolved() for scenario in request.scenarios), evidence.root),
         replaced_ranges=list_replaced_ranges(request.scenarios),
         seed=baseline.seed,

@@ -117,6 +117,11 @@ def build_override_records(scenarios: Iterable[Scenario]) -> dict[str, tuple[Man
     return records
 
 
+def compare_tariff_with_baseline(tariff: Tariff, scenario: Scenario, baseline: Scenario) -> OverrideEffect:
+    """Return the rates that the payers of one of a scenario's tariffs pay in a baseline and in the scenario."""
+    return _EffectRecorder(scenario, baseline).compare_tariffs(ScenarioOverride("", None, None), tariff)
+
+
 def restore_override_records(scenario: Scenario, records: Iterable[ManifestOverrideEntry]) -> Scenario:
     """Return a scenario that was rebuilt from a manifest with the records of its overrides."""
     records = list(records)
@@ -197,7 +202,7 @@ class _EffectRecorder:
                 return self._compare_parameters(override, {code: override.path})
             case ["policies", name, *fields] if set(fields) <= set(Tariff.either):
                 if isinstance(tariff := self.scenario.find_policy(name), Tariff) and not get_condition(tariff):
-                    return self._compare_tariffs(override, tariff)
+                    return self.compare_tariffs(override, tariff)
         return None
 
     def _is_country_value(self, name: str) -> bool:
@@ -227,7 +232,8 @@ class _EffectRecorder:
         if starts:
             yield f"a set_parameter policy takes over in {int(min(starts))}"
 
-    def _compare_tariffs(self, override: ScenarioOverride, tariff: Tariff) -> OverrideEffect:
+    def compare_tariffs(self, override: ScenarioOverride, tariff: Tariff) -> OverrideEffect:
+        """Return the rates that the payers of a tariff pay in its first step, before and after."""
         before = EffectiveTariffs(self.before)
         after = EffectiveTariffs(self.scenario)
         step = after.find_first_step(tariff)

@@ -18,7 +18,7 @@ from sim.policy.base import get_condition
 from sim.policy.builtin import SetParameter, offers_pact
 from sim.scenario.contradictions import find_scenario_contradictions
 from sim.scenario.defaults import complete_scenario_tree, expand_allies_entry
-from sim.scenario.effective import EffectiveValues
+from sim.scenario.effective import EffectiveValues, find_drawable_parameter
 from sim.scenario.error_messages import describe_validation_error, validate_with_coercion
 from sim.scenario.file_schema import (
     build_model_without_overrides,
@@ -79,6 +79,7 @@ def validate_scenario(tree: YamlNode, name: str, evidence: Evidence, problems: l
     _reject_invalid_reactions(scenario, coerced)
     _reject_impossible_decisions(scenario, coerced, evidence)
     _reject_members_without_pact(scenario, coerced)
+    _reject_invalid_holds(scenario, coerced)
     return scenario
 
 
@@ -129,6 +130,20 @@ def _reject_members_without_pact(scenario: Scenario, tree: YamlNode) -> None:
             problems.setdefault(entry.value_location, problem)
     if problems:
         raise InputError(problems.values())
+
+
+def _reject_invalid_holds(scenario: Scenario, tree: YamlNode) -> None:
+    """Raise an `InputError` if `held` names an unknown parameter or has an empty period."""
+    problems = []
+    for path, periods in scenario.held.items():
+        location = (tree.get(("held", path)) or tree).key_location
+        if find_drawable_parameter(path, scenario.evidence) is None:
+            message = f"'{path}' is not the full path of a parameter, such as countries.JPN.hub_trust"
+            problems.append(InputProblem(location, "held", message))
+        elif any(end <= start for start, end in periods):
+            problems.append(InputProblem(location, "held", f"each period of {path} must end after it starts"))
+    if problems:
+        raise InputError(problems)
 
 
 def _build_scenario(content: ScenarioFileSchema, name: str, evidence: Evidence, notes: Sequence[str]) -> Scenario:

@@ -131,6 +131,8 @@ class Manifest(ManifestBaseModel):
         command: Command-line arguments.
         scenarios: Resolved scenarios by name, starting with the baseline. Empty if a network was read from files.
         overrides: Settings that differ from the scenario files, by scenario. `scenarios` already includes them.
+        differences: Values that differ from the baseline's and that `overrides` does not state, by scenario.
+            Empty before version 0.6.1.
         modes: Changes to the evidence, under `what_if` and `recalibrated`. Empty before version 0.3.0.
         replaced_ranges: The parameters that a scenario file or a sweep fixes, instead of drawing them from a range.
         varies: The study that this one was derived from, unless it is an exact repetition.
@@ -165,6 +167,7 @@ class Manifest(ManifestBaseModel):
     command: tuple[str, ...] = ()
     scenarios: dict[str, dict[str, Any]]
     overrides: dict[str, tuple[ManifestOverrideEntry, ...]] = Field(default_factory=dict)
+    differences: dict[str, tuple[ManifestOverrideEntry, ...]] = Field(default_factory=dict)
     modes: dict[ChangeMode, list[str]] = Field(default_factory=dict)
     replaced_ranges: tuple[str, ...] = ()
     varies: ParentStudyLink | None = None

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Annotated, Any, Literal
 
@@ -24,6 +24,7 @@ from sim.scenario.claim_files import find_claims_folder
 from sim.scenario.country_resolvers import build_evidence_resolver
 from sim.scenario.error_messages import validate_yaml_node
 from sim.scenario.files import locate_scenario_file
+from sim.scenario.held_values import hold_one_sided_ranges
 from sim.scenario.loader import load_inline_scenario, load_scenario
 from sim.scenario.models import Scenario
 from sim.studies.analysis.outcome_resolvers import build_scenario_outcome_resolver
@@ -332,6 +333,10 @@ class _ClaimsFileReader:
             or treatment is None
         ):
             return None
+        if control:
+            without, with_ = hold_one_sided_ranges((control.scenario, treatment.scenario))
+            control = replace(control, scenario=without)
+            treatment = replace(treatment, scenario=with_)
         return ClaimExperiment(
             claim,
             content.question,

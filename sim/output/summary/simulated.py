@@ -2,23 +2,25 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from copy import deepcopy
 from typing import Any
 
 from sim.common.schema.manifest import Manifest
 from sim.common.utils.formatting import format_count, format_year
 from sim.common.utils.messages import Message
-from sim.evidence.posture_levels import CENTRAL_LEVEL, LEVELS
+from sim.evidence.records import ALL_COUNTRIES
 from sim.evidence.what_if import WHAT_IF
 from sim.output.summary.policies import list_policies
 from sim.output.text.changes import describe_changes, is_before_after
+from sim.output.text.holds import describe_study_holds
 from sim.scenario.calibration_mode import (
     describe_calibration_modes,
     describe_replaced_ranges,
     summarise_calibration_modes,
 )
 from sim.scenario.description import get_or_generate_scenario_texts
-from sim.scenario.held_values import iter_parameter_changes
+from sim.scenario.lookup import is_relation
 from sim.scenario.models import OVERRIDE_SECTIONS
 from sim.studies.analysis.results import StudyResults
 
@@ -57,47 +59,49 @@ def describe_scenarios(results: StudyResults, scenario: str) -> tuple[str, ...]:
 
 def _describe_scenario(results: StudyResults, scenario: str) -> str:
     """Return the scenario's own sentence. If it has none, or overrides may have made it untrue, generate one."""
-    resolved = _remove_overridden_parameters(results.manifest, scenario)
+    resolved = _remove_changed_parameters(results.manifest, scenario)
     changed = list_changed_paths(results, scenario)
     if any(path.startswith(("policies", "include")) for path in changed):
         resolved["sentence"] = ""
     return get_or_generate_scenario_texts(resolved).sentence
 
 
-def _remove_overridden_parameters(manifest: Manifest, scenario: str) -> dict[str, Any]:
-    """Return a resolved scenario without its overridden parameters, so that its description does not repeat them.
-
-    This includes a parameter that is held at the value which another scenario's override replaces, and the
-    postures' levels, which are held if any scenario sets a posture.
-    """
+def _remove_changed_parameters(manifest: Manifest, scenario: str) -> dict[str, Any]:
+    """Return a resolved scenario without the values that are listed as changed, so that no sentence repeats them."""
     resolved = deepcopy(dict(manifest.scenarios[scenario]))
-    own_paths = [override.path for override in manifest.overrides.get(scenario, ())]
-    old_values = {f"parameters.{level}": CENTRAL_LEVEL for level in LEVELS.values()}
-    for overrides in manifest.overrides.values():
-        effects = {override.path: override.effect for override in overrides if override.effect}
-        old_values |= {path: change.before[1] for path, change in iter_parameter_changes(effects)}
-
-    for path in (*own_paths, *old_values):
-        *parents, name = path.split(".")
-        if not parents or parents[0] not in OVERRIDE_SECTIONS:
-            continue
-        entry: Any = resolved
-        for key in parents:
-            entry = entry.get(key) if isinstance(entry, dict) else None
-        if isinstance(entry, dict):
-            for values in (entry, entry.get(WHAT_IF, {})):
-                if path in own_paths or values.get(name) == old_values[path]:
-                    values.pop(name, None)
+    for record in (*manifest.overrides.get(scenario, ()), *manifest.differences.get(scenario, ())):
+        _remove_entry(resolved, record.path.split("."))
+    for record in manifest.differences.get(scenario, ()):
+        shared = resolved["countries"].get(ALL_COUNTRIES, {})
+        name = record.path.rpartition(".")[2]
+        if shared.get(name) == record.after:
+            shared.pop(name, None)
     return resolved
 
 
+def _remove_entry(resolved: dict[str, Any], parts: Sequence[str]) -> None:
+    """Remove a value that overrides the evidence. A relation that has no other value is removed with it."""
+    *parents, name = parts
+    if not parents or parents[0] not in OVERRIDE_SECTIONS:
+        return
+    entry: Any = resolved
+    for key in parents:
+        entry = entry.get(key) if isinstance(entry, dict) else None
+    if isinstance(entry, dict):
+        entry.pop(name, None)
+        entry.get(WHAT_IF, {}).pop(name, None)
+        if not entry and is_relation(parts):
+            _remove_entry(resolved, parents)
+
+
 def list_change_notes(results: StudyResults) -> tuple[str, ...]:
-    """List the overridden values, and say whether they are a what-if or a new calibration of the base year."""
+    """List the changed values, and say whether they are a what-if or a new calibration of the base year."""
     manifest = results.manifest
     changes = describe_changes(results)
     notes = [f"Changed: {change}" for change in changes]
     if len(notes) > MAX_CHANGES:
         notes[MAX_CHANGES - 1 :] = [f"{len(notes) - MAX_CHANGES + 1} more changes: see --details or summary.md."]
+    notes += describe_study_holds(manifest)
     if manifest.varies is not None:
         notes.append(f"Varies {manifest.varies.study}")
     if has_shared_changes(results):
@@ -121,10 +125,11 @@ def has_shared_changes(results: StudyResults) -> bool:
     first, second = (
         {override.path: override for override in results.manifest.overrides.get(name, ())} for name in results.scenarios
     )
+    differing = {record.path for records in results.manifest.differences.values() for record in records}
     # One relative change gives two new values if the old ones differ.
     return any(
         first[path].after == second[path].after or first[path].before != second[path].before
-        for path in baseline & scenario
+        for path in (baseline & scenario) - differing
     )
 
 

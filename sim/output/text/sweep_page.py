@@ -14,6 +14,7 @@ from sim.common.utils.page import Block, Section, format_markdown_list, format_m
 from sim.common.utils.text_table import TextTable
 from sim.output.summary.reactions import describe_all_reactions
 from sim.output.text.changes import describe_changes, list_all_changes
+from sim.output.text.holds import describe_study_holds
 from sim.output.text.sweep_tables import (
     tabulate_main_effects,
     tabulate_matrices,
@@ -150,6 +151,7 @@ def _list_caveats(results: StudyResults, *, details: bool) -> list[str]:
         # A policy is always a what-if.
         paths = [path for path in manifest.modes.get("what_if", ()) if not path.startswith("policies.")]
         caveats = summarise_calibration_modes({"what_if": paths})
+    caveats += describe_study_holds(manifest)
     caveats += describe_replaced_ranges(manifest.replaced_ranges)
     intervals = "Intervals show Monte Carlo error, not model error."
     return [*caveats, intervals if details else f"{intervals} More outcomes: --details"]
@@ -170,6 +172,7 @@ def render_sweep_summary(results: StudyResults) -> str:
         Markdown(f"*{escape_markdown(options['question'])}*") if options["question"] else "",
         f"{bases}: {describe_sweep_size(results)}.",
         format_markdown_list(list_all_changes(manifest)),
+        *describe_study_holds(manifest),
         *_describe_findings(results, outcomes, responds_most=responds_most, details=True),
         *map(_join_header_lines, _iter_result_tables(results, outcomes, MAX_DETAILED_ROWS)),
         "All points use the same random draws, so only the varied parameters cause differences. Intervals are 90% "

@@ -31,6 +31,7 @@ from sim.scenario.value_warnings import (
     warn_about_export_shares,
 )
 from sim.studies.sweeps.design import DimensionColumn, SweepDesignPoints, SweepDimension, is_missing_cell
+from sim.studies.sweeps.point_scenarios import build_scenario_at_point
 
 SAMPLED_POINTS = 8
 """Number of evenly spaced points at which settings are checked, in addition to the extremes of each policy field."""
@@ -133,7 +134,7 @@ def iter_combined_value_warnings(
         checks = [warn_about_export_shares, warn_about_clipped_policies, warn_about_added_tariffs]
         for point in _select_extreme_points([points.columns[index] for index in relevant]):
             try:
-                scenario = _build_scenario_at_design_point(base, point, dimensions, points)
+                scenario = build_scenario_at_point(base, point, dimensions, points)
             except InputError:
                 continue  # reported as a failed point
             values = (dimensions[index].format_override(points.columns[index][point]) for index in relevant)
@@ -171,7 +172,7 @@ def iter_ineffective_dimension_warnings(
             if base.name not in varied_in or all(path in findings[name] for name in varied_in):
                 yield f"{base.name}: {finding}"
         with suppress(InputError):
-            yield from describe_unsimulated_actors(_build_scenario_at_design_point(base, 0, dimensions, points))
+            yield from describe_unsimulated_actors(build_scenario_at_point(base, 0, dimensions, points))
     for dimension in dimensions:
         if dimension.recalibrates and dimension.path.endswith(".distance_adversary"):
             reason = "only its change from the base year counts; vary it under 'levers'"
@@ -191,7 +192,7 @@ def iter_caveats_of_points(
         scenarios = []
         for point in _select_points_to_check(dimensions, points, n_spaced=2):
             with suppress(InputError):  # reported as a failed point
-                scenarios.append(_build_scenario_at_design_point(base, point, dimensions, points))
+                scenarios.append(build_scenario_at_point(base, point, dimensions, points))
         for find in (find_caveats, find_obstructed_policies):
             by_path: dict[str, list[IneffectiveSetting]] = {}
             for scenario in scenarios:
@@ -212,7 +213,7 @@ def _find_always_ineffective_settings(
     common: dict[str, IneffectiveSetting] | None = None
     for point in _select_points_to_check(dimensions, points):
         try:
-            scenario = _build_scenario_at_design_point(base, point, dimensions, points)
+            scenario = build_scenario_at_point(base, point, dimensions, points)
         except InputError:
             continue  # reported as a failed point
         findings = {finding.path: finding for finding in find_ineffective_settings(scenario, paths)}
@@ -233,14 +234,3 @@ def _select_points_to_check(
             _, first_points = np.unique(values, return_index=True)
             selected += [int(first_points[0]), int(first_points[-1])]
     return list(dict.fromkeys(selected))
-
-
-def _build_scenario_at_design_point(
-    base: Scenario, point: int, dimensions: Sequence[SweepDimension], points: SweepDesignPoints
-) -> Scenario:
-    """Return a base scenario with the values of all dimensions at one point."""
-    resolved = base.resolved()
-    overrides = []
-    for dimension, column in zip(dimensions, points.columns, strict=True):
-        overrides += dimension.list_overrides(column[point], resolved)
-    return override_resolved_scenario(resolved, overrides, base.evidence)

@@ -304,6 +304,7 @@ def _build_sweep_manifest(plan: SweepPlan, evidence: Evidence) -> Manifest:
         scenarios=plan.bases,
         overrides=plan.overrides,
         modes=plan.changes_by_mode(evidence),
+        differences=plan.differences,
         replaced_ranges=plan.replaced_ranges,
         seed=plan.seed,
         replicates=plan.replicates,

@@ -29,6 +29,7 @@ PRESENTATION_FIELDS = (
     "changes",
     "show",
     "overrides",
+    "differences",
     "replaced_ranges",
     "definition",
     "ranking",
@@ -88,6 +89,7 @@ class SweepPlan(BaseModel):
         levers: The files that define custom policy types.
         show: The outcomes that the user asked to see, as columns of the `worlds` table.
         overrides: What the command line changed in each base scenario.
+        differences: The other values in which the base scenarios differ from the first.
         replaced_ranges: The parameters that a lever or a base scenario fixes, instead of drawing them from a range.
         definition: The content of an equivalent sweep file, without its scenarios, design, replicates and seed.
         scoped_outcomes: The outcomes that are also measured for a group or a flashpoint: its members, by full name.
@@ -122,6 +124,7 @@ class SweepPlan(BaseModel):
     levers: tuple[ManifestPluginEntry, ...]
     show: tuple[str, ...] = ()
     overrides: dict[str, tuple[ManifestOverrideEntry, ...]] = {}
+    differences: dict[str, tuple[ManifestOverrideEntry, ...]] = {}
     replaced_ranges: tuple[str, ...] = ()
     definition: dict[str, Any] = {}
     scoped_outcomes: dict[str, tuple[str, ...]] = {}

@@ -17,6 +17,7 @@ from sim.extras.analyses.advice.objectives import list_objective_caveats, parse_
 from sim.extras.analyses.advice.search import POPULATION_SIZE
 from sim.extras.analyses.advice.tables import build_advice_tables, build_pareto_front_json
 from sim.extras.analyses.advice.text import build_advice_text_tables, describe_policy_advice
+from sim.output.text.holds import describe_scenario_holds
 from sim.pipeline import options
 from sim.pipeline.options import make_cli_value_option
 from sim.pipeline.question import Answer, AnswerBasis, QuestionSession, question
@@ -95,8 +96,8 @@ def recommend_policy_settings(
     space = read_lever_file(lever_file, baseline)
     resolver = build_scenario_outcome_resolver(baseline)
     objectives = parse_goals_and_costs(goal or [], cost or [], resolver, space)
-    candidates = AdviceScenarioFactory(baseline, space, evidence)
-    candidates.validate_levers()
+    candidates = AdviceScenarioFactory(baseline, space, evidence).prepare()
+    baseline = candidates.baseline
     session.warn(candidates.list_warnings())
     session.warn(list_objective_caveats(objectives, baseline, space))
 
@@ -118,7 +119,7 @@ def recommend_policy_settings(
 
     n_evaluated = len(result.settings)
     tables = build_advice_tables(result)
-    sentences = describe_policy_advice(result)
+    sentences = [*describe_policy_advice(result), *describe_scenario_holds(baseline)]
     interruption_note = ""
     if interrupted:
         interruption_note = f"The search was stopped after {n_evaluated:,} of {evaluations:,} candidates"

@@ -9,7 +9,8 @@ from dataclasses import dataclass, replace
 from sim.common.parsing.yaml_tree import YamlNode, yaml_node_from_data
 from sim.errors import InputError, InputProblem, SourceLocation, collect_input_errors
 from sim.evidence.loader import Evidence
-from sim.extras.analyses.advice.levers import OFF, LeverSearchSpace, LeverValue, Setting
+from sim.extras.analyses.advice.levers import OFF, LeverSearchSpace, Setting
+from sim.scenario.held_values import hold_one_sided_ranges
 from sim.scenario.inheritance import merge_child_into_parent_scenario
 from sim.scenario.models import Scenario
 from sim.scenario.overrides import set_scenario_entry
@@ -60,8 +61,8 @@ class AdviceScenarioFactory:
         tree = _remove_policies(tree, disabled)
         return validate_scenario(tree, self.baseline.name, self.evidence, problems)
 
-    def validate_levers(self) -> None:
-        """Check that every value of every lever can be used with the baseline.
+    def prepare(self) -> AdviceScenarioFactory:
+        """Check every value of every lever, and return a factory whose baseline holds what a candidate fixes.
 
         Levers can constrain each other, so a value is accepted if it is valid either with the first values or with the
         last values of all other levers.
@@ -73,15 +74,22 @@ class AdviceScenarioFactory:
         first_values = tuple(values[0] for values in ranges)
         last_values = tuple(values[-1] for values in ranges)
 
+        variants = [self.baseline]
         problems: list[InputProblem] = []
         for index, values in enumerate(ranges):
             for value in values:
-                problems_with_first = self._find_problems(first_values, index, value)
-                problems_with_last = self._find_problems(last_values, index, value)
-                if problems_with_first and problems_with_last:
-                    problems += problems_with_first
+                errors = []
+                for others in (first_values, last_values):
+                    try:
+                        variants.append(self.build_scenario((*others[:index], value, *others[index + 1 :])))
+                    except InputError as error:
+                        errors.append(error)
+                if len(errors) == 2:
+                    problems += errors[0].problems
         if problems:
             raise InputError(problems)
+        (baseline,) = hold_one_sided_ranges([self.baseline], [variants])
+        return replace(self, baseline=baseline)
 
     def list_warnings(self) -> list[str]:
         """Return warnings about values that the first or the last values of all levers do not give as stated."""
@@ -92,13 +100,6 @@ class AdviceScenarioFactory:
                 scenario = self.build_scenario(tuple(values[end] for values in self.space.list_ranges().values()))
                 warnings += describe_combined_values(scenario)
         return [f"in some candidates, {warning}" for warning in dict.fromkeys(warnings) if warning not in known]
-
-    def _find_problems(self, setting: Setting, index: int, value: LeverValue) -> list[InputProblem]:
-        """Return the validation errors of `setting` with the lever at `index` changed to `value`."""
-        problems: list[InputProblem] = []
-        with collect_input_errors(problems):
-            self.build_scenario((*setting[:index], value, *setting[index + 1 :]))
-        return problems
 
 
 def _remove_policies(tree: YamlNode, policy_ids: Collection[str | None]) -> YamlNode:

@@ -18,6 +18,7 @@ from sim.extras.analyses.advice.pareto import find_pareto_front, select_spread_p
 from sim.extras.analyses.advice.regret import ParetoRegretAnalysis, group_worlds_by_parameter_tercile
 from sim.extras.analyses.advice.search import search_lever_settings
 from sim.model.numerics import Floats
+from sim.scenario.effective import EffectiveValues
 from sim.scenario.models import Scenario
 from sim.studies.simulation.factory import ModelFactory, WorldIds
 from sim.studies.simulation.interrupts import DeferredInterrupt
@@ -243,7 +244,8 @@ def _verify_settings_out_of_sample(
 def _sample_disputed_parameters(evaluator: PolicyCandidateEvaluator, world_ids: WorldIds) -> dict[str, Floats]:
     """Return the value in each world of the disputed parameters that the baseline leaves uncertain."""
     baseline = evaluator.candidates.baseline
-    names = [name for name in DISPUTED_PARAMETERS if name.removeprefix("law.") not in baseline.parameters]
+    assigned = EffectiveValues(baseline).assigned
+    names = [name for name in DISPUTED_PARAMETERS if f"parameters.{name.removeprefix('law.')}" not in assigned]
     if baseline.draws == "central" or not names:
         return {}
     draws = ModelFactory(evaluator.evidence, (baseline,)).draw_parameters(world_ids, names)

@@ -21,6 +21,7 @@ from sim.extras.essays.experiments import (
     format_author,
 )
 from sim.extras.essays.loader import THEORY, UNTESTED_REASONS, ClaimExperiment, ClaimExperimentArm, UntestedClaim
+from sim.output.text.holds import describe_scenario_holds
 from sim.scenario.description import build_great_power_metadata
 from sim.studies.analysis.correlations import centred_unit_length_ranks, min_significant_correlation
 
@@ -49,6 +50,8 @@ def describe_tested_claim(judged: ExperimentWithVerdict, scoreboard: ClaimScoreb
     if experiment.without:
         blocks.append(f"without: {_describe_experiment_arm(experiment.without)}")
     blocks.append(f"with: {_describe_experiment_arm(experiment.with_)}")
+    if experiment.without:
+        blocks += describe_scenario_holds(experiment.without.scenario, experiment.with_.scenario)
     blocks.append(_format_claim_results_table(judged, scoreboard))
     blocks.append(f"{judged.verdict.kind.capitalize()}: {_explain_verdict(judged, scoreboard)}.")
     blocks.append(_describe_correlations(judged, scoreboard.runs))

@@ -51,7 +51,6 @@ class TippingConditionEvaluator:
         condition: The condition to evaluate.
         parameters: The one or two varied parameters.
         baseline: The scenario that `CHANGE` is measured from, if the condition uses it.
-        notes: Warnings about values that are held to compare like with like.
         workers: Number of processes. By default, one per core.
         progress: Called with the total number of worlds simulated so far.
         worlds_simulated: Number of worlds simulated so far.
@@ -63,7 +62,6 @@ class TippingConditionEvaluator:
     condition: OutcomeThresholdCondition
     parameters: Sequence[TippingSearchParameter]
     baseline: Scenario | None = None
-    notes: Sequence[str] = ()
     workers: int | None = None
     progress: Callable[[int], object] = lambda done: None
     worlds_simulated: int = 0
@@ -222,11 +220,10 @@ def build_tipping_experiment(
     if problems:
         raise InputError(problems)
 
-    notes: list[str] = []
     if baseline is not None:
         # Pair the baseline's worlds with those of the varied scenario.
         pairing = {"seed": scenario.seed, "replicates": scenario.replicates, "draws": scenario.draws}
         baseline = baseline.model_copy(update=pairing)
         check_scenarios_comparable((scenario, baseline))
-        (scenario, baseline), notes = hold_one_sided_parameters(parameters, (scenario, baseline))
-    return TippingConditionEvaluator(scenario, evidence, condition, parameters, baseline, notes)
+    scenario, baseline = hold_one_sided_parameters(parameters, scenario, baseline)
+    return TippingConditionEvaluator(scenario, evidence, condition, parameters, baseline)

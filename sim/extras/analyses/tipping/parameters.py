@@ -4,7 +4,9 @@ from __future__ import annotations
 
 import math
 from collections.abc import Iterator, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, replace
+from itertools import product
 from typing import Any
 
 import numpy as np
@@ -17,7 +19,7 @@ from sim.evidence.records import COUNTRY_GROUPS
 from sim.evidence.retired import load_deprecated_parameters
 from sim.scenario.country_resolvers import build_scenario_resolver
 from sim.scenario.effective import EffectiveValues
-from sim.scenario.held_values import hold_drawn_values
+from sim.scenario.held_values import hold_one_sided_ranges
 from sim.scenario.ineffective import find_ineffective_settings
 from sim.scenario.loader import override_resolved_scenario
 from sim.scenario.models import Scenario
@@ -180,22 +182,25 @@ def _select_scenario(name: str, scenario: Scenario, baseline: Scenario | None) -
 
 
 def hold_one_sided_parameters(
-    parameters: Sequence[TippingSearchParameter], scenarios: Sequence[Scenario]
-) -> tuple[list[Scenario], list[str]]:
-    """Fix what is varied in one scenario only at its central value, and return the scenarios with notes about that.
+    parameters: Sequence[TippingSearchParameter], scenario: Scenario, baseline: Scenario | None
+) -> tuple[Scenario, Scenario | None]:
+    """Return a scenario and its baseline with holds for what the search fixes on one side or for some years only.
 
-    The varied scenario is fixed too, because its unmodified result is compared with the other's.
+    The unmodified scenarios count among the variants, because their result is reported too.
     """
-    held = list(scenarios)
-    notes: list[str] = []
-    for parameter in parameters:
-        name = parameter.path.rpartition(".")[2]
-        paths = [f"countries.{code}.{name}" for code in parameter.countries or ()] or [parameter.path]
-        for index, scenario in enumerate(held if parameter.scenario else ()):
-            (held[index],) = hold_drawn_values([scenario], paths)
-            if scenario.name != parameter.scenario:
-                notes += held[index].notes[len(scenario.notes) :]
-    return held, notes
+    sides = [scenario] if baseline is None else [baseline, scenario]
+    one_sided = [parameter for parameter in parameters if parameter.scenario or parameter.is_policy_field]
+    variants = []
+    for side in sides:
+        own = [side]
+        for parameter in one_sided:
+            if parameter.applies_to(side, is_baseline=side is baseline):
+                for variant, value in product(list(own), (parameter.low, parameter.high)):
+                    with suppress(InputError):  # reported when the search reaches the value
+                        own.append(parameter.apply_value(variant, side.evidence, value))
+        variants.append(own)
+    held = hold_one_sided_ranges(sides, variants)
+    return held[-1], None if baseline is None else held[0]
 
 
 def _describe_reach(parameter: TippingSearchParameter, scenario: Scenario) -> Iterator[str]:

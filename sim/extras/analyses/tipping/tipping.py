@@ -14,6 +14,7 @@ from sim.extras.analyses.tipping.experiment import TippingConditionEvaluator, bu
 from sim.extras.analyses.tipping.parameters import describe_ineffective_parameters
 from sim.extras.analyses.tipping.report import describe_tipping_results, format_tipping_table
 from sim.extras.analyses.tipping.search import BISECTION_STEPS, TippingResponseCurve
+from sim.output.text.holds import describe_scenario_holds
 from sim.pipeline import options
 from sim.pipeline.options import make_cli_value_option
 from sim.pipeline.question import Answer, AnswerBasis, QuestionSession, question
@@ -106,6 +107,7 @@ def find_tipping_points(
     tables = _build_tipping_tables(curves)
     recorded_options = _build_tipping_manifest_options(experiment, points, len(curves))
     sentences = describe_tipping_results(experiment, curves)
+    sentences += describe_scenario_holds(*filter(None, (experiment.baseline, experiment.scenario)))
     title = varied_scenario.title
     if baseline is not None:
         title += f" against {baseline.title}"
@@ -135,7 +137,6 @@ def _warn_about_arguments(session: QuestionSession, experiment: TippingCondition
     for parameter in experiment.parameters:
         if retirement := describe_deprecated_parameter(parameter.path):
             session.warn([f"{parameter.path} {retirement}"])
-    session.warn(experiment.notes)
     session.warn(describe_ineffective_parameters(experiment.parameters, experiment.scenario))
 
 

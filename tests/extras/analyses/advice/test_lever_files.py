@@ -107,7 +107,7 @@ def test_lever_that_does_not_fit_the_scenario_is_reported(
     with pytest.raises(InputError) as caught:
         AdviceScenarioFactory(
             read_scenario("status_quo"), read_lever_file(write_levers(text)), evidence
-        ).validate_levers()
+        ).prepare()
     assert expected in str(caught.value)
 
 
@@ -117,7 +117,7 @@ def test_levers_are_applied_and_disabled_policies_removed(
     text = f"{DUTIES}  policies.pact: [off, on]\n  policies.pact.quorum: [2, 3]\n  policies.duties.change: [0, 20]\n"
     base = read_scenario("asian_nato", "seed=5")
     candidates = AdviceScenarioFactory(base, read_lever_file(write_levers(text)), evidence)
-    candidates.validate_levers()
+    candidates.prepare()
     on = candidates.build_scenario(("on", 2, 20))
     off = candidates.build_scenario(("off", 2, 20))
     assert [(policy.id, policy.type) for policy in on.policies] == [("pact", "formal_pact"), ("duties", "tariff")]
@@ -132,7 +132,7 @@ def test_value_that_is_valid_with_some_other_values_is_accepted(
     candidates = AdviceScenarioFactory(
         read_scenario("asian_nato", "policies.pact.quorum=2"), read_lever_file(write_levers(text)), evidence
     )
-    candidates.validate_levers()
+    candidates.prepare()
     with pytest.raises(InputError, match="quorum 3 "):
         candidates.build_scenario((("AUS", "JPN"), 3))
     assert candidates.build_scenario((("AUS", "JPN", "KOR"), 3)).policies[0].model_dump()["quorum"] == 3
@@ -144,4 +144,4 @@ def test_builtin_lever_files_fit_builtin_scenarios(
 ) -> None:
     assert {"china", "japan", "us"} <= set(find_lever_files())
     for name in find_lever_files():
-        AdviceScenarioFactory(read_scenario(scenario), read_lever_file(name), evidence).validate_levers()
+        AdviceScenarioFactory(read_scenario(scenario), read_lever_file(name), evidence).prepare()
