@@ -11,5 +11,5 @@ description: >-
   cost in utility. The Economist expected a second Trump term to bring new demands on partners.
 extends: status_quo
 policies:
-  - {id: japan, type: burden_demand, start: 2027, target: 2, countries: [JPN]}
-  - {id: taiwan, type: burden_demand, start: 2027, target: 3, countries: [TWN]}
+  - {id: japan, type: burden_demand, start: 2027, target: 2%, countries: [JPN]}
+  - {id: taiwan, type: burden_demand, start: 2027, target: 3%, countries: [TWN]}

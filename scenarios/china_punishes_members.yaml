@@ -14,4 +14,4 @@ description: >-
   none from joining. Compare with asian_nato.
 extends: asian_nato
 policies:
-  - {id: boycott, type: embargo, share: 0.3, when: member, duration: 3}
+  - {id: boycott, type: embargo, share: 30%, when: member, duration: 3}

@@ -6,6 +6,7 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from typing import Any
 
 from sim.common.schema.manifest import ManifestOverrideEntry, OverrideEffect, ValueChange
+from sim.common.schema.stored_policies import describe_stored_period
 from sim.evidence.records import ALL_COUNTRIES
 from sim.evidence.retired import VALUELESS_PARAMETERS
 from sim.policy.base import Policy, find_policy_index, get_condition
@@ -31,30 +32,30 @@ def build_difference_records(scenarios: Sequence[Scenario], varied: Collection[s
     records = {}
     for scenario in others:
         after = EffectiveValues(scenario)
-        stated = set(_iter_stated_changes(scenario))
-        entries = [entry for entry in _compare_settings(before, after) if _identify_change(entry) not in stated]
-        entries += _compare_policies(before, after, varied, is_pair=len(others) == 1)
-        entries = [entry for entry in entries if entry.path not in varied]
+        entries = [*_compare_settings(before, after), *_compare_policies(baseline, scenario, varied)]
+        if not any(path.startswith("policies.") for path in varied):  # a varied policy has no single value
+            entries += _compare_dated_values(before, after)
+            if len(others) == 1:  # a table of many scenarios does not describe their policies
+                entries += _compare_tariffs(baseline, scenario)
+        stated = dict(_iter_old_values_of_overrides(scenario))
+        entries = [entry for entry in entries if entry.path not in varied and not _is_stated(entry, stated)]
         if entries:
             records[scenario.name] = tuple(entries)
     return records
 
 
-def _identify_change(entry: ManifestOverrideEntry) -> tuple[str, str]:
-    return entry.path, _identify_value(entry.before)
-
-
-def _identify_value(value: Any) -> str:
-    return str(float(value) if isinstance(value, int | float) else value)
-
-
-def _iter_stated_changes(scenario: Scenario) -> Iterator[tuple[str, str]]:
+def _iter_old_values_of_overrides(scenario: Scenario) -> Iterator[tuple[str, Any]]:
     """Yield the path and the old value of each single value that the scenario's overrides describe."""
     for override in scenario.overrides:
-        yield override.path, _identify_value(override.before)
+        yield override.path, override.before
     for path, effect in scenario.effects.items():
-        for code, change in effect.values.items():
-            yield path.replace(f".{ALL_COUNTRIES}.", f".{code}."), _identify_value(change.before[1])
+        if not path.startswith("policies."):
+            for code, change in effect.values.items():
+                yield path.replace(f".{ALL_COUNTRIES}.", f".{code}."), change.before[1]
+
+
+def _is_stated(entry: ManifestOverrideEntry, old_values: Mapping[str, Any]) -> bool:
+    return entry.period is None and entry.path in old_values and old_values[entry.path] == entry.before
 
 
 # --- Parameters, postures and relations ---
@@ -114,12 +115,10 @@ def _read_value(parts: Sequence[str], values: EffectiveValues) -> EffectiveValue
     return None if number is None else EffectiveValue.from_entry(number)
 
 
-def _build_entry(
-    parts: Sequence[str], old: EffectiveValue, new: EffectiveValue, *remarks: str
-) -> ManifestOverrideEntry:
+def _build_entry(parts: Sequence[str], old: EffectiveValue, new: EffectiveValue) -> ManifestOverrideEntry:
     code = parts[1] if parts[0] == "countries" else ""
     change = ValueChange(before=(old.low, old.value, old.high), after=(new.low, new.value, new.high))
-    effect = OverrideEffect(values={code: change}, remarks=remarks)
+    effect = OverrideEffect(values={code: change})
     if old.value == new.value:  # only the ranges differ
         return ManifestOverrideEntry(path=".".join(parts), before=old.to_entry(), after=new.to_entry())
     return ManifestOverrideEntry(path=".".join(parts), before=old.value, after=new.value, effect=effect)
@@ -129,26 +128,31 @@ def _build_entry(
 
 
 def _compare_policies(
-    before: EffectiveValues, after: EffectiveValues, varied: Collection[str], *, is_pair: bool
+    baseline: Scenario, scenario: Scenario, varied: Collection[str]
 ) -> Iterator[ManifestOverrideEntry]:
-    """Yield the changed fields of the policies that both scenarios have, and the values that new policies replace."""
-    baseline, scenario = before.scenario, after.scenario
+    """Yield the changed fields of the policies that both scenarios have."""
     overridden = _index_policy_paths([override.path for override in scenario.overrides], scenario)
     swept = _index_policy_paths(varied, scenario)
     for index, policy in enumerate(scenario.policies):
-        path = f"policies.{policy.id or index}"
-        if counterpart := _find_counterpart(policy, baseline, scenario):
-            for field, old, new in _compare_fields(counterpart, policy):
-                field_path = overridden.get((index, field), f"{path}.{field}")
-                is_stated = (field_path, _identify_value(old)) in _iter_stated_changes(scenario)
-                if not is_stated and (index, field) not in swept:
-                    yield ManifestOverrideEntry(path=field_path, before=old, after=new)
-        elif any(position == index for position, _ in (*overridden, *swept)):
+        counterpart = _find_counterpart(policy, baseline, scenario)
+        if counterpart is None:
             continue
-        elif isinstance(policy, SetParameter):
-            yield from _compare_dated_values(policy, before)
-        elif isinstance(policy, Tariff) and is_pair and not (scenario.sentence or varied or get_condition(policy)):
+        old, new = _dump_fields(counterpart), _dump_fields(policy)
+        for field in {**old, **new}:
+            if old.get(field) != new.get(field) and (index, field) not in swept:
+                path = overridden.get((index, field), f"policies.{policy.id or index}.{field}")
+                yield ManifestOverrideEntry(path=path, before=old.get(field), after=new.get(field))
+
+
+def _compare_tariffs(baseline: Scenario, scenario: Scenario) -> Iterator[ManifestOverrideEntry]:
+    """Yield the rates paid without and with each added tariff, unless an override or the scenario's text gives it."""
+    overridden = {index for index, _ in _index_policy_paths(scenario.effects, scenario)}
+    for index, policy in enumerate(scenario.policies):
+        if not isinstance(policy, Tariff) or get_condition(policy) or scenario.sentence or index in overridden:
+            continue
+        if _find_counterpart(policy, baseline, scenario) is None:
             effect = compare_tariff_with_baseline(policy, scenario, baseline)
+            path = f"policies.{policy.id or index}"
             yield ManifestOverrideEntry(path=path, after=_dump_fields(policy), effect=effect)
 
 
@@ -164,26 +168,25 @@ def _index_policy_paths(paths: Collection[str], scenario: Scenario) -> dict[tupl
 
 def _find_counterpart(policy: Policy, baseline: Scenario, scenario: Scenario) -> Policy | None:
     """Return the baseline's version of a policy: the one with its id, or else the only unmatched one of its kind."""
-    if policy in baseline.policies:
-        return policy
+    for other in baseline.policies:
+        if other == policy.model_copy(update={"id": other.id}):
+            return other
     kind = _get_kind(policy)
     old = [other for other in baseline.policies if _get_kind(other) == kind and other not in scenario.policies]
     new = [other for other in scenario.policies if _get_kind(other) == kind and other not in baseline.policies]
     for other in old:
         if policy.id and other.id == policy.id:
             return other
-    return old[0] if len(old) == len(new) == 1 else None
+    if len(old) == len(new) == 1 and (isinstance(policy, FormalPact) or not (policy.id and old[0].id)):
+        return old[0]
+    return None
 
 
-def _get_kind(policy: Policy) -> tuple[str, str]:
-    return policy.type, policy.parameter if isinstance(policy, SetParameter) else ""
-
-
-def _compare_fields(before: Policy, after: Policy) -> Iterator[tuple[str, Any, Any]]:
-    old, new = _dump_fields(before), _dump_fields(after)
-    for field in {**old, **new}:
-        if old.get(field) != new.get(field):
-            yield field, old.get(field), new.get(field)
+def _get_kind(policy: Policy) -> tuple[str, object]:
+    """Return what two policies must share for their fields to be comparable."""
+    if isinstance(policy, SetParameter):
+        return policy.type, policy.parameter
+    return policy.type, isinstance(policy, Tariff) and policy.rate is None
 
 
 def _dump_fields(policy: Policy) -> dict[str, Any]:
@@ -199,19 +202,31 @@ def _dump_fields(policy: Policy) -> dict[str, Any]:
     return fields
 
 
-def _compare_dated_values(policy: SetParameter, before: EffectiveValues) -> Iterator[ManifestOverrideEntry]:
-    """Yield the values that a policy sets, with those that the baseline has at its start."""
-    scenario = before.scenario
-    start = policy.span[0]
-    if policy.sets_state or start >= scenario.end + 1:
-        return
-    in_force: dict[str, float] = {}
-    for other in scenario.policies:
-        if isinstance(other, SetParameter) and other.span[0] <= start < other.span[1]:
-            in_force |= dict.fromkeys(other.list_paths(scenario.include), other.value)
-    for path in policy.list_paths(scenario.include):
-        parts = path.split(".")
-        initial = _read_value(parts, before)
-        if isinstance(initial, EffectiveValue) and (old := in_force.get(path, initial.value)) != policy.value:
-            period = f"from {policy.start}" + (f" to {policy.end}" if policy.end else "")
-            yield _build_entry(parts, EffectiveValue.from_entry(old), EffectiveValue.from_entry(policy.value), period)
+def _compare_dated_values(before: EffectiveValues, after: EffectiveValues) -> Iterator[ManifestOverrideEntry]:
+    """Yield the values of both scenarios at the start of each `set_parameter` policy that only one of them has."""
+    for own, other in ((after.scenario, before.scenario), (before.scenario, after.scenario)):
+        for policy in own.policies:
+            if not isinstance(policy, SetParameter) or policy.sets_state or policy.span[0] >= own.end + 1:
+                continue
+            if _find_counterpart(policy, other, own):
+                continue
+            period = describe_stored_period(_dump_fields(policy))
+            for path in policy.list_paths(own.include):
+                old, new = (_read_dated_value(path, policy.span[0], values) for values in (before, after))
+                if old != new:
+                    yield ManifestOverrideEntry(path=path, before=old, after=new, period=period)
+
+
+def _read_dated_value(path: str, year: float, values: EffectiveValues) -> float | None:
+    """Return the central value of a parameter in a year. A country's own policy precedes one for all countries."""
+    initial = _read_value(path.split("."), values)
+    if not isinstance(initial, EffectiveValue):
+        return None
+    number = initial.value
+    for policy in values.scenario.policies:
+        if isinstance(policy, SetParameter) and policy.span[0] <= year < policy.span[1]:
+            if policy.parameter == path:
+                return policy.value
+            if path in policy.list_paths(values.scenario.include):
+                number = policy.value
+    return number

@@ -20,7 +20,7 @@ from sim.policy.base import list_displaced_fields
 from sim.policy.builtin import find_policy_class
 from sim.scenario.files import locate_scenario_file
 from sim.scenario.models import DESCRIPTIVE_KEYS, MEMBERSHIP_KEYS
-from sim.scenario.table_references import COUNTRIES_FILE, link_country_files
+from sim.scenario.table_references import TABLE_KEYS, link_country_files
 
 
 def merge_scenario_with_ancestors(
@@ -155,7 +155,7 @@ def _describe_parent_conflicts(earlier: YamlNode, later: YamlNode, merged: YamlN
 def _iter_leaves(tree: YamlNode, path: str = "") -> Iterator[tuple[str, YamlNode]]:
     """Yield the path and node of each scalar or list that affects the simulation. Policies are keyed by id."""
     if not path:
-        children = tree.without_keys(*DESCRIPTIVE_KEYS, *MEMBERSHIP_KEYS, COUNTRIES_FILE).get_mapping()
+        children = tree.without_keys(*DESCRIPTIVE_KEYS, *MEMBERSHIP_KEYS, *TABLE_KEYS).get_mapping()
     elif path == "policies":
         children = {policy_id: policy for policy in tree.child_nodes() if (policy_id := policy.get_text("id"))}
     else:

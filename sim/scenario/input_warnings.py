@@ -8,8 +8,6 @@ from sim.evidence.loader import Evidence
 from sim.scenario.effective import EffectiveValues
 from sim.scenario.held_values import describe_one_sided_ranges
 from sim.scenario.ineffective import describe_ineffective_settings
-from sim.scenario.ineffective.coefficients import explain_ineffective_coefficient
-from sim.scenario.ineffective.context import iter_possible_contexts
 from sim.scenario.models import Scenario
 from sim.scenario.shadowing import describe_shadowed_scenarios
 from sim.scenario.value_warnings import describe_combined_values
@@ -20,28 +18,6 @@ def describe_scenario_warnings(scenarios: Sequence[Scenario], evidence: Evidence
     yield from describe_input_warnings(scenarios, evidence)
     yield from describe_ineffective_settings(scenarios)
     yield from describe_one_sided_ranges(scenarios)
-    for scenario in scenarios[1:]:
-        yield from _warn_one_sided_coefficients(scenario, scenarios[0])
-        yield from _warn_one_sided_coefficients(scenarios[0], scenario)
-
-
-def _warn_one_sided_coefficients(scenario: Scenario, other: Scenario) -> Iterator[str]:
-    """Yield a warning for each coefficient in one scenario's file that confounds a comparison of policies."""
-    if scenario.policies == other.policies:
-        return  # the coefficients are what is being compared
-    overridden = {override.path for override in scenario.overrides}
-    values = EffectiveValues(scenario)
-    for name in scenario.parameters:
-        path = f"parameters.{name}"
-        value = values[path]
-        if name in other.parameters or path in overridden:
-            continue
-        if not all(explain_ineffective_coefficient(name, value.high, each) for each in iter_possible_contexts(other)):
-            advice = "give both the same range" if value.is_range else f"add --set {path}={value.value:g}"
-            yield (
-                f"only {scenario.name} sets {path}, which also affects {other.name}; "
-                f"to assume the same in both, {advice}"
-            )
 
 
 def describe_input_warnings(scenarios: Sequence[Scenario], evidence: Evidence) -> Iterator[str]:

@@ -32,7 +32,7 @@ from sim.scenario.models import MAX_NAME_LENGTH, NAME_PATTERN, OVERRIDE_SECTIONS
 from sim.scenario.override_records import attach_override_records, changes_effective_values, list_override_records
 from sim.scenario.overrides import apply_overrides
 from sim.scenario.short_paths import sort_general_tariff_first
-from sim.scenario.table_references import COUNTRIES_FILE, extract_country_tables, list_table_files
+from sim.scenario.table_references import TABLE_KEYS, extract_country_tables, list_table_files
 from sim.scenario.validation import validate_scenario
 
 DEFAULT_SCENARIO_NAME = "scenario"
@@ -172,7 +172,7 @@ def scenario_from_resolved_dict(
 ) -> Scenario:
     """Rebuild a scenario from the output of `Scenario.resolved`; `file` is the location given in errors."""
     location = SourceLocation(file)
-    file_keys = [key for key in ("extends", COUNTRIES_FILE) if key in mapping]
+    file_keys = [key for key in ("extends", *TABLE_KEYS) if key in mapping]
     problems = [InputProblem(location, key, "is not allowed in a resolved scenario") for key in file_keys]
     problems += [InputProblem(location, "", f"'{key}' is missing") for key in ("name", "horizon") if key not in mapping]
     if problems:

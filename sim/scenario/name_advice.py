@@ -30,7 +30,7 @@ _MISSPELLING_SIMILARITY = 0.8
 _THREAT_KEY = re.compile(r"(perceived_|china_)?threats?(_perception|_level)?|risk_(tolerance|aversion|appetite)")
 _THREAT_ADVICE = "a country's threat comes from dispute (its quarrel with China) and other_threat (from other states)"
 _QUARREL_KEY = re.compile(r"(?:dispute|mistrust|distrust|rivalry|tension)s?_(?:(?:with|of|towards?)_)?(.+)")
-_TARIFF_ADVICE = "a tariff is a policy, such as policies: [{type: tariff, rate: 25}]"
+_TARIFF_ADVICE = "a tariff is a policy, such as policies: [{type: tariff, rate: 25%}]"
 
 
 def advise_on_country_name(name: str, evidence: Evidence) -> str:

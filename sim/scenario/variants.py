@@ -33,16 +33,17 @@ def derive_name_from_title(scenario: Mapping[str, Any]) -> str:
     return _sanitise_name(str(scenario.get("title") or "").casefold())
 
 
-def disambiguate_scenario_names(scenarios: Sequence[Scenario]) -> tuple[Scenario, ...]:
+def disambiguate_scenario_names(scenarios: Sequence[Scenario], *, keep_first: bool = False) -> tuple[Scenario, ...]:
     """Rename scenarios that share a name, after the overrides that distinguish them or else with a number.
 
-    Identical scenarios keep their shared name.
+    Identical scenarios keep their shared name. With `keep_first`, so does the first scenario.
     """
     renamed: list[Scenario] = []
     for index, scenario in enumerate(scenarios):
         others = [*scenarios[:index], *scenarios[index + 1 :]]
         namesakes = [other for other in others if other.name == scenario.name]
-        if overrides := _find_distinguishing_overrides(scenario, namesakes):
+        overrides = _find_distinguishing_overrides(scenario, namesakes)
+        if overrides and not (keep_first and index == 0):
             scenario = scenario.model_copy(update=_build_variant_names(scenario, overrides))
         if scenario not in renamed and any(other.name == scenario.name for other in renamed):
             scenario = _append_number_to_name(scenario, renamed)

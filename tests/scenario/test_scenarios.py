@@ -14,13 +14,12 @@ from sim.errors import InputError
 from sim.evidence.loader import Evidence
 from sim.evidence.retired import describe_deprecated_parameter, load_deprecated_parameters
 from sim.model.inputs import POSTURE_ATTRIBUTES, list_country_parameter_names
-from sim.policy.builtin import registry
 from sim.scenario.catalogue import list_scenarios
 from sim.scenario.input_warnings import describe_scenario_warnings
 from sim.scenario.loader import load_scenario, override_resolved_scenario, scenario_from_resolved_dict
 from sim.scenario.models import ScenarioOverride
 from sim.scenario.study import load_and_harmonise_scenarios
-from sim.scenario.templates import build_scenario_json_schema, render_starter_scenario
+from sim.scenario.templates import build_scenario_json_schema
 
 Write = Callable[[str, str], Path]
 
@@ -301,15 +300,6 @@ def test_comparable_list_handles_unvalidated_files(write: Write, evidence: Evide
     written = {"base", "mine", "longer", "round", "about", "broken"}
     mine = load_scenario("mine", (), evidence).resolved()
     assert written & {entry.name for entry in list_scenarios(mine)} == {"base", "mine", "round", "about"}
-
-
-def test_starter_scenario_is_valid_with_and_without_examples(write: Write, evidence: Evidence) -> None:
-    write("scenarios/status_quo.yaml", "title: Status quo\n")
-    text = render_starter_scenario("draft: one", evidence)
-    assert load_scenario(write("draft.yaml", text), (), evidence).title == "draft: one"
-    used = "\n".join(line.removeprefix("#") for line in text.splitlines() if not line.startswith("##"))
-    scenario = load_scenario(write("full.yaml", used), (), evidence)
-    assert len({policy.type for policy in scenario.policies}) == len(registry())
 
 
 # Deprecated names

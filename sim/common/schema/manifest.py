@@ -90,16 +90,19 @@ class ManifestOverrideEntry(ManifestBaseModel):
         before: Previous value, or None if it was not set.
         after: New value. After a relative change, this is the new central value.
         effect: The values simulated; None for other settings than parameters and tariffs, and before version 0.4.2.
+        period: The dates of a value that a policy sets, such as `from 2030`; None for any other.
     """
 
     path: str
     before: Any = None
     after: Any
     effect: OverrideEffect | None = None
+    period: str | None = None
 
     @model_serializer(mode="wrap")
-    def _omit_missing_effect(self, serialize: SerializerFunctionWrapHandler) -> dict[str, Any]:
-        return {key: value for key, value in serialize(self).items() if key != "effect" or value is not None}
+    def _omit_missing_details(self, serialize: SerializerFunctionWrapHandler) -> dict[str, Any]:
+        optional = ("effect", "period")
+        return {key: value for key, value in serialize(self).items() if key not in optional or value is not None}
 
 
 class ParentStudyLink(ManifestBaseModel):

@@ -35,3 +35,11 @@ def list_dated_wars(scenario: Settings, year: float) -> list[Settings]:
     """Return the wars that a scenario starts in a year in every run."""
     wars = [war for war in list_wars(scenario) if not is_conditional(war)]
     return [war for war in wars if read_first_active_year(war, scenario) == int(year)]
+
+
+def describe_stored_period(policy: Mapping[str, Any]) -> str:
+    """Give the dates of a policy as they were written, such as `from 2027 for 3 years`."""
+    period = f"from {policy['start']}" + (f" to {policy['end']}" if "end" in policy else "")
+    if years := policy.get("duration"):
+        period += " for 1 year" if years == 1 else f" for {years:g} years"
+    return period

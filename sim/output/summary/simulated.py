@@ -12,7 +12,7 @@ from sim.common.utils.messages import Message
 from sim.evidence.records import ALL_COUNTRIES
 from sim.evidence.what_if import WHAT_IF
 from sim.output.summary.policies import list_policies
-from sim.output.text.changes import describe_changes, is_before_after
+from sim.output.text.changes import describe_changes, is_before_after, list_differing_paths, list_held_paths
 from sim.output.text.holds import describe_study_holds
 from sim.scenario.calibration_mode import (
     describe_calibration_modes,
@@ -69,13 +69,13 @@ def _describe_scenario(results: StudyResults, scenario: str) -> str:
 def _remove_changed_parameters(manifest: Manifest, scenario: str) -> dict[str, Any]:
     """Return a resolved scenario without the values that are listed as changed, so that no sentence repeats them."""
     resolved = deepcopy(dict(manifest.scenarios[scenario]))
-    for record in (*manifest.overrides.get(scenario, ()), *manifest.differences.get(scenario, ())):
-        _remove_entry(resolved, record.path.split("."))
-    for record in manifest.differences.get(scenario, ()):
-        shared = resolved["countries"].get(ALL_COUNTRIES, {})
-        name = record.path.rpartition(".")[2]
-        if shared.get(name) == record.after:
-            shared.pop(name, None)
+    overridden = [override.path for override in manifest.overrides.get(scenario, ())]
+    listed = {*overridden, *list_differing_paths(manifest, scenario), *list_held_paths(manifest)}
+    for name in resolved.get("countries", {}).get(ALL_COUNTRIES, {}):
+        if all(f"countries.{code}.{name}" in listed for code in resolved["include"]):
+            listed.add(f"countries.{ALL_COUNTRIES}.{name}")
+    for path in listed:
+        _remove_entry(resolved, path.split("."))
     return resolved
 
 
@@ -125,7 +125,7 @@ def has_shared_changes(results: StudyResults) -> bool:
     first, second = (
         {override.path: override for override in results.manifest.overrides.get(name, ())} for name in results.scenarios
     )
-    differing = {record.path for records in results.manifest.differences.values() for record in records}
+    differing = list_differing_paths(results.manifest, results.scenarios[1])
     # One relative change gives two new values if the old ones differ.
     return any(
         first[path].after == second[path].after or first[path].before != second[path].before

@@ -7,6 +7,7 @@ from typing import Any
 
 from sim.common.schema.manifest import Manifest
 from sim.common.schema.metadata import StudyReferenceData
+from sim.common.schema.parameter_names import to_display_path
 from sim.common.utils.formatting import join_first_words
 from sim.evidence.posture_levels import LEVELS
 from sim.output.text.changes import name_setting
@@ -24,7 +25,8 @@ def describe_holds(scenarios: Sequence[Mapping[str, Any]], facts: StudyReference
         return []
     levels = {f"parameters.{level}": f"Every posture's {name}" for name, level in LEVELS.items()}
     paths = list(dict.fromkeys(path for scenario in holding for path in scenario["held"]))
-    subject = f"{len(paths)} changed values are"
+    names = {to_display_path(path).rpartition(".")[2] for path in paths}
+    subject = f"{len(paths)} values of {names.pop()} are" if len(names) == 1 else f"{len(paths)} parameters are"
     if len(paths) == 1:
         subject = f"{levels.get(paths[0]) or name_setting(facts, paths[0], {})} is"
 

@@ -118,8 +118,8 @@ class CountryTableReader:
             if code is None:
                 continue
             if code in first_rows:
-                earlier = self._locate(first_rows[code], 0).line
-                message = f"{self._countries[code].name} is already in row {earlier}; keep one row per country"
+                earlier = self._name_row(first_rows[code])
+                message = f"{self._countries[code].name} is already in {earlier}; keep one row per country"
                 self._report(row, self._country_columns[0], CellError(message))
             first_rows.setdefault(code, row)
             differing += self._compare_row(row, code)
@@ -196,8 +196,7 @@ class CountryTableReader:
         column = parse_parameter_header(text, self._evidence)
         for other_index, other in self._columns.items():
             if (other.name, other.part) == (column.name, column.part):
-                location = self._locate(header, other_index)
-                raise CellError(f"'{text}' repeats cell {format_cell_name(location)}; keep one column")
+                raise CellError(f"'{text}' is already in {self._name_cell(header, other_index)}; keep one column")
         self._columns[index] = column
 
     def _read_country(self, row: TableRow) -> str | None:
@@ -319,13 +318,19 @@ class CountryTableReader:
     def _locate(self, row: TableRow, index: int) -> SourceLocation:
         return self.table.locate_in_sheet(row, index)
 
+    def _name_row(self, row: TableRow) -> str:
+        return f"row {self._locate(row, 0).line}"
+
+    def _name_cell(self, row: TableRow, index: int) -> str:
+        return f"cell {format_cell_name(self._locate(row, index))}"
+
     def _report(self, row: TableRow, index: int, error: CellError, code: str = "") -> None:
         self._has_unit_errors |= isinstance(error, UnitError)
         self._problems.append(self._build_problem(row, index, error, code))
 
     def _build_problem(self, row: TableRow, index: int, error: CellError, code: str) -> InputProblem:
         location = self._locate(row, index)
-        subject = f"cell {format_cell_name(location)}"
+        subject = self._name_cell(row, index)
         if code:
             subject += f" ({code}.{to_display_parameter_name(self._columns[index].name)})"
         return InputProblem(location, subject, str(error), error.suggestion)

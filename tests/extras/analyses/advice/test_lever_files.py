@@ -105,9 +105,7 @@ def test_lever_that_does_not_fit_the_scenario_is_reported(
     text: str, expected: str, write_levers: Callable[[str], str], read_scenario: ScenarioReader, evidence: Evidence
 ) -> None:
     with pytest.raises(InputError) as caught:
-        AdviceScenarioFactory(
-            read_scenario("status_quo"), read_lever_file(write_levers(text)), evidence
-        ).prepare()
+        AdviceScenarioFactory(read_scenario("status_quo"), read_lever_file(write_levers(text)), evidence).prepare()
     assert expected in str(caught.value)
 
 

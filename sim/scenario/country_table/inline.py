@@ -1,0 +1,83 @@
+"""Read the rows under a scenario's key `country_table`, and report errors by their place in the YAML file."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from pathlib import Path
+
+from sim.common.parsing.table_layout import TableRow
+from sim.common.parsing.yaml_tree import YamlNode
+from sim.common.utils.formatting import format_count
+from sim.errors import InputError, InputProblem, SourceLocation
+from sim.evidence.loader import load_evidence
+from sim.scenario.country_table.header import COUNTRY_COLUMNS, normalise_label
+from sim.scenario.country_table.reader import CountryTableReader
+from sim.scenario.country_table.values import CountryValue, collect_evidence_values
+from sim.scenario.models import Scenario
+from sim.scenario.table_references import COUNTRY_TABLE
+
+
+class InlineTableReader(CountryTableReader):
+    """Reads a country table that is part of a scenario."""
+
+    def __init__(self, table: YamlNode, scenario: Scenario) -> None:
+        """Open a table.
+
+        Raises:
+            InputError: It is not a list of equally long rows that starts with the names of the columns.
+        """
+        if problems := [InputProblem(node.value_location, COUNTRY_TABLE, text) for node, text in _check_shape(table)]:
+            raise InputError(problems)
+        self._row_nodes = table.child_nodes()
+        rows = [(number, list(map(_format_cell, row))) for number, row in enumerate(table.data, start=1)]
+        super().__init__(Path(table.value_location.file), scenario, rows)
+
+    def _collect_known_values(self, code: str) -> list[dict[str, CountryValue]]:
+        """Add the bundled values, so that an unedited cell does not undo a correction in a copy of the evidence."""
+        current, default, *others = super()._collect_known_values(code)
+        if bundled := load_evidence().for_edition(self.scenario.edition).countries.get(code):
+            others.append(default | collect_evidence_values(bundled))
+        return [current, default, *others]
+
+    def _locate(self, row: TableRow, index: int) -> SourceLocation:
+        number, _ = row
+        return self._row_nodes[number - 1].child_nodes()[self.table.first_column + index].value_location
+
+    def _name_row(self, row: TableRow) -> str:
+        line = self._locate(row, 0).line
+        return f"line {line}" if line else f"row {row[0]}"
+
+    def _name_cell(self, row: TableRow, index: int) -> str:
+        return COUNTRY_TABLE if self._locate(row, index).line else f"{COUNTRY_TABLE}, {self._name_row(row)}"
+
+
+def _format_cell(value: object) -> str:
+    return "" if value is None else str(value).strip()
+
+
+def _check_shape(table: YamlNode) -> Iterator[tuple[YamlNode, str]]:
+    """Yield each row that does not fit the header, with the reason."""
+    if not table.is_list:
+        yield (
+            table,
+            "must be a list of rows, such as [[country, trust_in_us], [Japan, 0.4]]; a file needs countries_file",
+        )
+        return
+    if len(table.child_nodes()) < 2:
+        yield table, "needs the names of the columns and at least one country; add a row, or delete the key"
+        return
+    header, *rows = table.child_nodes()
+    labels = [normalise_label(str(cell.value)) for cell in header.child_nodes()]
+    if not header.is_list or set(labels).isdisjoint(COUNTRY_COLUMNS):
+        yield header, "the first row must name the columns, such as [country, trust_in_us]"
+        return
+    for row in rows:
+        count = len(row.child_nodes())
+        if not row.is_list or not count:
+            yield row, "a row must be a list in brackets, such as [Japan, 0.4]"
+        elif count != len(labels):
+            advice = "write decimals with a point, as in 0.45"
+            if count < len(labels):
+                advice = "separate values with commas, and write n/a to leave one as it is"
+            cells = format_count(count, "cell")
+            yield row, f"the row of {row.data[0]} has {cells}, but there are {len(labels)} columns; {advice}"
