@@ -43,7 +43,8 @@ def tabulate_conclusions(results: StudyResults, scenario: str) -> TextTable:
     cells: list[Sequence[str]] = []
     styles: list[RowStyle] = []
     for basis, rows in by_basis.items():
-        body = [_format_row(results, row, outcome) for row, outcome in _sort_rows(results, rows) if _varies(row)]
+        shown = [row for row in rows if _varies(row) and not results.is_superseded(row["outcome"])]
+        body = [_format_row(results, row, outcome) for row, outcome in _sort_rows(results, shown)]
         if body and has_pact:
             cells.append((f"{_BASIS_LABELS[basis]} ({format_count(rows[0]['worlds'], 'run')})", "", ""))
             styles.append("group")

@@ -157,5 +157,4 @@ def _find_range(results: StudyResults, scenario: str, path: str) -> tuple[float,
 def find_effect_rows(results: StudyResults, scenario: str, basis: str = ALL_RUNS) -> dict[OutcomeAndScope, Row]:
     """Return the rows on a scenario's main effects, by outcome and scope. Empty if the study has none on this basis."""
     rows = results.scenario_rows("pact_reversals" if basis == IF_IMPOSED else "reversals", scenario)
-    rows = [row for row in rows if row["basis"] == basis and not results.is_superseded(row["outcome"])]
-    return {(row["outcome"], row["scope"]): row for row in rows}
+    return {(row["outcome"], row["scope"]): row for row in rows if row["basis"] == basis}

@@ -126,6 +126,18 @@ def test_python_gives_every_basis(pact: sim.Comparison) -> None:
     assert conclusions.loc[(IF_IMPOSED, "flashpoint_deterrence.mean", "all"), "conclusion"].startswith("defenders")
 
 
+def test_python_gives_every_stored_row_although_the_text_omits_counted_wars(pact: sim.Comparison) -> None:
+    conclusions = pact.conclusions()
+    for name in ("reversals", "pact_reversals"):
+        stored = pact.table(name).set_index(["basis", "outcome", "scope"])["difference"]
+        assert "wars.sum" in stored.index.get_level_values("outcome")
+        assert conclusions.loc[stored.index, "difference"].to_list() == stored.to_list()
+
+    labels = [row[0] for row in tabulate_conclusions(pact.material, "asian_nato").rows]
+    assert "Expected wars, total" in labels
+    assert "Wars, total" not in labels
+
+
 def test_study_without_the_tables_has_no_conclusions(pact: sim.Comparison) -> None:
     tables = {name: table for name, table in pact.material.tables.items() if not name.endswith("reversals")}
     results = replace(pact.material, tables=tables)
