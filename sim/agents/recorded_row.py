@@ -36,7 +36,7 @@ class RecordedRow(Mapping[str, Any]):
         """Select the row of a model or view, or of the country at an index."""
         self._model = model
         self._country = country
-        self._record, self._step = model._batch._complete_record.find_latest_step(model)
+        self._record, self._step = model._batch._sim_complete_record.find_latest_step(model)
 
     @property
     def _columns(self) -> tuple[str, ...]:
@@ -65,6 +65,10 @@ class RecordedRow(Mapping[str, Any]):
 
     def __repr__(self) -> str:
         return repr(dict(self))
+
+    def __reduce__(self) -> tuple[Any, ...]:
+        """Copy and pickle as a plain dict. Otherwise each row that Mesa collects would hold a copy of the model."""
+        return dict, (dict(self),)
 
     def _decode(self, name: str, values: Floats) -> Any:
         """Convert recorded floats to the type of their column."""

@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+import pickle
 from collections.abc import Callable
+from copy import deepcopy
 from typing import Any
 
 import mesa
@@ -170,3 +172,25 @@ def test_own_attributes_take_precedence(caplog: pytest.LogCaptureFixture) -> Non
     assert (agent.recorded["changed"], model.recorded["members"]) == (False, 0)
     assert "`changed`" not in caplog.text
     assert "`members`" not in caplog.text
+
+
+@pytest.mark.parametrize("reporters", ["model_reporters", "agent_reporters"])
+def test_collected_rows_are_copied_without_the_model(reporters: str) -> None:
+    """Mesa copies what it collects, and `batch_run` pickles it. A copy of the model would hold all earlier copies."""
+
+    class Uncopyable(sim.PactModel):
+        def __reduce_ex__(self, protocol: Any) -> Any:
+            raise AssertionError("the model was copied")
+
+    model = Uncopyable(SCENARIO, world=0)
+    collector = model.datacollector = mesa.DataCollector(**{reporters: {"row": "recorded"}})
+    model.run_model()
+    if reporters == "model_reporters":
+        rows, column = collector.get_model_vars_dataframe()["row"], "pact_in_force"
+    else:
+        japan = next(agent for agent in model.agents if agent.name == "JPN")
+        rows, column = collector.get_agent_vars_dataframe()["row"].xs(japan.unique_id, level="AgentID"), "signed"
+
+    for copies in (deepcopy(list(rows)), pickle.loads(pickle.dumps(list(rows)))):
+        assert [type(row) for row in copies] == [dict] * 3
+        assert [row[column] for row in copies] == [False, True, True]  # the pact is imposed in 2028
