@@ -26,7 +26,7 @@ _PACT_ADVICE = "the pact follows from the scenario; add or change its `formal_pa
 
 def is_own_attribute(model: Any, name: str, *, on_agent: bool) -> bool:
     """Return whether the user's rule or subclass of the model assigns an attribute on the agents, or on the model."""
-    usages = model._batch._user_code
+    usages = model._batch._sim_user_code
     return any(name in (usage.assigned_on_agents if on_agent else usage.assigned_on_model) for usage in usages)
 
 
@@ -48,7 +48,7 @@ def warn_if_attribute_is_ignored(model: Any, name: str, code: str | None = None)
     advice = advise_on_ignored_attribute(model._batch, name, code)
     if advice is None:
         return
-    is_read = any(name in usage.read for usage in model._batch._user_code)
+    is_read = any(name in usage.read for usage in model._batch._sim_user_code)
     if is_read and is_own_attribute(model, name, on_agent=code is not None):
         return  # the user's code both assigns and reads it
     owner = "the model" if code is None else "a country"

@@ -28,7 +28,7 @@ from sim.agents.custom_rules import (
     overrides_method,
 )
 from sim.agents.ignored_attributes import warn_if_attribute_is_ignored
-from sim.agents.posture_list import PostureList, list_postures
+from sim.agents.posture_list import list_postures
 from sim.agents.rule_context import RuleExecutionState
 from sim.agents.rule_warnings import warn_once_per_rule
 from sim.agents.scalar_view import RECORDED_MODEL_ATTRIBUTES, BatchView, SingleWorldView, read_recorded_attribute
@@ -69,7 +69,7 @@ class MesaBatchModel(BatchModel, Model):  # type: ignore[misc]
     """
 
     visible_conditions: Conditions
-    _proposals: Ints | None = None  # for all countries, while they are being asked
+    _sim_proposals: Ints | None = None  # for all countries, while they are being asked
     proposed: Ints
 
     def __init__(
@@ -109,14 +109,14 @@ class MesaBatchModel(BatchModel, Model):  # type: ignore[misc]
         self._stream_keys: dict[tuple[str, int], StreamKeys] = {}
         self._offered: Flags | None = None
         self._assigned_parameters = ParametersAssignedToAgents()
-        self._user_code = inspect_rule(agent), inspect_model_class(type(self))
-        self._complete_record = CompleteRecord(inputs, draws, parameters, overrides, policies)
+        self._sim_user_code = inspect_rule(agent), inspect_model_class(type(self))
+        self._sim_complete_record = CompleteRecord(inputs, draws, parameters, overrides, policies)
 
         scenario_parameters = self.compute_scenario_parameters(overrides)
         self._create_agents(agent, scenario_parameters, world_by_world=world_by_world)
         calibrate_base_year(self)
         self.initialise_scenario(scenario_parameters, policies, columns, tuple(get_custom_rule_columns(agent)))
-        self._complete_record.start(self, may_be_read=single_world or may_read_columns(agent))
+        self._sim_complete_record.start(self, may_be_read=single_world or may_read_columns(agent))
 
     def __getattr__(self, name: str) -> Any:
         """Return a recorded column."""
@@ -150,7 +150,7 @@ class MesaBatchModel(BatchModel, Model):  # type: ignore[misc]
         """Store the results of a step, including the values that the rule lists in `records`."""
         rule_values = {name: self._read_recorded(name) for name in self.record.rule_columns}
         self.record.write(self, rule_values)
-        self._complete_record.write(self, rule_values)
+        self._sim_complete_record.write(self, rule_values)
         self.visible_conditions = self.conditions  # for calls to `see` between steps
         self.rule_context.scratch.clear()
 
@@ -181,7 +181,7 @@ class MesaBatchModel(BatchModel, Model):  # type: ignore[misc]
         self.barred: Ints = np.full((country_count, self.worlds), -1)
         for warning in list_ignored_class_attribute_warnings(rule, self.parameters.countries):
             warn_once_per_rule(rule, warning)
-        for owner, usage in zip((rule, type(self)), self._user_code, strict=True):
+        for owner, usage in zip((rule, type(self)), self._sim_user_code, strict=True):
             if usage.seeks_posture_in_names:
                 problem = "looks for a posture in a set or dict of names, where it is never found"
                 warn_once_per_rule(owner, f'{owner.__name__} {problem}; use a tuple, as in `in ("ally", "pact")`')
@@ -328,7 +328,7 @@ class MesaBatchModel(BatchModel, Model):  # type: ignore[misc]
 
         agent_state = self._save_agent_state()
         chosen = proposed.copy()
-        self._proposals = proposed
+        self._sim_proposals = proposed
         for index in range(len(self.countries)):
             self.proposed = proposed[index].copy()
             for position in view_positions:
@@ -337,7 +337,7 @@ class MesaBatchModel(BatchModel, Model):  # type: ignore[misc]
                 chosen[index, self._worlds_of_view(position)] = answer
         if agent_state:
             agent_state.keep_changes_in(asked_worlds)
-        self._proposals = None
+        self._sim_proposals = None
         self._offered = None
         return np.where(asked, chosen, proposed)
 
@@ -415,9 +415,15 @@ class MesaBatchModel(BatchModel, Model):  # type: ignore[misc]
         return self
 
     @property
-    def postures(self) -> PostureList:
-        """The postures, with the attributes that this model's worlds have drawn."""
+    def postures(self) -> Any:
+        """The postures, with the attributes that this model's worlds have drawn, or else the user's own value."""
+        if "postures" in vars(self):
+            return vars(self)["postures"]
         return list_postures(self)
+
+    @postures.setter
+    def postures(self, value: Any) -> None:
+        self.__dict__["postures"] = value
 
     def to_rule_value(self, values: Any) -> Any:
         """Convert an array over worlds to the form in which the agents see it."""

@@ -115,7 +115,7 @@ class PactModel(MesaBatchModel):
                 agent.step = partial(self._step_agent_early, agent)
             for method in ("see", "weigh", "choose"):
                 if overrides_method(rule, method):
-                    vars(agent)[method] = partial(self._call_rule, method, agent)
+                    vars(agent)[method] = partial(self._sim_call_rule, method, agent)
         super().step()
         self.resting = True
         self.datacollector = _build_data_collector(self, report_seed=is_random or "rng" in arguments)
@@ -139,7 +139,7 @@ class PactModel(MesaBatchModel):
         self.proposed = self.state.posture[country.index]
         return self.rule_context.call(lambda agent: self.rule.step(agent, *args, **kwargs), country, stream=" step")
 
-    def _call_rule(self, method: str, country: Country, *args: Any, **kwargs: Any) -> Any:
+    def _sim_call_rule(self, method: str, country: Country, *args: Any, **kwargs: Any) -> Any:
         """Call a rule's method. If the user calls it, the rule sees its values in the same form as during a step."""
 
         def call(agent: Country) -> Any:
@@ -155,7 +155,7 @@ class PactModel(MesaBatchModel):
         warn_once_per_caller(self, DIRECT_CHOICE)
         if isinstance(result, str):
             return result
-        return country._name_postures(np.asarray(self.parse_postures(result, 1)).item())
+        return country._sim_name_postures(np.asarray(self.parse_postures(result, 1)).item())
 
     def step_agent(self, country: Country) -> None:
         """Call an agent's `step()`, unless the user has done so since the last year.

@@ -52,7 +52,7 @@ class BatchModel(WorldBatch):
         """
         policies = policies or WorldPolicies.combine([self.inputs])
         self.start_scenario(parameters, policies)
-        self.reactions = reactions = BatchReactions(self, policies.reactions) if policies.reactions else None
+        self._sim_reactions = reactions = BatchReactions(self, policies.reactions) if policies.reactions else None
         apply_parameter_changes(self)
         initialise_state(self)
         self.extend_residual()

@@ -65,7 +65,7 @@ def update_output_and_forces(batch: WorldBatch) -> None:
 
     hub_output = batch.blend_output(hub) * state.power_index["hub"] * levers.hub_output[t]
     challenger_output = batch.blend_output(challenger) * state.power_index["challenger"] * levers.challenger_output[t]
-    batch.hub_growth = state.power_index["hub"] * levers.hub_output[t]
+    batch._sim_hub_growth = state.power_index["hub"] * levers.hub_output[t]
     state.growth = challenger_output / hub_output / batch.base_output_ratio
     state.forces = challenger_output * challenger["defence_effort"] / 100
     state.strength = batch.compute_hub_theatre_strength(hub) / batch.base_hub_strength * levers.commitment[t]

@@ -27,8 +27,8 @@ if TYPE_CHECKING:
 # --- Phase --------------------------------------------------------------------------------------------------------
 def start_and_end_reactions(batch: WorldBatch) -> None:
     """Start and end the policies that have a condition, according to the previous step."""
-    if batch.reactions is not None:
-        batch.reactions.update(batch)
+    if batch._sim_reactions is not None:
+        batch._sim_reactions.update(batch)
 
 
 class BatchReactions:
