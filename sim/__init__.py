@@ -21,7 +21,7 @@ if TYPE_CHECKING:
     from sim.common.schema.outcomes import Outcome
     from sim.errors import InputError, RunFailed
     from sim.extras.web.api import brief, explore
-    from sim.extras.web.endpoint import answer
+    from sim.extras.web.python_answer import answer
     from sim.scenario.models import Scenario
 
     __version__: str
@@ -68,7 +68,7 @@ _MODULES = {
     "Scenario": "sim.scenario.models",
     "Study": "sim.api.studies",
     "Sweep": "sim.api.studies",
-    "answer": "sim.extras.web.endpoint",
+    "answer": "sim.extras.web.python_answer",
     "ask": "sim.api.functions",
     "brief": "sim.extras.web.api",
     "compare": "sim.api.functions",

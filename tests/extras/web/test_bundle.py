@@ -16,10 +16,10 @@ from typing import Any
 
 import pytest
 
-import sim
 from sim.common.parsing.country_names import to_country_code
 from sim.evidence.loader import EVIDENCE_PICKLE, load_evidence
 from sim.evidence.paths import find_evidence_folder
+from sim.extras.web.endpoint import answer_explorer_request
 from sim.extras.web.explorer.bundle import _build_archive_in_subprocess, build_browser_model_archive
 from sim.extras.web.explorer.translations import TRANSLATIONS_FILE
 from sim.scenario.catalogue import list_scenarios
@@ -82,13 +82,15 @@ class BlockImports:
 sys.meta_path.insert(0, BlockImports())
 sys.path.insert(0, ".")
 import sim
+from sim.extras.web.endpoint import answer_explorer_request
 assert sim.__file__.startswith(sys.argv[1])
-print(json.dumps([sim.answer(question) for question in json.loads(sys.argv[2])]))
+print(json.dumps([answer_explorer_request(question) for question in json.loads(sys.argv[2])]))
 """
     command = [sys.executable, "-c", program, str(tmp_path), json.dumps(questions)]
     done = subprocess.run(command, cwd=tmp_path, env={}, capture_output=True, text=True, check=False)
     assert done.returncode == 0, done.stderr
-    assert json.loads(done.stdout) == json.loads(json.dumps([sim.answer(question) for question in questions]))
+    expected = [answer_explorer_request(question) for question in questions]
+    assert json.loads(done.stdout) == json.loads(json.dumps(expected))
 
 
 @pytest.mark.end_to_end

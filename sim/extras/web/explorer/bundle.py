@@ -1,6 +1,6 @@
 """Pack the model into one archive that the explorer runs in the browser.
 
-The archive holds the modules that `sim.answer` imports, the evidence, the built-in scenarios, PyYAML's reader, and
+The archive holds the modules that `endpoint.py` imports, the evidence, the built-in scenarios, PyYAML's reader, and
 a small stand-in for pycountry. `scripts/python-worker.js` unpacks it.
 """
 
@@ -125,12 +125,12 @@ def _build_archive_in_subprocess(
 
 def _build_archive_in_process(seeds: Path, edition: int | None, scenarios: Collection[str]) -> bytes:
     """Build the archive in this process, which must not have imported anything else from `sim`."""
-    from sim.extras.web.endpoint import answer
+    from sim.extras.web.endpoint import answer_explorer_request
 
     # The evidence records its file names relative to the working directory.
     os.chdir(seeds.parent)
     # Run the model once, so that lazily imported modules are loaded too.
-    answer({"scenario": "asian_nato", "worlds": 2})
+    answer_explorer_request({"scenario": "asian_nato", "worlds": 2})
 
     archive = {}
     for name, content in chain(

@@ -1,0 +1,179 @@
+"""`sim.answer`: the page's data, and the released keys that the page does not need.
+
+When the page stops using a key, compute it here. This module is not part of the browser bundle.
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Iterator, Sequence
+from pathlib import Path
+from typing import Any
+
+from sim.common.schema.outcomes import ALL, Outcome
+from sim.common.utils.formatting import (
+    format_fixed_decimals,
+    format_outcome_difference,
+    format_outcome_value,
+    format_outcome_value_pair,
+    format_signed,
+)
+from sim.common.utils.messages import messages_to_plain_text
+from sim.errors import InputError
+from sim.extras.web.endpoint import AnswerRequest, simulate_web_request
+from sim.extras.web.series import SERIES_TABLES, build_yearly_series
+from sim.output.summary.policies import is_pact_the_only_change
+from sim.output.text.main_outcomes import list_stored_main_outcomes
+from sim.output.text.phrases import is_significant_row
+from sim.studies.analysis.in_memory import InMemoryOutcomes
+from sim.studies.analysis.pact_runs import compare_runs_with_pact
+from sim.studies.analysis.results import Row, StudyResults
+
+_MIN_RUNS_WITH_PACT = 20
+"""With fewer, a pact's effects are given over all runs."""
+
+_NEGLIGIBLE_CHANGE = 0.001
+"""A smaller relative change is never called significant."""
+
+_OMITTED_OUTCOMES = ("pact_in_force.", "expected_wars.", "war_loss.")
+"""Prefixes of the main outcomes that have no row in `outcomes`, where they would shift the released rows."""
+
+_INTERVAL_COLUMNS = ("difference", "ci_low", "ci_high")
+
+
+def answer(request: AnswerRequest, seeds: Path | None = None) -> dict[str, Any]:
+    """Simulate a scenario and a baseline with the same random draws, and compare them.
+
+    Args:
+        request: A mapping with these optional keys. `scenario`: the name of a bundled scenario, or the content of a
+            scenario file as a mapping or as YAML text. `against`: the baseline, in the same form; by default the status
+            quo. `assume`: values or ranges of parameters by path, which apply to both scenarios as with `--set`.
+            `worlds`: the number of worlds, or a list of their numbers, starting at 1. `world`: one such number, to get
+            its `story` too. `explain`: false to leave out the reasons for postures and the domestic obstacles.
+            `impose`: whether to simulate an offered pact as imposed too; by default as `explain`, but not for `world`.
+        seeds: Folder of the evidence; by default the bundled one.
+
+    Returns:
+        JSON-compatible data: the summary (`say` and `overview`), the votes on a pact, and for both scenarios a
+        description, the postures and crises in every world and year, yearly means (`series`), and the reasons for each
+        country's posture. If the request is invalid, the only key is `problems`, with one line per problem.
+
+    Example:
+        >>> import sim
+        >>> sim.answer({"scenario": "asian_nato", "worlds": 100})["say"]["lines"][0]
+    """
+    try:
+        results, data = simulate_web_request(request, seeds)
+    except InputError as error:
+        return {"problems": [str(problem) for problem in error.problems]}
+
+    data["series"] = _build_all_series(results)
+    data["overview"] |= _serialize_differences(results)
+    if data["mark"] and data["mark"]["series"].startswith("conquered."):
+        data["mark"]["isComplement"] = True  # its value is the share of runs without the conquest
+    plain: dict[str, Any] = messages_to_plain_text(data)
+    return plain
+
+
+def _build_all_series(results: StudyResults) -> dict[str, Any]:
+    """Return the page's series, and those on each country's nuclear weapons, conquest and postures."""
+    assert isinstance(results.source, InMemoryOutcomes)
+    panels = {table: results.source.panel(table) for table in SERIES_TABLES}
+    names = ["nuclear.end", "conquered.end", *(f"posture.{posture}.end" for posture in results.postures)]
+    outcomes = [results.outcomes[name] for name in names if name in results.outcomes]
+    return build_yearly_series(panels, by_country=outcomes)
+
+
+def _serialize_differences(results: StudyResults) -> dict[str, Any]:
+    """Return the changes in alignment and in the main outcomes as numbers, and the runs that they are based on."""
+    effects = results
+    basis = f"All {results.world_count:,} runs"
+    if is_pact_the_only_change(results, results.scenarios[1]):
+        rows = compare_runs_with_pact(results)
+        if rows and _MIN_RUNS_WITH_PACT <= rows[0]["worlds"] < results.world_count:
+            effects = StudyResults(results.manifest, {"comparison": rows})
+            basis = f"The {rows[0]['worlds']} of {results.world_count:,} runs that end with the pact"
+    return {
+        "basis": basis,
+        "headings": [f"Change in alignment by {results.last_year}", "Change relative to the baseline"],
+        "moves": list(_iter_moves(effects)),
+        "outcomes": list(_iter_outcomes(results, effects)),
+        # `sim.answer` does not test assumptions, so these two are empty and no row `reverses`.
+        "assumption": "",
+        "conclusions": [],
+    }
+
+
+def _iter_moves(effects: StudyResults) -> Iterator[dict[str, Any]]:
+    """Yield each country's change in alignment, from the largest move towards the hub to the largest move away."""
+    rows = effects.comparison_rows("alignment.end", effects.scenarios[1], "country")
+    for row in sorted(rows.values(), key=lambda row: -row["difference"]):
+        yield _serialize_row(
+            label=effects.manifest.country(row["scope"]),
+            interval=[row[column] for column in _INTERVAL_COLUMNS],
+            text=format_signed(row["difference"]),
+            levels=(format_fixed_decimals(row["level_a"]), format_fixed_decimals(row["level_b"])),
+            is_significant=is_significant_row(row),
+        )
+
+
+def _iter_outcomes(results: StudyResults, effects: StudyResults) -> Iterator[dict[str, Any]]:
+    """Yield the change in each main outcome of `results`, as measured in `effects`."""
+    for main in list_stored_main_outcomes(results):
+        kind = ALL if main.scope == ALL else "country"
+        row = effects.comparison_rows(main.outcome.name, results.scenarios[1], kind).get(main.scope)
+        if row and not main.outcome.name.startswith(_OMITTED_OUTCOMES):
+            yield _serialize_relative_change(main.outcome, row)
+
+
+def _serialize_relative_change(outcome: Outcome, row: Row) -> dict[str, Any]:
+    """Express a difference relative to the baseline. Its text is absolute if a percentage would be hard to read."""
+    value, low, high = (_divide_by_baseline(row[column], row["level_a"]) for column in _INTERVAL_COLUMNS)
+    is_negligible = max(abs(low), abs(high)) < _NEGLIGIBLE_CHANGE
+    is_significant = is_significant_row(row) and not is_negligible
+    if row["difference"] == 0 and not row["ci_low"] < row["ci_high"]:
+        text = "none"
+    elif is_negligible:
+        text = "<0.1%"
+    elif not is_significant:
+        text = "unclear"
+    elif abs(value) > 1 or row["level_a"] < 0:
+        text = format_outcome_difference(outcome, row["difference"]) + _name_difference_unit(outcome)
+    else:
+        text = f"{format_signed(100 * value, 1 if abs(value) < 0.01 else 0)}%"
+
+    levels = format_outcome_value(outcome, row["level_a"]), format_outcome_value(outcome, row["level_b"])
+    if is_significant:
+        levels = format_outcome_value_pair(outcome, row["level_a"], row["level_b"])
+    label = outcome.label.removesuffix(", %")  # the levels have the sign
+    return _serialize_row(label, (value, low, high), text, levels, is_significant=is_significant)
+
+
+def _divide_by_baseline(difference: float, baseline: float) -> float:
+    if baseline == 0:
+        return math.inf if difference else 0.0
+    return difference / abs(baseline)
+
+
+def _name_difference_unit(outcome: Outcome) -> str:
+    """Return what follows an absolute difference, so that it is not read as a relative one."""
+    if outcome.unit.startswith("% of GDP"):
+        return " points of GDP"
+    return " points" if outcome.display == "percent" else ""
+
+
+def _serialize_row(
+    label: str, interval: Sequence[float], text: str, levels: tuple[str, str], *, is_significant: bool
+) -> dict[str, Any]:
+    # JSON has neither the infinite change from zero nor the undefined interval of a single run.
+    value, low, high = (round(number, 4) if math.isfinite(number) else None for number in interval)
+    return {
+        "label": label,
+        "value": value,
+        "low": low,
+        "high": high,
+        "text": text,
+        "levels": " \N{RIGHTWARDS ARROW} ".join(levels),
+        "isSignificant": is_significant,
+        "reverses": False,
+    }
