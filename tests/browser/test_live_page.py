@@ -234,7 +234,9 @@ def test_legacy_query_string_restores_both_scenarios(served: str, page: Callable
     ) == [0.3, 0.3]
 
 
-@pytest.mark.parametrize("name", ["4569bbf/pages/link1.txt", "4569bbf/pages/link2.txt", "db8e6e8/pages/link1.txt"])
+@pytest.mark.parametrize(
+    "name", ["4569bbf/pages/link1.txt", "4569bbf/pages/link2.txt", "db8e6e8/pages/link1.txt", "f1494f2/pages/link2.txt"]
+)
 def test_released_link_restores_its_settings(served: str, page: Callable[..., Any], name: str) -> None:
     link = (ROOT / "tests" / "released" / name).read_text(encoding="utf-8").strip()
     explorer = open_explorer(page, served + link)

@@ -36,9 +36,10 @@ class Release(NamedTuple):
         version: The version of the package.
         law: The version of the model.
         stored_values: Table, column and the value in its second row, for each finished study.
-        run: The study of a single scenario.
+        run: The study that is repeated from its manifest.
         killed_sweep: The unfinished sweep or ranking.
         sweep_worlds: The number of worlds that it has when it is finished.
+        sweep_outcome: An outcome that it measures.
     """
 
     version: str
@@ -47,8 +48,10 @@ class Release(NamedTuple):
     run: str
     killed_sweep: str
     sweep_worlds: int
+    sweep_outcome: str = "hazard.mean"
 
 
+TWEAK = "compare-status_quo-status_quo_JPN_hub_trust_0.3-854188f0"
 RELEASES = {
     "4569bbf": Release(
         version="0.2.0",
@@ -89,11 +92,24 @@ RELEASES = {
         killed_sweep="ranking-status_quo-9_scenarios-8e2f83c6",
         sweep_worlds=40,
     ),
+    "f1494f2": Release(
+        version="0.6.0",
+        law=6,
+        stored_values={
+            "compare-status_quo-reacting-db776814": ("comparison", "level_a", 0.7964331291615963),
+            TWEAK: ("comparison", "level_a", 0.7805328542987505),
+        },
+        run=TWEAK,
+        killed_sweep="sweep-half-b7f5f084",
+        sweep_worlds=2200,
+        sweep_outcome="crises.sum@2030",
+    ),
 }  # fmt: skip
 COMMITS_BY_STUDY = {name: commit for commit, release in RELEASES.items() for name in release.stored_values}
 GAMES = ["4569bbf/pages/class_half.yaml", "4569bbf/pages/class_finished.yaml", "4569bbf/programs/monday.yaml",
          "db8e6e8/pages/class_half.yaml", "db8e6e8/programs/monday.yaml"]  # fmt: skip
 LINKS = ["4569bbf/pages/link1.txt", "4569bbf/pages/link2.txt", "db8e6e8/pages/link1.txt"]
+LINKS_WITH_RANGES = ["f1494f2/pages/link1.txt", "f1494f2/pages/link2.txt"]
 OLD_GAME = HERE / "4569bbf" / "pages" / "class_half.yaml"
 """A game that was played under an earlier model."""
 
@@ -145,6 +161,16 @@ def test_rerun_says_whether_the_model_has_changed(
     assert sim.open_study(folder).scenarios == sim.open_study(original).scenarios
 
 
+@pytest.mark.slow
+def test_stored_tweak_keeps_both_fixed_values(tmp_path: Path) -> None:
+    folder = extract_studies("f1494f2", tmp_path) / TWEAK
+    stored = sim.open_study(folder)
+    assert stored.difference("alignment.Japan").value == pytest.approx(-0.09, abs=0.005)  # as in its summary.md
+    for study in (stored, sim.ask("run", source=folder)):
+        japan = study.table("countries").query("country == 'JPN' and year == 2026")
+        assert japan["trust"].to_list() == pytest.approx([0.48] * 3 + [0.3] * 3)
+
+
 def test_story_tells_the_stored_events(tmp_path: Path, pactsim: Program) -> None:
     study = extract_studies("13f709c", tmp_path) / "compare-status_quo-asian_nato-a8a7b547"
     stored = pd.read_parquet(study / "tables" / "events.parquet").query("scenario == 'asian_nato' and replicate == 0")
@@ -180,7 +206,8 @@ def test_killed_sweep_is_exported(tmp_path: Path, pactsim: Program, commit: str)
     killed = extract_studies(commit, tmp_path) / RELEASES[commit].killed_sweep
     finished = pd.read_parquet(killed / "parts" / "000000.parquet")
     pactsim("export", killed.name, "-o", "out")
-    assert pd.read_csv("out/worlds.csv")["hazard.mean"].to_list() == pytest.approx(finished["hazard.mean"].to_list())
+    outcome = RELEASES[commit].sweep_outcome
+    assert pd.read_csv("out/worlds.csv")[outcome].to_list() == pytest.approx(finished[outcome].to_list())
 
 
 @pytest.mark.slow
@@ -264,4 +291,15 @@ def test_scenario_in_a_link_is_answered(name: str) -> None:
     assert answer["worlds"] == 5
     for linked, answered in zip(scenario["policies"], answer["file"]["policies"], strict=True):
         linked.pop("minimum", None)  # the link spells out its default
+        assert linked.items() <= answered.items()
+
+
+@pytest.mark.parametrize("name", slow_except(LINKS_WITH_RANGES, LINKS_WITH_RANGES[1]))
+def test_link_of_format_2_keeps_its_shifted_range_and_its_policies(name: str) -> None:
+    link = parse_qs((HERE / name).read_text(encoding="utf-8").strip().removeprefix("#"))
+    scenario = json.loads(link["change"][0])
+    file = sim.answer({"scenario": scenario, "worlds": 2, "explain": False})["file"]
+    trust = {"low": 0, "value": 0.1, "high": 0.27, "unclipped": [-0.23, 0.1, 0.27]}
+    assert file["countries"] == {"JPN": {"what_if": {"hub_trust": trust}}}
+    for linked, answered in zip(scenario["policies"], file["policies"], strict=True):
         assert linked.items() <= answered.items()
