@@ -10,6 +10,7 @@ from abc import ABC, abstractmethod
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from typing import TYPE_CHECKING, Annotated, Any, ClassVar, Literal, NamedTuple
 
+import yaml
 from pydantic import (
     AfterValidator,
     BaseModel,
@@ -25,7 +26,7 @@ from pydantic.fields import FieldInfo
 
 from sim.common.parsing.country_names import suggest_country, to_country_code
 from sim.common.parsing.flashpoint_names import find_flashpoint
-from sim.common.parsing.scalars import to_decimal_year
+from sim.common.parsing.scalars import coerce_scalar, to_decimal_year
 from sim.errors import suggest_similar_name
 from sim.evidence.canonical_names import canonicalize_setting_path
 from sim.evidence.records import COUNTRY_GROUPS
@@ -468,3 +469,12 @@ def parameter_name_to_path(name: str) -> str:
     if name.startswith(COEFFICIENT_NAME_PREFIX):
         return COEFFICIENT_PATH_PREFIX + name.removeprefix(COEFFICIENT_NAME_PREFIX)
     return name
+
+
+def parse_policy_example(policy_class: type[Policy]) -> dict[str, Any]:
+    """Return the example of a policy type as a mapping, with percentages converted to the units of their fields."""
+    example: dict[str, Any] = yaml.safe_load(policy_class.example)
+    for name, field in policy_class.model_fields.items():
+        if name in example and isinstance(field.json_schema_extra, dict):
+            example[name] = coerce_scalar(example[name], "float", str(field.json_schema_extra.get("unit", "")))
+    return example

@@ -9,14 +9,13 @@ from functools import cache
 from typing import Any, NamedTuple
 
 import numpy as np
-import yaml
 from pydantic import ValidationError
 
 from sim.errors import InputError
 from sim.evidence.loader import load_evidence
 from sim.evidence.region_builder import MAP_PARAMETERS
 from sim.evidence.retired import VALUELESS_PARAMETERS
-from sim.policy.base import TIMING_FIELDS
+from sim.policy.base import TIMING_FIELDS, parse_policy_example
 from sim.policy.builtin import registry
 from sim.scenario.file_schema import list_settable_parameters
 from sim.scenario.loader import load_scenario
@@ -128,7 +127,7 @@ def _choose_contrasting_values(value: float, minimum: float, maximum: float) -> 
 
 def get_example_policy(kind: str) -> dict[str, Any]:
     """Return the documented example of a policy type."""
-    return {"id": "pact" if kind == "formal_pact" else "tested", **yaml.safe_load(registry()[kind].example)}
+    return {"id": "pact" if kind == "formal_pact" else "tested", **parse_policy_example(registry()[kind])}
 
 
 @cache

@@ -5,6 +5,8 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
+from sim.common.utils.messages import Message
+
 Settings = Mapping[str, Any]
 """A resolved scenario, or one of its policies."""
 
@@ -39,7 +41,9 @@ def list_dated_wars(scenario: Settings, year: float) -> list[Settings]:
 
 def describe_stored_period(policy: Mapping[str, Any]) -> str:
     """Give the dates of a policy as they were written, such as `from 2027 for 3 years`."""
-    period = f"from {policy['start']}" + (f" to {policy['end']}" if "end" in policy else "")
+    if "end" in policy:
+        return Message("from {first_date} to {last_date}", first_date=policy["start"], last_date=policy["end"])
+    period: str = Message("from {first_date}", first_date=policy["start"])
     if years := policy.get("duration"):
         period += " for 1 year" if years == 1 else f" for {years:g} years"
     return period

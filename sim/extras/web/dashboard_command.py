@@ -133,7 +133,8 @@ def _serve_dashboard_page(
     def render_page() -> str:
         from sim.extras.web.explorer.page import render_dashboard_page
 
-        initial_request = {"against": baseline.resolved(), "scenario": scenario.resolved()}
+        against = baseline.model_copy(update={"held": {}})  # each request finds the holds that it needs
+        initial_request = {"against": against.resolved(), "scenario": scenario.resolved()}
         return render_dashboard_page(initial_request, ANSWER_ROUTE, seeds)
 
     server = bind_server_to_port(host, port, create_server)

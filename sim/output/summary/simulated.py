@@ -98,7 +98,7 @@ def list_change_notes(results: StudyResults) -> tuple[str, ...]:
     """List the changed values, and say whether they are a what-if or a new calibration of the base year."""
     manifest = results.manifest
     changes = describe_changes(results)
-    notes = [f"Changed: {change}" for change in changes]
+    notes: list[str] = [Message("Changed: {change}", change=change) for change in changes]
     if len(notes) > MAX_CHANGES:
         notes[MAX_CHANGES - 1 :] = [f"{len(notes) - MAX_CHANGES + 1} more changes: see --details or summary.md."]
     notes += describe_study_holds(manifest)

@@ -9,6 +9,7 @@ from sim.common.schema.manifest import Manifest
 from sim.common.schema.metadata import StudyReferenceData
 from sim.common.schema.parameter_names import to_display_path
 from sim.common.utils.formatting import join_first_words
+from sim.common.utils.messages import Message
 from sim.evidence.posture_levels import LEVELS
 from sim.output.text.changes import name_setting
 from sim.scenario.models import Scenario
@@ -23,23 +24,37 @@ def describe_holds(scenarios: Sequence[Mapping[str, Any]], facts: StudyReference
     holding = [scenario for scenario in scenarios if scenario.get("held")]
     if not holding:
         return []
-    levels = {f"parameters.{level}": f"Every posture's {name}" for name, level in LEVELS.items()}
     paths = list(dict.fromkeys(path for scenario in holding for path in scenario["held"]))
-    names = {to_display_path(path).rpartition(".")[2] for path in paths}
-    subject = f"{len(paths)} values of {names.pop()} are" if len(names) == 1 else f"{len(paths)} parameters are"
-    if len(paths) == 1:
-        subject = f"{levels.get(paths[0]) or name_setting(facts, paths[0], {})} is"
-
-    where = "on both sides" if len(scenarios) == 2 else "on all sides"
-    starts = [periods[0][0] for scenario in holding for periods in scenario["held"].values() if periods]
+    sides = Message("on both sides" if len(scenarios) == 2 else "on all sides")
+    starts = [start for scenario in holding for periods in scenario["held"].values() for start, _ in periods]
     if year := int(min(starts, default=0)):
-        where += f" from {year}"
-    moved = join_first_words((scenario["name"] for scenario in holding), 2)
-    if len(scenarios) == 1:
-        moved = "the results"
-    elif holding[0] is scenarios[0]:
-        moved = "the baseline"
-    return [f"{subject} exact {where}, which can move {moved}."]
+        sides = Message("{sides} from {year}", sides=sides, year=year)
+    if holding[0] is scenarios[0]:
+        moved = Message("the baseline")
+    else:
+        moved = Message("the results of {names}", names=join_first_words((one["name"] for one in holding), 2))
+    line = Message(
+        "{subject} is exact {sides}, which can move {moved}."
+        if len(paths) == 1
+        else "{subject} are exact {sides}, which can move {moved}.",
+        subject=_name_parameters(paths, facts),
+        sides=sides,
+        moved=moved,
+    )
+    return [line]
+
+
+def _name_parameters(paths: Sequence[str], facts: StudyReferenceData) -> str:
+    """Name one parameter, or count several."""
+    names = {to_display_path(path).rpartition(".")[2] for path in paths}
+    if len(names) > 1:
+        return Message("{number} parameters", number=len(paths))
+    if len(paths) > 1:
+        return Message("{number} values of {parameter}", number=len(paths), parameter=names.pop())
+    for attribute, level in LEVELS.items():
+        if level in names:
+            return Message("Every posture's {attribute}", attribute=attribute)
+    return name_setting(facts, paths[0], {})
 
 
 def describe_study_holds(manifest: Manifest) -> list[str]:

@@ -10,8 +10,6 @@ from collections.abc import Mapping, Sequence
 from functools import cache
 from typing import Any, NamedTuple
 
-import yaml
-
 from sim.common.schema.labels import build_power_name_placeholders, replace_roles_with_power_names
 from sim.common.schema.metadata import StudyReferenceData
 from sim.common.schema.parameter_names import SEARCH_WORDS, to_stored_parameter_name
@@ -21,7 +19,7 @@ from sim.evidence.records import FLASHPOINT_PARAMETERS, MeasurementUnit, Sourced
 from sim.extras.web.endpoint import build_scenario_diff_file
 from sim.model.catalog import list_sampled_by_name
 from sim.model.inputs import list_country_parameter_names
-from sim.policy.base import Policy, list_timing_fields, parameter_name_to_path
+from sim.policy.base import Policy, list_timing_fields, parameter_name_to_path, parse_policy_example
 from sim.policy.builtin import registry
 from sim.scenario.catalogue import group_scenarios_by_heading, list_scenarios
 from sim.scenario.description import format_display_unit, label_parameter
@@ -191,7 +189,7 @@ def _build_policy_form_spec(type_name: str, policy_class: type[Policy], metadata
         "title": _identifier_to_label(type_name, metadata),
         "group": replace_roles_with_power_names(policy_class.group, metadata),
         "about": replace_roles_with_power_names(summary, metadata),
-        "example": {key: value for key, value in yaml.safe_load(policy_class.example).items() if key != "type"},
+        "example": {key: value for key, value in parse_policy_example(policy_class).items() if key != "type"},
         "fields": fields,
     }
 

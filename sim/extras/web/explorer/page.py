@@ -228,7 +228,11 @@ def build_scenario_display_texts(results: StudyResults, name: str) -> dict[str, 
 def _build_scenario_file_contents(results: StudyResults) -> list[dict[str, Any]]:
     """Return each scenario as the content of a file that extends the status quo."""
     status_quo = load_scenario("status_quo").resolved()
-    return [build_scenario_diff_file(results.manifest.scenarios[name], status_quo) for name in results.scenarios]
+    scenarios = [results.manifest.scenarios[name] for name in results.scenarios]
+    files = [build_scenario_diff_file(scenario, status_quo) for scenario in scenarios]
+    if len(scenarios) > 2 and "held" in scenarios[0]:
+        files[0]["held"] = scenarios[0]["held"]  # a pair of them alone might need fewer holds than the study has
+    return files
 
 
 def _build_country_map_data(results: StudyResults) -> list[dict[str, Any]]:
