@@ -206,9 +206,7 @@ def _compare_dated_values(before: EffectiveValues, after: EffectiveValues) -> It
     """Yield the values of both scenarios at the start of each `set_parameter` policy that only one of them has."""
     for own, other in ((after.scenario, before.scenario), (before.scenario, after.scenario)):
         for policy in own.policies:
-            if not isinstance(policy, SetParameter) or policy.sets_state or policy.span[0] >= own.end + 1:
-                continue
-            if _find_counterpart(policy, other, own):
+            if not isinstance(policy, SetParameter) or policy.sets_state or _find_counterpart(policy, other, own):
                 continue
             period = describe_stored_period(_dump_fields(policy))
             for path in policy.list_paths(own.include):

@@ -54,8 +54,9 @@ def ranked(folder: Path, tmp_path_factory: pytest.TempPathFactory) -> sim.Compar
     "file",
     ["wary Japan é.YML", *(pytest.param(name, marks=pytest.mark.slow) for name in ("war.yml", "recalibrated.yaml"))],
 )
-def test_a_row_equals_the_scenarios_own_comparison(ranked: sim.Comparison, folder: Path, file: str) -> None:
-    own = sim.compare("status_quo", folder / file, **SMALL)
+def test_a_row_equals_its_own_comparison_with_the_same_holds(ranked: sim.Comparison, folder: Path, file: str) -> None:
+    central_values = {"A:JPN.hub_trust": 0.48, "A:heed": 8}  # files in the folder fix these two
+    own = sim.compare("status_quo", folder / file, sets=central_values, **SMALL)
     name = own.scenarios[1]
     for table in ("comparison", "contributions"):
         rows = ranked.table(table)

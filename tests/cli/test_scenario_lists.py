@@ -143,7 +143,8 @@ def test_a_quote_from_a_final_backslash_is_explained(inside: Any, arguments: lis
     assert (output.code, "drop the backslash" in output.err) == (2, True), output.err
 
 
-@pytest.mark.parametrize("arguments", [["status_quo", "set/long.yaml"], ["set/long.yaml", "status_quo"], ["set"]])
+@pytest.mark.parametrize("arguments", [["own.yaml", "set/long.yaml"], ["set/long.yaml", "own.yaml"], ["set"]])
 def test_the_advice_on_years_keeps_a_files_horizon(inside: Any, arguments: list[str]) -> None:
     write("set/long.yaml")
+    Path("own.yaml").write_text("extends: status_quo\n", encoding="utf-8")
     assert "--until 2050" in inside("compare", *arguments).err

@@ -114,7 +114,8 @@ def test_override_applies_to_all_scenarios_or_to_one(evidence: Evidence) -> None
         "A:seed=5",
     ]
     first, second = load_and_harmonise_scenarios(["status_quo", "asian_nato"], sets, evidence, replicates=9)
-    assert first.countries == {"JPN": {"hub_trust": 0.4}, "KOR": {"hub_trust": 0.5}}  # held at its central value
+    assert first.countries == {"JPN": {"hub_trust": 0.4}}
+    assert list(first.held) == ["countries.KOR.hub_trust"]
     assert second.countries == {"JPN": {"hub_trust": 0.4}, "KOR": {"hub_trust": 0.3}}
     assert second.policies[0].model_dump()["quorum"] == 2
     assert (first.seed, second.seed, first.replicates, second.replicates) == (5, 5, 9, 9)

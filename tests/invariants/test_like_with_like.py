@@ -1,13 +1,11 @@
-"""A tiny change has a tiny effect in every run, on every route that makes it on one side of a comparison."""
+"""What a comparison holds, and what it says about that. `test_tiny_changes.py` checks the runs on every route."""
 
 from __future__ import annotations
 
-import re
 import shlex
 from pathlib import Path
 
 import numpy as np
-import pandas as pd
 import pytest
 import yaml
 from schema_cases import PAKISTAN, simulate_recorded_values
@@ -16,12 +14,15 @@ import sim
 from sim.cli.app import run_cli_app
 from sim.evidence.loader import load_evidence
 from sim.evidence.retired import VALUELESS_PARAMETERS
+from sim.extras.web.endpoint import simulate_web_request
+from sim.extras.web.explorer.page import _build_scenario_file_contents
+from sim.scenario.effective import EffectiveValues
 from sim.scenario.input_warnings import describe_scenario_warnings
 from sim.scenario.study import load_and_harmonise_scenarios
 
 # In the evidence, Japan's trust is 0.48, and runs draw it from 0.15 to 0.65.
 NUDGE = "Japan.trust_in_us=0.4799999"
-HELD = "JPN.trust_in_us is held at 0.48"
+HELD = "Japan trust_in_us is exact on"
 TINY = 1e-4
 QUICK = "--runs 8 --until 2029 --workers 1 --no-figures"
 BASE = {"extends": "asian_nato", "horizon": {"end": 2029}, "countries": {"PAK": PAKISTAN}}
@@ -80,25 +81,7 @@ def test_tiny_change_has_a_tiny_effect_in_a_command(command, arguments):
 
     assert measure_largest_difference(sim.open_study("latest")) < TINY
     assert printed.count(HELD) == 1
-    assert "both replace the range 0.15 to 0.65" in printed
-    assert "instead of a range" not in printed
-
-
-@pytest.mark.sample(3)
-@pytest.mark.parametrize(
-    "arguments",
-    [
-        lambda: (["status_quo"], {"sets": {"Japan.trust_in_us": 0.4799999}}),
-        lambda: (["status_quo", sim.load_scenario("status_quo", [NUDGE])], {}),
-        lambda: (["status_quo"], {"countries": pd.DataFrame({"country": ["Japan"], "trust_in_us": [0.47999]})}),
-    ],
-    ids=["sets", "loaded_scenario", "frame"],
-)
-def test_tiny_change_has_a_tiny_effect_in_python(arguments, caplog):
-    scenarios, options = arguments()
-    study = sim.compare(*scenarios, replicates=8, until=2029, workers=1, **options)
-    assert measure_largest_difference(study) < TINY
-    assert caplog.text.count(HELD) == 1
+    assert "range" not in printed
 
 
 @pytest.mark.parametrize(
@@ -114,7 +97,7 @@ def test_tiny_change_has_a_tiny_effect_in_python(arguments, caplog):
 )
 def test_tiny_change_in_a_nested_entry_has_a_tiny_effect(override):
     before, after = load_pair({"extends": "status_quo", "horizon": {"end": 2029}}, f"B:{override}")
-    assert "is held at" in before.notes[-1]
+    assert len(before.held) == 1
     assert_nearly_the_same_runs(before, after)
 
 
@@ -197,7 +180,7 @@ def list_nudges_of_powers_and_flashpoints():
 @pytest.mark.parametrize("nudges", list_nudges_of_powers_and_flashpoints(), ids=lambda sets: sets[0].split(".")[1])
 def test_tiny_change_of_a_power_or_flashpoint_has_a_tiny_effect(nudges):
     before, after = load_pair(BASE, *(f"B:{text}" for text in nudges))
-    assert "held at" in before.notes[-1]
+    assert len(before.held) == len(nudges)
     assert_nearly_the_same_runs(before, after)
 
 
@@ -230,8 +213,9 @@ def test_value_for_a_group_holds_each_member_at_its_own_old_value():
     before, after = load_pair("status_quo", "B:allies.trust_in_us=0.3")
     countries = load_evidence().countries
     assert before.name == "status_quo"
-    assert before.countries == {
-        code: {"hub_trust": countries[code].parameters["hub_trust"].value} for code in ("AUS", "JPN", "KOR", "PHL")
+    assert {path: value.to_entry() for path, value in EffectiveValues(before).assigned.items()} == {
+        f"countries.{code}.hub_trust": countries[code].parameters["hub_trust"].value
+        for code in ("AUS", "JPN", "KOR", "PHL")
     }
     assert {entry["hub_trust"] for entry in after.countries.values()} == {0.3}
 
@@ -243,38 +227,108 @@ def test_nothing_is_held_unless_a_range_is_replaced(override):
     assert not before.notes
 
 
+def load(*sources, sets=()):
+    return load_and_harmonise_scenarios(sources, sets, load_evidence())
+
+
+def list_warnings(scenarios):
+    return list(describe_scenario_warnings(scenarios, load_evidence()))
+
+
+@pytest.mark.slow
+def test_lower_trust_in_a_file_does_not_raise_the_chance_of_a_pact():
+    mine = {"name": "mine", "extends": "asian_nato", "countries": {"Japan": {"trust_in_us": 0.45}}}
+    assert sim.compare("asian_nato", mine, until=2035, workers=1).difference("pact_in_force.ever").value < 0
+
+
+@pytest.mark.parametrize("path", ["postures.ally.promise", "postures.ally.duty", "JPN.trust_in_us", "readiness"])
+def test_dated_change_has_no_effect_before_its_date(path):
+    dated = {**BASE, "policies": [{"type": "set_parameter", "start": 2029, "parameter": path, "value": 0.6}]}
+    expected = simulate_recorded_values(*load(BASE))
+    for scenario in (*load(dated), *load(BASE, dated)):
+        values = simulate_recorded_values(scenario)
+        np.testing.assert_array_equal(values[:, :3], expected[:, :3])
+        assert not np.array_equal(values[:, 3], expected[:, 3], equal_nan=True)
+
+
+def test_dated_posture_does_not_undo_a_swept_level():
+    policy = {"type": "set_parameter", "start": 2028, "parameter": "postures.hedge.promise", "value": 0.1}
+    dated = {"extends": "status_quo", "policies": [policy]}
+    options = {"replicates": 2, "until": 2029, "workers": 1}
+    swept = sim.sweep(dated, vary={"promise_level": [0, 1]}, **options).table("worlds").query("point == 1")
+    fixed = sim.run(dated, sets={"promise_level": 1}, **options).table("countries")
+    assert swept["deterrence.mean"].mean() == pytest.approx(fixed["deterrence"].mean())
+
+
+def test_change_of_government_is_not_copied():
+    policy = {"type": "set_parameter", "parameter": "KOR.government_orientation", "value": -0.5}
+    before, _ = load("status_quo", {"extends": "status_quo", "policies": [policy]})
+    assert before == sim.load_scenario("status_quo")
+
+
+@pytest.mark.parametrize("order", [1, -1])
 @pytest.mark.parametrize(
-    ("entries", "advice"),
-    [
-        ({"countries": {"Japan": {"trust_in_us": 0.4799999}}}, "--set A:JPN.trust_in_us=0.48"),
-        ({"countries": {"all": {"trust_in_us": 0.3}}}, "--set B:all.trust_in_us=0.3"),
-        ({"parameters": {"provocation": 0.8000001}}, "--set A:provocation=0.8"),
-        ({"powers": {"CHN": {"growth_per_worker": 4.3000001}}}, "--set A:CHN.growth_per_worker=4.3"),
-        ({"flashpoints": {"korea": {"hazard": 0.1500001}}}, "--set A:korea.hazard=0.15"),
-    ],
+    ("field", "drawn", "coefficient"),
+    [("preparedness", None, "pact_preparedness"), ("duty", "article 5", "duty_as_deemed")],
 )
-def test_files_stay_as_written_and_their_advice_fixes_both_sides(entries, advice, tmp_path):
-    file = tmp_path / "mine.yaml"
-    file.write_text(yaml.safe_dump({"extends": "status_quo", **entries}))
-    evidence = load_evidence()
-
-    scenarios = load_and_harmonise_scenarios(["status_quo", file], [], evidence)
-    assert scenarios == (sim.load_scenario("status_quo"), sim.load_scenario(file))
-    (warning,) = describe_scenario_warnings(scenarios, evidence)
-    assert "is fixed in mine but drawn from a range in status_quo" in warning.replace(" are ", " is ")
-    assert warning.endswith(f"to compare like with like, add {advice}")
-
-    advised = load_and_harmonise_scenarios(["status_quo", file], re.findall(r"--set (\S+)", warning), evidence)
-    assert advised[1] == scenarios[1]
-    assert not any("drawn from a range" in line for line in describe_scenario_warnings(advised, evidence))
-    if "all" not in advice:
-        assert_nearly_the_same_runs(*advised)
+def test_number_for_a_term_of_a_pact_faces_its_central_value(field, drawn, coefficient, order):
+    pact = {"id": "pact", "type": "formal_pact", "invited": ["AUS", "JPN", "PHL"], "in_force": True}
+    terms = [{field: drawn} if drawn else {}, {field: load_evidence().law[coefficient].value}]
+    assert_nearly_the_same_runs(*load(*({**BASE, "policies": [pact | term]} for term in terms[::order])))
 
 
-def test_answer_advises_on_a_fixed_value_in_one_scenario():
+def test_own_range_stays_with_a_warning():
+    own = {"JPN": {"what_if": {"trust_in_us": {"low": 0.1, "value": 0.2, "high": 0.9}}}}
+    scenarios = load("status_quo", {"extends": "status_quo", "countries": own}, sets=[f"A:{NUDGE}"])
+    assert not scenarios[1].held
+    (warning,) = list_warnings(scenarios)
+    assert "JPN.trust_in_us is fixed in status_quo" in warning
+
+
+def test_coefficient_of_pacts_is_held_only_if_the_baseline_has_a_pact():
+    scenarios = load("status_quo", "asian_nato", "jimbo_view", "ratner_view")
+    assert not any(scenario.held for scenario in scenarios)
+    assert not list_warnings(scenarios)
+    assert list(load("asian_nato", "jimbo_view")[0].held) == ["parameters.pact_alienation"]
+
+
+@pytest.mark.sample(2)
+@pytest.mark.parametrize(("change", "held"), [("", []), (f"--set jimbo_view:{NUDGE}", ["countries.JPN.hub_trust"])])
+def test_built_in_scenarios_of_a_pattern_are_kept_and_cause_no_hold(command, change, held):
+    for text in (f"compare asian_nato '*_view' {change} {QUICK}", "run --from latest --runs 3 --no-figures"):
+        assert "has an effect of its own" in command(text)
+        scenarios = sim.open_study("latest").material.manifest.scenarios
+        assert list(scenarios) == ["asian_nato", "jimbo_view", "ratner_view"]
+        assert list(scenarios["asian_nato"].get("held", ())) == held
+
+
+@pytest.mark.parametrize("held", [{"countries.JPN.trust": [[0, 9999]]}, {"parameters.heed": [[2031, 2030]]}])
+def test_invalid_hold_is_refused(held):
+    with pytest.raises(sim.InputError, match="held"):
+        sim.load_scenario({"extends": "status_quo", "held": held})
+
+
+def test_script_is_told_of_a_hold(caplog):
+    sim.compare("status_quo", sets=[NUDGE], replicates=2, until=2027, workers=1)
+    assert caplog.text.count(HELD) == 1
+
+
+def test_page_states_the_change_and_the_hold():
     scenario = {"extends": "status_quo", "countries": {"JPN": {"trust_in_us": 0.46}}}
-    notes = sim.answer({"scenario": scenario, "worlds": 2, "explain": False})["notes"]
-    assert any("to compare like with like" in note for note in notes)
+    answer = sim.answer({"scenario": scenario, "worlds": 2, "explain": False})
+    text = " ".join(answer["overview"]["simulated"])
+    assert "0.48 -> 0.46" in text
+    assert text.count(HELD) == 1
+    assert "held" not in answer["file"]
+
+
+def test_page_of_three_scenarios_repeats_the_runs_of_any_pair():
+    mine = {"name": "mine", "extends": "status_quo", "countries": {"JPN": {"trust_in_us": 0.46}}}
+    study = sim.compare("status_quo", "us_retreat", mine, replicates=2, until=2029, workers=1)
+    baseline, retreat, _ = _build_scenario_file_contents(study.material)
+    results, _ = simulate_web_request({"against": baseline, "scenario": retreat, "worlds": 2, "explain": False})
+    stored = study.table("countries").query("scenario == 'us_retreat'").groupby("replicate")["trust"].mean()
+    assert results.source.read(["trust.mean"])[0].total[1] == pytest.approx(stored.to_numpy())
 
 
 @pytest.mark.sample(2)
@@ -299,7 +353,7 @@ def test_changed_parameter_is_never_named_as_a_reversal(scenario):
 
 # An ally's promise is 0.9, and runs draw it from 0.8 to 1. A pact asks for 2.5% of GDP, drawn from 2 to 3.5%.
 PROMISE = "postures.ally.promise"
-HELD_PROMISE = "promise_level (the quantile of every posture's promise) is held at 0.5"
+HELD_PROMISE = "Every posture's promise is exact on both sides"
 
 
 @pytest.mark.slow

@@ -142,7 +142,7 @@ def test_all_errors_name_their_cells() -> None:
         load(text)
     expected = {
         "C2": "did you mean 'trade_dependence'?",
-        "F2": "repeats cell B2",
+        "F2": "already in cell B2",
         "G2": "the unit of gdp is 'billion USD'",
         "B3": "write 0.48 or 48%",
         "E3": "write 20 for 20%, or 0.2% if",

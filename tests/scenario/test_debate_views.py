@@ -37,5 +37,5 @@ def test_documented_command_is_a_fair_comparison(name: str, read_scenario: Read,
 def test_assumption_on_one_side_only_is_reported(read_scenario: Read, evidence: Evidence) -> None:
     view = read_scenario("ratner_view")
     (warning,) = describe_scenario_warnings([read_scenario("deepen_the_network"), view], evidence)
-    assert warning.endswith("to assume the same in both, add --set parameters.pact_anger=0")
+    assert warning.startswith("pact_anger is fixed in ratner_view")
     assert list(describe_scenario_warnings([read_scenario("status_quo"), view], evidence)) == []

@@ -44,6 +44,7 @@ _FINGERPRINTED_PREFIXES = {
     "sim.agents.": "sim.model.",
     "sim.common.": "sim.",
     "sim.extras.web.api.": "sim.api.pages.",
+    "sim.extras.web.python_answer.": "sim.web.endpoint.",
     "sim.extras.": "sim.",
     "sim.output.": "sim.",
     "sim.studies.": "sim.",

@@ -85,23 +85,23 @@ def test_tipping_takes_percentages_and_the_range_of_a_group() -> None:
 
 def test_the_other_scenario_is_held_and_the_saved_file_keeps_the_prefix(tmp_path: Path) -> None:
     sweep = prepare(*PAIR, vary=("B:Japan.trust_in_us=0.3:0.5",))
-    assert sweep.plan.bases["status_quo"]["countries"] == {"JPN": {"hub_trust": 0.48}}
-    assert [note for note in sweep.notes if "held at 0.48 in status_quo" in note]
+    assert sweep.plan.bases["status_quo"]["held"] == {"countries.JPN.hub_trust": [[0, 9999]]}
     repeated = prepare_file(tmp_path, yaml.safe_load(render_sweep_files(sweep)["sweep.yaml"]))
     assert repeated.plan.fingerprint == sweep.plan.fingerprint
 
 
-def test_files_that_set_a_value_against_a_range_get_a_note_unless_it_is_varied() -> None:
+def test_value_in_a_file_causes_a_hold_unless_it_is_varied() -> None:
     mine = {"extends": "status_quo", "name": "mine", "countries": {"Japan": {"trust_in_us": 0.4}}}
-    (note,) = prepare("status_quo", mine, vary=("tariff=0,20",)).notes
-    assert "fixed in mine but drawn from a range in status_quo" in note
-    assert not prepare("status_quo", mine, vary=("allies.trust_in_us=0.2,0.4",)).notes
+    for vary, is_held in (("tariff=0,20", True), ("allies.trust_in_us=0.2,0.4", False)):
+        sweep = prepare("status_quo", mine, vary=(vary,))
+        assert ("held" in sweep.plan.bases["status_quo"]) == is_held
+        assert not sweep.notes
 
 
 def test_set_takes_a_prefix_with_a_sweep_file(tmp_path: Path) -> None:
     content = {"base": list(PAIR), "levers": {"tariff": [0, 10]}, "countries": ["allies"]}
     plan = prepare_file(tmp_path, content, sets=("B:Japan.trust_in_us=0.3",)).plan
-    assert [base["countries"]["JPN"]["hub_trust"] for base in plan.bases.values()] == [0.48, 0.3]
+    assert [base["countries"] for base in plan.bases.values()] == [{}, {"JPN": {"hub_trust": 0.3}}]
     assert plan.countries == ("AUS", "JPN", "KOR", "PHL")
 
 

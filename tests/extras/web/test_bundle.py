@@ -30,6 +30,8 @@ QUESTIONS = [
     {"scenario": {"extends": ["asian_nato", "us_retreat"]}, "worlds": 40},
     {"scenario": {"extends": "asian_nato", "countries": {"South Korea": {"hub_trust": 0.7}}}, "worlds": 40},
     {"scenario": {"extends": "asian_nato", "countries": {"Atlantis": {"hub_trust": 0.7}}}},
+    {"scenario": "extends: status_quo\ncountry_table: [[country, trust_in_us], [Japan, 45%]]\n", "worlds": 4},
+    {"scenario": "extends: status_quo\ncountry_table: [[country, trust, median_age], [Japn, 1, 2]]\n"},
     {"scenario": "taiwan_attacked", "worlds": 40},
     {
         "scenario": {"extends": "asian_nato", "countries": {"Sri Lanka": {"like": "Philippines", "near": "India"}}},

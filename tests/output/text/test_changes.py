@@ -50,8 +50,8 @@ def halved() -> sim.Comparison:
     ("override", "line"),
     [
         (HALVED, "South Korea trade_dependence: 19.5% -> 9.75% of exports (range 9.25 to 13)"),
-        ("Japan.trust_in_us=0.3", "Japan trust_in_us: 0.48 -> 0.30 (both replace the range 0.15 to 0.65)"),
-        ("all.trust_in_us=0.3", "All countries trust_in_us: 0.22 to 0.64 -> 0.30 (both replace their ranges)"),
+        ("Japan.trust_in_us=0.3", "Japan trust_in_us: 0.48 -> 0.30"),
+        ("all.trust_in_us=0.3", "All countries trust_in_us: 0.22 to 0.64 -> 0.30"),
         ("all.trust_in_us*=0.5", "All countries trust_in_us x0.5: 0.22 to 0.64 -> 0.11 to 0.32"),
         ("tariff=25", "Tariff on all countries from 2027: 5.5% to 15.3% -> 25%"),
         ("pact.invited+=India", "pact invited: [AUS, JPN, PHL] -> [AUS, JPN, PHL, IND]"),

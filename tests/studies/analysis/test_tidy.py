@@ -16,6 +16,7 @@ from sim.cli import main
 from sim.common.storage.studies import StoredStudy
 from sim.errors import InputError
 from sim.evidence.loader import Evidence
+from sim.scenario.held_values import hold_one_sided_ranges
 from sim.scenario.models import Scenario
 from sim.studies.analysis.tidy import add_tidy_table
 from sim.studies.simulation.factory import ModelFactory
@@ -41,10 +42,8 @@ def compared() -> sim.Comparison:
 def test_parameter_set_in_one_scenario_has_values_in_all(compared: sim.Comparison) -> None:
     rows = compared.table("tidy").set_index("scenario")
     assert not rows.isna().any(axis=None)
-    baseline = sim.run("status_quo", replicates=6, sets=SHORT).table("tidy")
-    for path in ("countries.JPN.hub_trust", "parameters.heed"):
-        assert rows.loc["status_quo", path].to_list() == baseline[path].to_list()
-        assert rows.loc["status_quo", path].nunique() == 6
+    assert rows.loc["status_quo", "countries.JPN.hub_trust"].eq(0.48).all()  # held at its central value
+    assert rows.loc["status_quo", "parameters.heed"].eq(8).all()
     assert rows.loc["changed", "countries.JPN.hub_trust"].eq(0.3).all()
     assert rows.loc["status_quo", "countries.JPN.mistrust.KOR"].eq(0.55).all()
     assert rows["countries.PHL.treaty"].to_dict() == {"status_quo": "in_force", "changed": "none"}
@@ -55,7 +54,7 @@ def test_rows_match_the_parameters_that_the_model_used(
 ) -> None:
     """Compare the table with the values read from a running model in each year."""
     rows = compared.table("tidy")
-    made = factory(*(sim.load_scenario(one, SHORT) for one in ("status_quo", CHANGED)))
+    made = factory(*hold_one_sided_ranges([sim.load_scenario(one, SHORT) for one in ("status_quo", CHANGED)]))
     japan = made.scenario_arrays[0].evidence.countries.index("JPN")
     for name, model in zip(("status_quo", "changed"), made.build_models(range(6)), strict=True):
         own, used = rows[rows["scenario"] == name], []

@@ -202,6 +202,18 @@ def test_resume_runs_only_missing_units_and_gives_identical_tables(
     assert sorted(path.name for path in folder.iterdir()) == ["manifest.json", "tables"]
 
 
+def test_resumed_sweep_keeps_its_holds(
+    read: Read, evidence: Evidence, tmp_path: Path, study: Make, digests: Digests
+) -> None:
+    dated = "{type: set_parameter, start: 2028, parameter: KOR.trust_in_us, value: 0.4}"
+    mine = f"{{name: mine, extends: status_quo, countries: {{JPN: {{trust_in_us: 0.45}}}}, policies: [{dated}]}}"
+    sweep = read("replicates: 2\nlevers: {tariff: [0, 20]}", base=f"base: [status_quo, {mine}]")
+    job = resume_sweep(make_checkpoint(tmp_path / "results", sweep, evidence, ()).folder, evidence)
+    held = {"countries.JPN.hub_trust": [[0, 9999]], "countries.KOR.hub_trust": [[2028, 9999]]}
+    assert job.sweep.plan.bases["status_quo"]["held"] == held
+    assert digests(run_and_save_sweep(job, evidence, workers=1)) == digests(study(sweep, "whole"))
+
+
 @pytest.mark.end_to_end
 def test_tables_do_not_depend_on_workers(sweep: PreparedSweep, study: Make, digests: Digests) -> None:
     assert digests(study(sweep, "two", workers=2)) == digests(study(sweep, "one"))

@@ -34,7 +34,7 @@ from sim.scenario.catalogue import list_scenarios
 from sim.scenario.files import find_scenario_files
 from sim.scenario.inheritance import list_parent_scenarios
 from sim.scenario.loader import load_scenario
-from sim.scenario.table_references import COUNTRIES_FILE
+from sim.scenario.table_references import COUNTRIES_FILE, COUNTRY_TABLE
 
 ROOT = Path(__file__).resolve().parents[4]
 
@@ -131,6 +131,7 @@ def _build_archive_in_process(seeds: Path, edition: int | None, scenarios: Colle
     os.chdir(seeds.parent)
     # Run the model once, so that lazily imported modules are loaded too.
     answer_explorer_request({"scenario": "asian_nato", "worlds": 2})
+    load_scenario({COUNTRY_TABLE: [["country", "trust_in_us"], ["Japan", 0.3]]})
 
     archive = {}
     for name, content in chain(

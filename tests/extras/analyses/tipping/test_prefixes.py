@@ -18,4 +18,3 @@ def test_only_one_side_moves_and_the_other_is_held(prefix: str, sign: int, evide
     experiment.workers = 1
     assert experiment.evaluate(0.48).estimate == experiment.evaluate().estimate == 0  # 0.48 is the central value
     assert sign * experiment.evaluate(0.8).estimate > 0.2
-    assert len(experiment.notes) == 1

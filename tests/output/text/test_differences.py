@@ -1,0 +1,70 @@
+"""A summary lists what differs between its scenarios, however it was written."""
+
+from __future__ import annotations
+
+import pytest
+
+import sim
+from sim.output.summary.simulated import describe_scenarios
+from sim.output.text.changes import describe_changes
+from sim.pipeline.simulate import build_simulation_manifest
+from sim.scenario.study import load_and_harmonise_scenarios
+from sim.studies.analysis.results import StudyResults
+from sim.studies.simulation.request import RunRequest
+
+
+def trust(value):
+    return {"countries": {"Japan": {"trust_in_us": value}}}
+
+
+def table(value):
+    return {"country_table": [["country", "trust_in_us", "median_age"], ["Japan", value, 50.2]]}
+
+
+def dated(value):
+    return {"policies": [{"type": "set_parameter", "start": 2030, "parameter": "Japan.trust_in_us", "value": value}]}
+
+
+TRUST = "Japan trust_in_us: "
+CASES = [
+    ({}, trust(0.45), [], [TRUST + "0.48 -> 0.45"]),
+    ({}, table(0.45), [], [TRUST + "0.48 -> 0.45"]),
+    ({}, {}, ["B:Japan.trust_in_us=0.45"], [TRUST + "0.48 -> 0.45"]),
+    ({}, {}, ["B:countries.JPN={trust_in_us: 0.45}"], [TRUST + "0.48 -> 0.45"]),
+    ({}, trust(0.48), [], []),
+    (table(0.45), {}, [], [TRUST + "0.45 -> 0.48"]),
+    (table(0.45), table(0.4), [], [TRUST + "0.45 -> 0.40"]),
+    (trust(0.45), {}, ["B:Japan.trust_in_us=0.4"], [TRUST + "0.45 -> 0.40"]),
+    ({}, trust(0.45), ["Japan.trust_in_us-=0.1"], [TRUST + "0.38 -> 0.35"]),
+    ({}, dated(0.45), [], [TRUST + "0.48 -> 0.45 from 2030"]),
+    (dated(0.45), {}, [], [TRUST + "0.45 -> 0.48 from 2030"]),
+    (dated(0.45), dated(0.35), [], ["Japan trust_in_us from 2030: 0.45 -> 0.35"]),
+    ({}, dated(0.3) | table(0.4), [], [TRUST + "0.48 -> 0.30 from 2030", TRUST + "0.48 -> 0.40"]),
+    ({}, {"countries": {"all": {"trust_in_us": 0.1}}}, [], ["All countries trust_in_us: 0.22 to 0.64 -> 0.10"]),
+    ({}, {"countries": {"JPN": {"mistrust": {"KOR": 0.1}}}}, [], ["Japan mistrust South Korea: 0.55 -> 0.10"]),
+    ({}, {"countries": {"KOR": {"posture": "hedge"}}}, [], ["South Korea posture: ally -> hedge"]),
+    ({}, {"postures": {"ally": {"promise": 0.7}}}, [], ["ally promise: 0.90 -> 0.70"]),
+    ({}, {"policies": [{"id": "pact", "quorum": 2}]}, [], ["pact quorum: 3 -> 2 countries"]),
+    ({}, {}, ["B:formal_pact.quorum=2"], ["formal_pact quorum: 3 -> 2 countries"]),
+    (
+        {},
+        {"policies": [{"type": "tariff", "rate": "25%", "countries": ["JPN"]}]},
+        [],
+        ["Tariff on Japan from 2027: 13.1% -> 25%"],
+    ),
+]
+
+
+@pytest.mark.parametrize(("first", "second", "sets", "expected"), CASES)
+def test_old_and_new_values_are_listed_once(evidence, first, second, sets, expected):
+    sources = [{"name": "a", "extends": "asian_nato", **first}, {"name": "b", "extends": "asian_nato", **second}]
+    request = RunRequest("compare", load_and_harmonise_scenarios(sources, sets, evidence))
+    results = StudyResults(build_simulation_manifest(request, evidence, 1), {})
+    assert [line.partition(" (")[0] for line in describe_changes(results)] == expected
+    assert "Assumed" not in describe_scenarios(results, "b")[0]
+
+
+def test_sweep_does_not_list_a_value_that_it_replaces():
+    mine = {"name": "mine", "extends": "status_quo", "countries": {"JPN": {"trust_in_us": 0.45, "median_age": 60}}}
+    sweep = sim.sweep("status_quo", mine, vary={"JPN.trust_in_us": [0.1, 0.2]}, replicates=2, until=2027, workers=1)
+    assert describe_changes(sweep.material) == ["Japan median_age: 50.2 -> 60 years (only in mine)"]
