@@ -72,7 +72,7 @@ pactsim levers tariff:
   - A tariff levied by the US, given as a change from the base year or as a new
   - rate.
   - 'Give either `change` or `rate`: from a tariff of #%, `change: #` gives #% and'
-  - '`rate: #` gives #%. The changes of several tariffs add up, also on top of a'
+  - '`rate: #%` gives #%. The changes of several tariffs add up, also on top of a'
   - rate. A rate for named countries overrides the general rate. An `exclusive` rate
   - 'overrides all other tariffs on all goods. The sum is kept between #% and #%.'
   - '`end` is when the tariff is suspended or struck down by a court.'

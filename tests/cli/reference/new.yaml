@@ -9,7 +9,7 @@ takes:
 pactsim new mine.yaml --extends asian_nato:
   exit: 0
   text:
-  - 'Created mine.yaml. Edit it, then run: pactsim check mine.yaml'
+  - 'Created mine.yaml. Edit it, then run: pactsim compare asian_nato mine.yaml'
   files: [mine.yaml]
 pactsim new copy.yaml --copy asian_nato:
   exit: 0
