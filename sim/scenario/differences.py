@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
+from pathlib import Path
 from typing import Any
 
 from sim.common.schema.manifest import ManifestOverrideEntry, OverrideEffect, ValueChange
@@ -12,6 +13,7 @@ from sim.evidence.retired import VALUELESS_PARAMETERS
 from sim.policy.base import Policy, find_policy_index, get_condition
 from sim.policy.builtin import FormalPact, SetParameter, Tariff
 from sim.scenario.effective import EffectiveValue, EffectiveValues, find_drawable_parameter
+from sim.scenario.files import is_built_in_scenario_file
 from sim.scenario.lookup import find_evidence_value, is_relation
 from sim.scenario.models import OVERRIDE_SECTIONS, Scenario
 from sim.scenario.override_records import compare_tariff_with_baseline
@@ -31,6 +33,8 @@ def build_difference_records(scenarios: Sequence[Scenario], varied: Collection[s
     before = EffectiveValues(baseline)
     records = {}
     for scenario in others:
+        if len(others) > 1 and _is_built_in(scenario) and _is_built_in(baseline):
+            continue  # in a long list, these would crowd out the user's own changes
         after = EffectiveValues(scenario)
         entries = [*_compare_settings(before, after), *_compare_policies(baseline, scenario, varied)]
         if not any(path.startswith("policies.") for path in varied):  # a varied policy has no single value
@@ -42,6 +46,12 @@ def build_difference_records(scenarios: Sequence[Scenario], varied: Collection[s
         if entries:
             records[scenario.name] = tuple(entries)
     return records
+
+
+def _is_built_in(scenario: Scenario) -> bool:
+    return any(
+        file.stem == scenario.name and is_built_in_scenario_file(file) for file in map(Path, scenario.files[-1:])
+    )
 
 
 def _iter_old_values_of_overrides(scenario: Scenario) -> Iterator[tuple[str, Any]]:

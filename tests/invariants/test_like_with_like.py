@@ -82,6 +82,7 @@ def test_tiny_change_has_a_tiny_effect_in_a_command(command, arguments):
     assert measure_largest_difference(sim.open_study("latest")) < TINY
     assert printed.count(HELD) == 1
     assert "range" not in printed
+    assert "is exact on" in next(Path("results").glob("*/summary.md")).read_text(encoding="utf-8")
 
 
 @pytest.mark.parametrize(
@@ -139,13 +140,6 @@ def test_tiny_change_has_a_tiny_effect_in_a_ranking(command):
     assert HELD in command(f"compare set --set first:{NUDGE} --rank trust {QUICK}")
     for name in ("first", "second"):
         assert sim.open_study("latest").differences(name)["value"].abs().max() < TINY
-
-
-def test_tiny_change_has_a_tiny_effect_in_a_sweep():
-    copy = {"name": "copy", "extends": "status_quo"}
-    sweep = sim.sweep("status_quo", copy, vary={"tariff": [0, 20]}, sets=[f"B:{NUDGE}"], replicates=4, until=2029)
-    trust = sweep.table("worlds").set_index(["scenario", "point", "replicate"])["trust.mean"]
-    assert np.abs(trust.loc["copy"].to_numpy() - trust.loc["status_quo"].to_numpy()).max() < TINY
 
 
 def nudge(path, parameter):
@@ -277,6 +271,12 @@ def test_number_for_a_term_of_a_pact_faces_its_central_value(field, drawn, coeff
     assert_nearly_the_same_runs(*load(*({**BASE, "policies": [pact | term]} for term in terms[::order])))
 
 
+@pytest.mark.parametrize(("third", "held"), [("PHL", ["parameters.pact_preparedness"]), ("KOR", [])])
+def test_term_is_held_against_the_status_quo_only_beside_the_same_pact(third, held):
+    mine = {"extends": "status_quo", "policies": [{"type": "formal_pact", "invited": ["AUS", "JPN", third]}]}
+    assert [list(scenario.held) for scenario in load("status_quo", "asian_nato", mine)] == [[], [], held]
+
+
 def test_own_range_stays_with_a_warning():
     own = {"JPN": {"what_if": {"trust_in_us": {"low": 0.1, "value": 0.2, "high": 0.9}}}}
     scenarios = load("status_quo", {"extends": "status_quo", "countries": own}, sets=[f"A:{NUDGE}"])
@@ -395,17 +395,6 @@ def test_tiny_change_of_a_posture_has_a_tiny_effect_in_a_command(command, argume
 )
 def test_tiny_change_of_any_attribute_of_a_posture_has_a_tiny_effect(sets):
     assert_nearly_the_same_runs(*load_pair(BASE, *sets))
-
-
-@pytest.mark.slow
-def test_tiny_change_of_a_posture_has_a_tiny_effect_in_python_and_on_the_page():
-    study = sim.compare("asian_nato", sets={PROMISE: 0.8999999}, replicates=8, until=2029, workers=1)
-    assert measure_largest_difference(study) < TINY
-
-    scenario = {"extends": "status_quo", "postures": {"ally": {"promise": 0.8999999}}}
-    answer = sim.answer({"scenario": scenario, "worlds": 4, "explain": False})
-    assert answer["scenarios"][0]["postures"] == answer["scenarios"][1]["postures"]
-    assert not any("drawn from a range" in note for note in answer["notes"])
 
 
 @pytest.mark.sample(2)

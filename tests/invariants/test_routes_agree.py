@@ -115,7 +115,7 @@ def test_all_routes_give_the_same_numbers(settings, tmp_path, monkeypatch):
         found = agents[name].to_numpy().reshape(-1, countries)
         np.testing.assert_array_equal(found, column(expected, name, countries)[-1], "PactModel")
 
-    answer = sim.answer({"scenario": child, "against": BASE, "worlds": RUNS, "impose": False})
+    answer = sim.answer({"scenario": child, "against": base, "worlds": RUNS, "impose": False})
     for name, means in answer["scenarios"][1]["means"].items():
         np.testing.assert_allclose(means, column(expected, name, countries).mean(0).T, atol=6e-4, err_msg="answer")
 

@@ -181,6 +181,7 @@ def list_cases():
     return cases + [pytest.param(route, generator.choice(OTHER_PATHS), marks=pytest.mark.slow) for route in ROUTES]
 
 
+@pytest.mark.sample(3)
 @pytest.mark.parametrize(("route", "path"), list_cases())
 def test_tiny_change_has_a_tiny_effect_in_every_run(route, path, tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)

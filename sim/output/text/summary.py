@@ -30,6 +30,7 @@ from sim.output.text.choices import build_choice_explanation, list_explained_cho
 from sim.output.text.country_tables import tabulate_final_country_alignment, tabulate_final_country_postures
 from sim.output.text.disputed_table import tabulate_disputed_parameter_effects
 from sim.output.text.gains import GAINS_TITLE, build_gains_blocks
+from sim.output.text.holds import describe_study_holds
 from sim.output.text.ranking import build_ranking_sections, shows_ranking
 from sim.output.text.reversal_tables import tabulate_conclusions
 from sim.output.text.side_changes import SIDE_CHANGES_TITLE, tabulate_side_changes
@@ -198,6 +199,7 @@ def describe_study_design(results: StudyResults) -> list[str]:
     if "levels" in results.tables:
         sentences.append(MONTE_CARLO_NOTE)
     sentences += describe_calibration_modes(manifest.modes)
+    sentences += describe_study_holds(manifest)
     sentences += describe_replaced_ranges(manifest.replaced_ranges)
     if results.partial_paths_note:
         sentences.append(results.partial_paths_note)

@@ -35,8 +35,11 @@ class InlineTableReader(CountryTableReader):
     def _collect_known_values(self, code: str) -> list[dict[str, CountryValue]]:
         """Add the bundled values, so that an unedited cell does not undo a correction in a copy of the evidence."""
         current, default, *others = super()._collect_known_values(code)
-        if bundled := load_evidence().for_edition(self.scenario.edition).countries.get(code):
-            others.append(default | collect_evidence_values(bundled))
+        bundled = load_evidence()
+        if self.scenario.edition in bundled.editions:
+            bundled = bundled.for_edition(self.scenario.edition)
+        if code in bundled.countries:
+            others.append(default | collect_evidence_values(bundled.countries[code]))
         return [current, default, *others]
 
     def _locate(self, row: TableRow, index: int) -> SourceLocation:

@@ -68,3 +68,9 @@ def test_sweep_does_not_list_a_value_that_it_replaces():
     mine = {"name": "mine", "extends": "status_quo", "countries": {"JPN": {"trust_in_us": 0.45, "median_age": 60}}}
     sweep = sim.sweep("status_quo", mine, vary={"JPN.trust_in_us": [0.1, 0.2]}, replicates=2, until=2027, workers=1)
     assert describe_changes(sweep.material) == ["Japan median_age: 50.2 -> 60 years (only in mine)"]
+
+
+def test_list_gives_the_differences_of_the_users_scenarios_only(evidence):
+    sources = ["status_quo", "jimbo_view", {"name": "mine", "extends": "status_quo", **trust(0.45)}]
+    request = RunRequest("compare", load_and_harmonise_scenarios(sources, [], evidence))
+    assert list(build_simulation_manifest(request, evidence, 1).differences) == ["mine"]

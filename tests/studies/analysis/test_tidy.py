@@ -223,8 +223,7 @@ def test_empty_sweep_cell_takes_the_scenario_value(tmp_path: Path) -> None:
     )
     rows = sim.run_sweep(tmp_path / "few.yaml", replicates=2, sets=SHORT).table("tidy")
     assert rows["policies.pact.quorum"].to_list() == [2, 2, 3, 3]
-    baseline = sim.run("asian_nato", replicates=2, sets=SHORT).table("tidy")
-    assert rows["countries.JPN.hub_trust"].to_list() == [0.4, 0.4, *baseline["countries.JPN.hub_trust"]]
+    assert rows["countries.JPN.hub_trust"].to_list() == [0.4, 0.4, 0.48, 0.48]  # held at its central value
 
 
 class Counts(sim.Country):
