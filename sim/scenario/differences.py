@@ -37,10 +37,10 @@ def build_difference_records(scenarios: Sequence[Scenario], varied: Collection[s
             continue  # in a long list, these would crowd out the user's own changes
         after = EffectiveValues(scenario)
         entries = [*_compare_settings(before, after), *_compare_policies(baseline, scenario, varied)]
-        if not any(path.startswith("policies.") for path in varied):  # a varied policy has no single value
+        if not (_varies_dated_value(baseline, varied) or _varies_dated_value(scenario, varied)):
             entries += _compare_dated_values(before, after)
-            if len(others) == 1:  # a table of many scenarios does not describe their policies
-                entries += _compare_tariffs(baseline, scenario)
+        if not varied and len(others) == 1:  # a sweep or a ranking does not describe added policies
+            entries += _compare_tariffs(baseline, scenario)
         stated = dict(_iter_old_values_of_overrides(scenario))
         entries = [entry for entry in entries if entry.path not in varied and not _is_stated(entry, stated)]
         if entries:
@@ -49,9 +49,10 @@ def build_difference_records(scenarios: Sequence[Scenario], varied: Collection[s
 
 
 def _is_built_in(scenario: Scenario) -> bool:
-    return any(
-        file.stem == scenario.name and is_built_in_scenario_file(file) for file in map(Path, scenario.files[-1:])
-    )
+    if not scenario.files:
+        return False
+    file = Path(scenario.files[-1])  # for a mapping, that of its parent
+    return file.stem == scenario.name and is_built_in_scenario_file(file)
 
 
 def _iter_old_values_of_overrides(scenario: Scenario) -> Iterator[tuple[str, Any]]:
@@ -164,6 +165,12 @@ def _compare_tariffs(baseline: Scenario, scenario: Scenario) -> Iterator[Manifes
             effect = compare_tariff_with_baseline(policy, scenario, baseline)
             path = f"policies.{policy.id or index}"
             yield ManifestOverrideEntry(path=path, after=_dump_fields(policy), effect=effect)
+
+
+def _varies_dated_value(scenario: Scenario, varied: Collection[str]) -> bool:
+    """Return whether a sweep varies a `set_parameter` policy, which then has no single value or date."""
+    indices = [index for index, _ in _index_policy_paths(varied, scenario) if index is not None]
+    return any(isinstance(scenario.policies[index], SetParameter) for index in indices)
 
 
 def _index_policy_paths(paths: Collection[str], scenario: Scenario) -> dict[tuple[int | None, str], str]:

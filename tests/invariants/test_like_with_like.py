@@ -313,8 +313,11 @@ def test_script_is_told_of_a_hold(caplog):
     assert caplog.text.count(HELD) == 1
 
 
-def test_page_states_the_change_and_the_hold():
-    scenario = {"extends": "status_quo", "countries": {"JPN": {"trust_in_us": 0.46}}}
+@pytest.mark.parametrize(
+    "line", ["countries: {JPN: {trust_in_us: 0.46}}", "country_table: [[country, trust_in_us], [JPN, 0.46]]"]
+)
+def test_page_states_the_change_and_the_hold(line):
+    scenario = f"extends: status_quo\n{line}\n"
     answer = sim.answer({"scenario": scenario, "worlds": 2, "explain": False})
     text = " ".join(answer["overview"]["simulated"])
     assert "0.48 -> 0.46" in text

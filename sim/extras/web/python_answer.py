@@ -23,6 +23,7 @@ from sim.errors import InputError
 from sim.extras.web.endpoint import AnswerRequest, simulate_web_request
 from sim.extras.web.series import SERIES_TABLES, build_yearly_series
 from sim.output.summary.policies import is_pact_the_only_change
+from sim.output.text.holds import describe_study_holds
 from sim.output.text.main_outcomes import list_stored_main_outcomes
 from sim.output.text.phrases import is_significant_row
 from sim.studies.analysis.in_memory import InMemoryOutcomes
@@ -67,6 +68,7 @@ def answer(request: AnswerRequest, seeds: Path | None = None) -> dict[str, Any]:
     except InputError as error:
         return {"problems": [str(problem) for problem in error.problems]}
 
+    data["notes"] += describe_study_holds(results.manifest)
     data["series"] = _build_all_series(results)
     data["overview"] |= _serialize_differences(results)
     if data["mark"] and data["mark"]["series"].startswith("conquered."):

@@ -74,3 +74,9 @@ def test_list_gives_the_differences_of_the_users_scenarios_only(evidence):
     sources = ["status_quo", "jimbo_view", {"name": "mine", "extends": "status_quo", **trust(0.45)}]
     request = RunRequest("compare", load_and_harmonise_scenarios(sources, [], evidence))
     assert list(build_simulation_manifest(request, evidence, 1).differences) == ["mine"]
+
+
+def test_sweep_of_another_policy_lists_a_dated_value():
+    mine = {"name": "mine", "extends": "status_quo", **dated(0.45)}
+    sweep = sim.sweep("status_quo", mine, vary={"tariff": [0, 10]}, replicates=2, until=2030, workers=1)
+    assert describe_changes(sweep.material) == [TRUST + "0.48 -> 0.45 from 2030 (only in mine)"]
