@@ -16,7 +16,12 @@ from sim.evidence.loader import Evidence
 from sim.pipeline.question import QuestionSession
 from sim.pipeline.ranking import resolve_ranked_outcome
 from sim.pipeline.simulate import count_requested_worlds, select_options_for_manifest
-from sim.scenario.held_values import describe_one_sided_ranges, hold_one_sided_ranges, list_unmatched_values
+from sim.scenario.held_values import (
+    describe_one_sided_ranges,
+    hold_one_sided_ranges,
+    list_unmatched_values,
+    share_holds,
+)
 from sim.scenario.loader import scenario_from_resolved_dict
 from sim.scenario.models import DESCRIPTIVE_KEYS, Scenario
 from sim.scenario.override_records import restore_override_records
@@ -62,6 +67,8 @@ def build_rerun_request(folder: Path, evidence: Evidence) -> tuple[RunRequest, l
         show_ranks=manifest.options.get("show_ranks", False),
         skipped=manifest.options.get("skipped", {}),
     )
+    if request.kind == "ranking":
+        request = replace(request, scenarios=share_holds(request.scenarios))
     if manifest.version != program_version():
         warnings.append(f"the study was made by version {manifest.version}; this is version {program_version()}")
     if manifest.law != MODEL_VERSION:

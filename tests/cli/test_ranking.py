@@ -54,9 +54,8 @@ def ranked(folder: Path, tmp_path_factory: pytest.TempPathFactory) -> sim.Compar
     "file",
     ["wary Japan é.YML", *(pytest.param(name, marks=pytest.mark.slow) for name in ("war.yml", "recalibrated.yaml"))],
 )
-def test_a_row_equals_its_own_comparison_with_the_same_holds(ranked: sim.Comparison, folder: Path, file: str) -> None:
-    central_values = {"A:JPN.hub_trust": 0.48, "A:heed": 8}  # files in the folder fix these two
-    own = sim.compare("status_quo", folder / file, sets=central_values, **SMALL)
+def test_a_row_equals_the_scenarios_own_comparison(ranked: sim.Comparison, folder: Path, file: str) -> None:
+    own = sim.compare("status_quo", folder / file, **SMALL)
     name = own.scenarios[1]
     for table in ("comparison", "contributions"):
         rows = ranked.table(table)
@@ -188,7 +187,7 @@ def test_an_interrupted_ranking_continues(
 
     with monkeypatch.context() as patch:
         patch.setattr(SweepCheckpoint, "write_unit", write_and_interrupt)
-        assert "1 of 9 units" in inside(*command).err
+        assert "1 of 12 units" in inside(*command).err
     if continuation == "repeat":
         output = inside(*command)
         assert "resuming the unfinished ranking" in output.err

@@ -138,8 +138,21 @@ def test_tiny_change_has_a_tiny_effect_in_a_ranking(command):
     for name in ("first", "second"):
         Path(f"set/{name}.yaml").write_text("extends: status_quo\n")
     assert HELD in command(f"compare set --set first:{NUDGE} --rank trust {QUICK}")
+    assert set(sim.open_study("latest").table("numbers")["scenario"]) == {"status_quo", "first", "second"}
+    for changes in ("", "--runs 5"):
+        assert "effect of its own" not in command(f"run --from latest {changes} --no-figures")
     for name in ("first", "second"):
         assert sim.open_study("latest").differences(name)["value"].abs().max() < TINY
+
+
+@pytest.mark.slow
+def test_ranking_gives_the_chance_of_a_pact_in_a_rows_own_baseline(command):
+    Path("set").mkdir()
+    Path("set/same.yaml").write_text("extends: asian_nato\n")
+    Path("set/wary.yaml").write_text("extends: asian_nato\ncountries: {Japan: {trust_in_us: 0.45}}\n")
+    printed = command("compare set --baseline asian_nato --until 2035 --workers 1 --no-figures")
+    assert "same offered 17% all" in printed
+    assert "wary offered 19% (from 20%)" in printed
 
 
 def nudge(path, parameter):

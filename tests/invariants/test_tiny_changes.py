@@ -86,6 +86,7 @@ def by_file(path, value):
 
 def by_folder(path, value):
     write("folder/mine.yaml", nest(path, value))
+    write("folder/other.yaml", {**BASE, "name": "other"})
     differences = run_command("compare", "folder", "--baseline", write("base.yaml", BASE)).differences("mine")
     ends = differences[["low", "high"]].fillna(0)  # a ranking keeps no single runs
     return 0 * ends, ends

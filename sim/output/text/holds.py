@@ -60,6 +60,12 @@ def _name_parameters(paths: Sequence[str], facts: StudyReferenceData) -> str:
 def describe_study_holds(manifest: Manifest) -> list[str]:
     """Return the line of `describe_holds` for a stored study."""
     scenarios = list(manifest.scenarios.values())
+    paths = list(dict.fromkeys(path for scenario in scenarios for path in scenario.get("held", ())))
+    if paths and manifest.kind == "ranking" and "held" not in scenarios[0]:
+        subject = f"{_name_parameters(paths, manifest.facts)} {'is' if len(paths) == 1 else 'are'}"
+        return [
+            f"{subject} exact on both sides of some rows, which moves their baselines: compare changes, not levels."
+        ]
     return describe_holds(scenarios[::-1] if manifest.kind == "explain" else scenarios, manifest.facts)
 
 

@@ -283,6 +283,7 @@ class RankingMatrix:
             pact = self._find_pact(scenario)
             outcome, deadline = get_pact_formation_outcome(self.results, scenario)
             chance = self._format_share(self._read_levels(scenario, outcome, ALL)[ALL])
+            chance += self._describe_own_baseline(scenario, outcome)
             if pact is None:
                 if self._read_levels(scenario, "pact_in_force.ever", ALL)[ALL]:  # its terms are not recorded
                     bases[scenario] = "custom"
@@ -357,6 +358,14 @@ class RankingMatrix:
             return []
         shares = self._read_levels(scenario, "attacked.any", "country")
         return [code for code, share in shares.items() if share >= SCRIPTED_WAR_SHARE]
+
+    def _describe_own_baseline(self, scenario: str, outcome: str) -> str:
+        """Give the baseline's share of runs for a row whose holds have moved it; otherwise return an empty string."""
+        if scenario == self.baseline or "held" not in self.results.manifest.scenarios[scenario]:
+            return ""
+        own = self._format_share(self.results.comparison_rows(outcome, scenario)[ALL]["level_a"])
+        shared = self._format_share(self._read_levels(self.baseline, outcome, ALL)[ALL])
+        return "" if own == shared else f" (from {own})"
 
     def _read_levels(self, scenario: str, outcome: str, kind: str) -> dict[str, float]:
         return {scope: row["mean"] for scope, row in self.results.level_rows(scenario, outcome, kind).items()}

@@ -112,7 +112,12 @@ def build_ranking_rows(
     valid = [name for name in scenarios if not is_void(results.manifest, ranked, name)]
     ranks = dict.fromkeys(scenarios, (len(valid) + 1, len(scenarios)))
     if valid:
-        first_ranks, last_ranks = find_rank_ranges(sign * np.stack([run_values[name] for name in valid]))
+        ranked_values = np.stack([run_values[name] for name in valid]).astype(float)
+        for index, name in enumerate(valid):
+            # A row with holds may have a baseline of its own, and is ranked by its change from that.
+            if "held" in results.manifest.scenarios[name] and (own := find_stored_comparison(results, ranked, name)):
+                ranked_values[index] -= round(own["level_a"] - np.nanmean(run_values[baseline]), 12)
+        first_ranks, last_ranks = find_rank_ranges(sign * ranked_values)
         ranks.update(zip(valid, zip(first_ranks.tolist(), last_ranks.tolist(), strict=True), strict=True))
 
     rows = []

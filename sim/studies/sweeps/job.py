@@ -229,9 +229,8 @@ def execute_sweep(
     root = checkpoint.folder.parent
     remote_executor = cluster.run_units if cluster else None
     varied_paths = [dimension.path for dimension in plan.dimensions]
-    tabulate_parameters = cache(
-        partial(tabulate_parameters_from_scenarios, plan.bases.values(), evidence, varied_paths)
-    )
+    reported = plan.ranking.scenarios if plan.ranking else plan.bases  # without the held copies of a baseline
+    tabulate_parameters = cache(partial(tabulate_parameters_from_scenarios, reported.values(), evidence, varied_paths))
     with sweep_lock(checkpoint.folder):
         try:
             with temporary_folder(root, "tables") as folder, ExitStack() as stack:
@@ -268,7 +267,8 @@ def execute_sweep(
                 )
                 small_tables: dict[str, TableData] = {"numbers": tabulate_parameters()}
                 if reactions := checkpoint.count_reactions():
-                    small_tables["reactions"] = build_reaction_rows(reactions)
+                    rows = build_reaction_rows(reactions)
+                    small_tables["reactions"] = [row for row in rows if row["scenario"] in reported]
                 yield manifest, {**tables, **small_tables}
         except KeyboardInterrupt:
             raise Interrupted(f"Interrupted; {checkpoint.resume_hint}") from None

@@ -95,6 +95,7 @@ class SweepPlan(BaseModel):
         scoped_outcomes: The outcomes that are also measured for a group or a flashpoint: its members, by full name.
         ranking: If the plan is that of a ranking of scenarios, the manifest of its study. Every outcome is then
             measured for each country or flashpoint too.
+        held_baselines: For rows of a ranking, the base scenario that is the baseline with their holds.
         source_files: For each scenario of a ranking, the SHA-256 of each file that it was read from, by path.
     """
 
@@ -129,6 +130,7 @@ class SweepPlan(BaseModel):
     definition: dict[str, Any] = {}
     scoped_outcomes: dict[str, tuple[str, ...]] = {}
     ranking: Manifest | None = None
+    held_baselines: dict[str, str] = {}
     source_files: dict[str, dict[str, str]] = {}
 
     @property
@@ -173,7 +175,9 @@ class SweepPlan(BaseModel):
     def fingerprint(self) -> str:
         """SHA-256 of everything that affects the result tables."""
         unused = () if self.scoped_outcomes else ("scoped_outcomes",)  # so that earlier sweeps keep their names
-        return hash_json(self.model_dump(mode="json", exclude={"name", "unit", *PRESENTATION_FIELDS, *unused}))
+        return hash_json(
+            self.model_dump(mode="json", exclude={"name", "unit", "held_baselines", *PRESENTATION_FIELDS, *unused})
+        )
 
     @property
     def study(self) -> str:

@@ -12,7 +12,7 @@ import numpy as np
 import pandas as pd
 import pyarrow as pa
 
-from sim.common.schema.manifest import Manifest, TableFormat
+from sim.common.schema.manifest import Manifest, TableFormat, hash_json
 from sim.common.schema.measurement import split_outcome_into_contributions
 from sim.common.schema.outcome_catalogue import build_outcome_catalogue
 from sim.common.schema.outcome_columns import outcome_contribution_column_name
@@ -20,6 +20,7 @@ from sim.common.schema.outcomes import ALL, UNIT_COLUMNS, Array, Outcome
 from sim.common.storage.tables import IncrementalTableWriter
 from sim.errors import RunFailed
 from sim.evidence.loader import Evidence
+from sim.scenario.held_values import add_holds
 from sim.scenario.models import Scenario
 from sim.studies.analysis.comparison import (
     build_comparison_table,
@@ -42,6 +43,15 @@ def prepare_ranking(manifest: Manifest, evidence: Evidence, scenarios: Sequence[
     """Return the sweep that simulates a ranking, given its manifest, its evidence and its loaded scenarios."""
     points = SweepDesignPoints([])
     ranked = get_ranked_outcome(manifest)
+    bases = dict(manifest.scenarios)
+    held_baselines = {}
+    baseline, *rows = scenarios
+    for row in rows:
+        held = add_holds(baseline, row.held)
+        if held.held != baseline.held:
+            # The space sorts it before the rows, which wait for it.
+            name = held_baselines[row.name] = f" {baseline.name} with holds {hash_json(held.held)[:8]}"
+            bases[name] = held.resolved() | {"name": name}
     plan = SweepPlan(
         name=manifest.study,
         title=manifest.study,
@@ -49,7 +59,8 @@ def prepare_ranking(manifest: Manifest, evidence: Evidence, scenarios: Sequence[
         claims=(),
         file="",
         changes=SweepCommandLineOverrides(),
-        bases=manifest.scenarios,
+        bases=bases,
+        held_baselines=held_baselines,
         dimensions=(),
         design=SweepDesign(type="grid"),
         points=len(points),
@@ -95,7 +106,7 @@ class RankingTableBuilder:
         self._worlds = IncrementalTableWriter(folder / f"worlds.{table_format}")
         self._parts: dict[str, list[pa.Table]] = {"levels": [], "comparison": [], "contributions": []}
         self._failures: list[Row] = []
-        self._waiting = deque(checkpoint.plan.scenario_order)
+        self._waiting = deque(sorted(set(checkpoint.plan.bases) - set(checkpoint.plan.held_baselines.values())))
         self._steps = self._iter_tabulated_scenarios()
 
     def __enter__(self) -> Self:
@@ -107,7 +118,8 @@ class RankingTableBuilder:
     def add_finished_scenarios(self, finished_units: set[int]) -> None:
         """Add the rows of the next scenarios, as far as their units and those of the baseline have finished."""
         plan = self._checkpoint.plan
-        if finished_units.issuperset(plan.list_units_of(plan.baseline)):
+        baselines = {plan.baseline, *plan.held_baselines.values()}
+        if all(finished_units.issuperset(plan.list_units_of(name)) for name in baselines):
             while self._waiting and finished_units.issuperset(plan.list_units_of(self._waiting[0])):
                 self._waiting.remove(next(self._steps))
 
@@ -129,11 +141,15 @@ class RankingTableBuilder:
         columns = checkpoint.read_unit(plan.list_units_of(plan.baseline)[0]).columns
         kept_columns = list(dict.fromkeys([*plan.outcomes, get_ranked_outcome(plan.ranking).key]))
         kept_indices = [columns.index(name) for name in kept_columns]
-        baseline_chunk = next(iter_checkpoint_chunks(checkpoint, [plan.baseline]))
-        baseline = _to_outcome_samples(plan, self._catalogue, columns, baseline_chunk)
-        baseline_levels = build_outcome_levels_table(baseline)
+        shared_baseline = self._read_baseline(plan.baseline, columns)
 
         for chunk in iter_checkpoint_chunks(checkpoint):
+            if chunk.scenario not in plan.ranking.scenarios:
+                self._failures += iter_failure_rows(chunk)
+                continue
+            baseline, baseline_levels = shared_baseline
+            if chunk.scenario in plan.held_baselines:
+                baseline, baseline_levels = self._read_baseline(plan.held_baselines[chunk.scenario], columns)
             kept = chunk._replace(values=chunk.values[:, :, kept_indices])
             self._worlds.write(build_worlds_table(kept_columns, kept))
             self._failures += iter_failure_rows(chunk)
@@ -141,6 +157,13 @@ class RankingTableBuilder:
             for name, frame in _compare_with_baseline(baseline, samples, baseline_levels).items():
                 self._parts[name].append(pa.Table.from_pandas(frame, preserve_index=False))
             yield chunk.scenario
+
+    def _read_baseline(self, name: str, columns: Sequence[str]) -> tuple[OutcomeSamples, pd.DataFrame]:
+        """Return the runs and the levels of the baseline, or of a copy with holds, under the baseline's name."""
+        plan = self._checkpoint.plan
+        chunk = next(iter_checkpoint_chunks(self._checkpoint, [name]))
+        samples = _to_outcome_samples(plan, self._catalogue, columns, chunk._replace(scenario=plan.baseline))
+        return samples, build_outcome_levels_table(samples)
 
 
 def _compare_with_baseline(
