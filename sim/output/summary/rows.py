@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 
-from sim.common.schema.builtin_outcomes import COUNTED_WARS, EXPECTED_WARS
+from sim.common.schema.outcome_labels import label_summary_outcome
 from sim.common.schema.outcome_resolver import ScopedOutcome
 from sim.common.schema.outcomes import ALL, FIRST_YEARS, Outcome
 from sim.common.schema.tables import ALL_RUNS, CONQUERED, IF_IMPOSED
@@ -24,22 +24,6 @@ MEMBERS = "members.end"
 TRADE_LOSS = "trade_loss.mean"
 
 SIDES = ("hub_countries.end", "challenger_countries.end")
-
-_LABELS = translatable(
-    {
-        "hub_countries.end": "Countries with {hub} in {year}",
-        "challenger_countries.end": "Countries with {challenger} in {year}",
-        MEMBERS: "Pact members in {year}",
-        "flashpoint_deterrence.mean": "Defenders win a clash, mean to {year}",
-        "crises.sum": "Crises by {year}",
-        EXPECTED_WARS: "Expected wars by {year}",
-        COUNTED_WARS: "Wars by {year}",
-        "effort.mean": "Defence spending, mean to {year}",
-        "nuclear.end": "Nuclear-armed countries in {year}",
-        ECONOMIC_LOSS: "Added economic loss by {year}",
-        TRADE_LOSS: "Added trade loss, mean to {year}",
-    }
-)
 
 _UNITS = translatable({"effort.mean": "% of GDP", ECONOMIC_LOSS: "% of a year's GDP", TRADE_LOSS: "% of GDP a year"})
 
@@ -155,7 +139,7 @@ def _build_builtin_rows(results: StudyResults, scenario: str, names: Sequence[st
         if is_void(results.manifest, ScopedOutcome(outcome), scenario):
             continue
         outcome = replace(outcome, decimals=_DECIMALS.get(name, outcome.decimals))
-        label = Message(_LABELS[name], year=results.last_year, **get_great_power_names(results))
+        label = label_summary_outcome(name, results.last_year, get_great_power_names(results))
         unit = Message(_UNITS[name]) if name in _UNITS else ""
         row = _build_row(results, scenario, outcome, ALL, label, unit)
         if row is not None and results.is_comparison and name in (ECONOMIC_LOSS, TRADE_LOSS):
