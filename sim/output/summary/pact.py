@@ -141,13 +141,13 @@ def _list_examined_assumptions(results: StudyResults, scenario: str, outcome: st
 
 
 def _find_chance_range(results: StudyResults, rows: Sequence[Row]) -> ChanceRange | None:
-    if not rows or not _stands_out(rows):
+    if not rows or not stands_out(rows):
         return None
     low, high = sorted((float(rows[0]["low_result"]), float(rows[0]["high_result"])))
     return ChanceRange(low, high, describe_assumption(results, rows[0]))
 
 
-def _stands_out(rows: Sequence[Row]) -> bool:
+def stands_out(rows: Sequence[Row]) -> bool:
     """Return whether the first assumption is significant, and clearly stronger than those that may be noise.
 
     One that barely passes the test owes its place, and much of its apparent effect, to chance.
