@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 
-from sim.common.schema.tables import IF_IMPOSED
+from sim.common.schema.tables import ALL_RUNS, IF_IMPOSED
 from sim.common.utils.formatting import SMALLEST_MOVE
 from sim.common.utils.messages import Message, join_list, join_semicolons, join_sentences, make_sentence
 from sim.output.summary.build import MIN_RELIABLE_RUNS
@@ -51,8 +51,8 @@ def describe_alignment(results: StudyResults, summary: ScenarioSummary) -> str:
     if summary.runs < MIN_RELIABLE_RUNS:
         return Message("Too few runs to tell who moves.")
 
-    moves = find_moves(summary)
-    conquests = find_conquests(results, summary)
+    moves = find_moves(summary, summary.main_basis)
+    conquests = find_conquests(results, summary, summary.main_basis)
     clauses: list[str] = [
         Message(
             "{country} is conquered more often" if moves[code].difference < 0 else "{country} is conquered less often",
@@ -83,26 +83,26 @@ def describe_alignment(results: StudyResults, summary: ScenarioSummary) -> str:
     return make_sentence(text)
 
 
-def find_moves(summary: ScenarioSummary) -> dict[str, Change]:
+def find_moves(summary: ScenarioSummary, basis: str = ALL_RUNS) -> dict[str, Change]:
     """Return the changes in alignment that a map colours, because they are clear and not tiny, by country code."""
     moves = {}
     for row in summary.alignment.countries:
-        change = row.changes.get(summary.main_basis)
+        change = row.changes.get(basis)
         if change and change.is_clear and round(abs(change.difference), 2) >= SMALLEST_MOVE:
             moves[row.scope] = change
     return moves
 
 
-def find_conquests(results: StudyResults, summary: ScenarioSummary) -> list[str]:
+def find_conquests(results: StudyResults, summary: ScenarioSummary, basis: str = ALL_RUNS) -> list[str]:
     """List the countries that move mainly because they are conquered more or less often, which is no choice."""
-    if summary.main_basis == IF_IMPOSED:
+    if basis == IF_IMPOSED:
         effects = results.scenario_rows("pact_effects", summary.scenario)
         rows = {row["scope"]: row for row in effects if row["outcome"] == "conquered.end"}
     else:
         rows = dict(results.comparison_rows("conquered.end", summary.scenario, "country"))
     return [
         code
-        for code, move in find_moves(summary).items()
+        for code, move in find_moves(summary, basis).items()
         if code in rows and -rows[code]["difference"] / move.difference >= _MIN_SHARE_OF_CONQUEST
     ]
 

@@ -186,7 +186,9 @@ def _list_notes(results: StudyResults, summary: ScenarioSummary) -> list[str]:
     if summary.baseline:
         if summary.pact and summary.pact.is_led and _shows_imposed_pact(summary):
             notes.append(PACT_MOVES_NOTE)
-        if conquests := [results.manifest.country(code) for code in find_conquests(results, summary)]:
+        if conquests := [
+            results.manifest.country(code) for code in find_conquests(results, summary, summary.main_basis)
+        ]:
             notes.append(f"{join_words(conquests)} (dark red): moved by conquest, not by choice.")
     return [*notes, *(note for note in summary.notes if note != LAST_COLUMN_NOTE)]
 
@@ -250,8 +252,8 @@ def _mark_countries(results: StudyResults, summary: ScenarioSummary) -> list[Cou
     rows = sorted(summary.alignment.countries, key=lambda row: -row.level)
     if summary.baseline is None:
         return [CountryMark(row, alignment_colour(row.level), TEXT_COLOUR) for row in rows]
-    moves = find_moves(summary)
-    conquests = find_conquests(results, summary)
+    moves = find_moves(summary, summary.main_basis)
+    conquests = find_conquests(results, summary, summary.main_basis)
     marks = []
     for row in rows:
         if row.scope in conquests:
