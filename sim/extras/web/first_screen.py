@@ -24,14 +24,12 @@ MAP_COLOURS = (*MOVE_COLOURS, POSTURE_COLOURS[CONQUERED])
 
 def serialize_overview(summary: ScenarioSummary) -> dict[str, Any]:
     """Return the parts of a summary that are the same for every subset of the runs; see `Overview`."""
-    bases = [column.basis for column in summary.columns]
     return {
         "simulated": [*summary.simulated, *summary.changes, *summary.reactions],
         "pactNote": PACT_MOVES_NOTE if summary.pact else "",
         "heading": summary.alignment.heading,
         "columns": [column.heading for column in summary.columns],
         "labels": [join_commas([row.label, row.unit]) if row.unit else row.label for row in _list_rows(summary)],
-        "mainColumn": bases.index(summary.main_basis),
         "countries": [row.scope for row in summary.alignment.countries],
         "reversal": summary.reversal_sentence,
         "notes": summary.notes,
@@ -104,7 +102,7 @@ def _list_rows(summary: ScenarioSummary) -> list[SummaryRow]:
 
 
 def _list_colour_indices(results: StudyResults, summary: ScenarioSummary, basis: str) -> list[int]:
-    conquests = find_conquests(results, summary) if basis == summary.main_basis else []
+    conquests = find_conquests(results, summary, basis)
     indices = []
     for row in summary.alignment.countries:
         change = row.changes.get(basis)

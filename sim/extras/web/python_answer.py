@@ -71,6 +71,7 @@ def answer(request: AnswerRequest, seeds: Path | None = None) -> dict[str, Any]:
     data["notes"] += describe_study_holds(results.manifest)
     data["series"] = _build_all_series(results)
     data["overview"] |= _serialize_differences(results)
+    data["overview"]["mainColumn"] = 0  # the scenario as written always leads
     if data["mark"] and data["mark"]["series"].startswith("conquered."):
         data["mark"]["isComplement"] = True  # its value is the share of runs without the conquest
     plain: dict[str, Any] = messages_to_plain_text(data)

@@ -209,8 +209,8 @@ function drawLegend(context, top) {
  * @param {number} top
  */
 async function drawMoves(context, top) {
-  const { columns, mainColumn } = data.overviews[state.scenario];
-  const column = Math.min(mainColumn, currentSummary().colours.length - 1);
+  const { columns } = data.overviews[state.scenario];
+  const column = Math.min(0, currentSummary().colours.length - 1);
   if (column < 0) return;
   const heading = translate(message("{first}: {second}", { first: "Alignment", second: columns[column] }));
   drawParagraph(context, { text: heading }, { ...NOTE, colour: "--ink", top, size: 19 });

@@ -150,8 +150,6 @@ export interface Overview {
   heading: Phrase;
   columns: Phrase[];
   labels: Phrase[];
-  /** The index of the column that the headline is about. */
-  mainColumn: number;
   /** The codes of the countries in the first rows. */
   countries: string[];
   /** Empty if the assumptions were not examined. */
