@@ -66,6 +66,9 @@ MAX_QUESTION_LENGTH = 140
 
 _PERCENTAGE_UNITS = (*FRACTION_UNITS, "probability")
 
+_RELATIVE_LABELS = {"*": "factor on", "/": "divisor of", "+": "increase in", "-": "decrease in"}
+"""What the values of a sweep's dimension are, by its operator."""
+
 _MORE_CHANGES = translatable(("and 1 more change", "and {number} more changes"))
 _MORE_OVERRIDES = translatable(("and 1 more parameter", "and {number} more parameters"))
 
@@ -588,6 +591,8 @@ def label_varied_parameter(manifest: Manifest, row: Mapping[str, Any]) -> str:
     scenarios = [manifest.scenarios[varied_in]] if varied_in else list(manifest.scenarios.values())
     scenario = next(chain(filter(has_general_tariff, scenarios), filter(has_policy, scenarios)), scenarios[0])
     label = label_setting(path, scenario, metadata, possessives, str(row["meaning"]))
+    if operator := manifest.options.get("operators", {}).get(path):
+        label = f"{_RELATIVE_LABELS[operator]} {label}"
     if varied_in:
         label += f" in “{manifest.title(varied_in)}”"
     left_out: Mapping[str, Sequence[str]] = manifest.options.get("left_out", {}).get(path, {})
@@ -605,7 +610,8 @@ def label_parameter_in_sentence(manifest: Manifest, row: Mapping[str, Any]) -> s
     """Return a varied parameter's label with an article where it needs one, such as `the rise in US tariffs`."""
     label = label_varied_parameter(manifest, row)
     is_possessive = label.partition(" ")[0].endswith("'s")
-    return f"the {label}" if str(row["path"]).startswith("policies.") and not is_possessive else label
+    needs_article = str(row["path"]).startswith("policies.") or row["path"] in manifest.options.get("operators", {})
+    return f"the {label}" if needs_article and not is_possessive else label
 
 
 def label_parameter_with_unit(manifest: Manifest, row: Mapping[str, Any]) -> str:

@@ -87,15 +87,20 @@ def _build_model_input_columns(study: StoredStudy, keys: pd.DataFrame, warnings:
 
     text_inputs = _build_text_setting_columns(study, keys, points)
     inputs = pd.concat([text_inputs, compute_parameter_values(study, parameters, keys)], axis=1)
+    operators = study.manifest.options.get("operators", {})
     for path in points:
         # A scenario keeps its own value where the design has an empty cell, or varies another scenario only.
         is_set = points[path].notna()
         if scenario := study.manifest.options.get("varied_in", {}).get(path):
             is_set &= keys["scenario"] == scenario
-        inputs[path] = points[path].where(is_set, inputs.get(path, np.nan))
+        own_values = np.nan if path in operators else inputs.get(path, np.nan)
+        inputs[path] = points[path].where(is_set, own_values)
     warnings += _warn_of_missing_values(inputs, parameters)
 
     unit_and_meaning = {str(row.path): (str(row.unit), str(row.meaning)) for row in parameters.itertuples()}
+    if operators:  # these columns hold factors or shifts
+        dimensions = study.table("dimensions").set_index("path")
+        unit_and_meaning |= {path: (dimensions["unit"][path], dimensions["meaning"][path]) for path in operators}
     descriptions = {}
     for path in map(str, inputs):
         unit, meaning = unit_and_meaning.get(path, ("", ""))

@@ -2,22 +2,29 @@
 
 from __future__ import annotations
 
+import math
 from collections.abc import Mapping, Sequence
 from typing import Any
 
+from sim.common.parsing.scalars import is_percent_unit
 from sim.evidence.records import COUNTRY_GROUPS, SourcedParameter
 from sim.policy.base import Policy, find_policy_index, list_timing_fields
 from sim.policy.builtin import registry
 from sim.scenario.country_resolvers import build_scenario_resolver
+from sim.scenario.file_schema import list_settable_parameters
 from sim.scenario.lookup import find_evidence_value
 from sim.scenario.models import Scenario
 from sim.scenario.short_paths import build_implied_policy
+from sim.studies.sweeps.scenario_builder import ScenarioVariantBuilder
 from sim.studies.sweeps.vary import ValueRange
 
 YEAR_FIELDS = ("start", "end")
 
 _USUAL_POLICY_RANGES = {("tariff", "rate"): ValueRange(0, 50), ("tariff", "change"): ValueRange(0, 50)}
 """Ranges by policy type and field, where the allowed range is far wider than anything under discussion."""
+
+_MEASURED_SECTIONS = ("countries", "powers", "flashpoints")
+"""The sections whose parameters describe the base year. A coefficient's range spans its plausible values instead."""
 
 
 def _find_allowed_field_range(field: str, schema: Mapping[str, Any], scenario: Scenario) -> ValueRange | None:
@@ -43,6 +50,36 @@ def find_default_values(path: str, scenario: Scenario, *, widest: bool = False) 
         case parts:
             paths = [tuple(parts)]
     return _span_evidence_ranges(paths, scenario)
+
+
+def widen_uncertainty_range(path: str, scenarios: Sequence[Scenario]) -> tuple[ValueRange, ValueRange] | None:
+    """Return a default range that is only the uncertainty of one value in the base year, and a wider one.
+
+    The wider range is round, valid in all scenarios, and reaches from about none to twice the value. Return None for
+    any other default range, and if the parameter allows nothing wider.
+    """
+    parts = path.split(".")
+    evidence = scenarios[0].evidence
+    parameter = find_evidence_value(parts, evidence)
+    unit = list_settable_parameters(evidence).get(path)
+    default = _span_evidence_ranges([parts], scenarios[0])
+    if parts[0] not in _MEASURED_SECTIONS or not isinstance(parameter, SourcedParameter) or not unit or not default:
+        return None
+
+    builders = [ScenarioVariantBuilder(scenario.resolved(), scenario.evidence) for scenario in scenarios]
+
+    def is_valid(value: float) -> bool:
+        return not any(builder.find_error([f"{path}={value:.12g}"]) for builder in builders)
+
+    reach = max(abs(parameter.value), 2 * (default.high - default.low))
+    step = 10.0 ** math.floor(math.log10(reach))
+    low = max(math.floor((parameter.value - reach) / step) * step, unit.minimum)
+    high = min(math.ceil((parameter.value + reach) / step) * step, unit.maximum)
+    is_size = unit.maximum > 1 and not is_percent_unit(unit.name)
+    if is_size and low <= 0 < default.low:  # an economy or a distance cannot vanish
+        low = 10.0 ** math.floor(math.log10(default.low / 2))
+    wider = ValueRange(low if is_valid(low) else default.low, high if is_valid(high) else default.high)
+    return None if wider == default else (default, wider)
 
 
 def _span_evidence_ranges(paths: Sequence[Sequence[str]], scenario: Scenario) -> ValueRange | None:

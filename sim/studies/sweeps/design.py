@@ -105,6 +105,8 @@ class SweepDimension(BaseModel):
         countries: For a path that names a group other than all countries: the countries varied, by base scenario.
         left_out: The countries that the path names but does not vary, by base scenario.
         scenario: The name of the only base scenario in which it is varied; empty for all.
+        operator: `*`, `/`, `+` or `-` if the values change the scenario's own value, as in `--set PATH*=VALUE`; empty
+            if they replace it.
     """
 
     model_config = ConfigDict(frozen=True, extra="forbid")
@@ -125,11 +127,12 @@ class SweepDimension(BaseModel):
     countries: dict[str, tuple[str, ...]] = {}
     left_out: dict[str, tuple[str, ...]] = {}
     scenario: str = ""
+    operator: str = ""
 
     @model_serializer(mode="wrap")
     def _omit_empty_groups(self, serialize: SerializerFunctionWrapHandler) -> dict[str, Any]:
         """Leave out empty fields that older versions lack, so that their unfinished sweeps keep their fingerprint."""
-        optional = ("countries", "left_out", "scenario")
+        optional = ("countries", "left_out", "scenario", "operator")
         return {key: value for key, value in serialize(self).items() if value or key not in optional}
 
     @property
@@ -201,7 +204,7 @@ class SweepDimension(BaseModel):
         value: DimensionValue = int(cell) if self.whole else cell
         if cell in cells:
             value = self.values[cells.index(cell)]
-        return f"{self.path}={json.dumps(value)}"
+        return f"{self.path}{self.operator}={json.dumps(value)}"
 
     def list_overrides(self, cell: float | str | None, scenario: Mapping[str, Any]) -> list[str]:
         """Return the overrides that give a resolved scenario the value of a cell of the dimension's column."""

@@ -291,10 +291,13 @@ def _build_sweep_manifest(plan: SweepPlan, evidence: Evidence) -> Manifest:
     }
     if varied_in := {item.path: item.scenario for item in plan.dimensions if item.scenario}:
         options["varied_in"] = varied_in
+    if operators := {item.path: item.operator for item in plan.dimensions if item.operator}:
+        options["operators"] = operators
     if plan.scoped_outcomes:
         options["scoped_outcomes"] = list(plan.scoped_outcomes)
     evidence_used = evidence.for_scenarios(first_base)
-    if tariffs := find_base_year_tariffs(options["dimensions"], evidence_used, first_base["include"]):
+    assigned_paths = [item.path for item in plan.dimensions if not item.operator]
+    if tariffs := find_base_year_tariffs(assigned_paths, evidence_used, first_base["include"]):
         options[BASE_TARIFFS_OPTION] = tariffs
     return Manifest(
         study=plan.study,

@@ -57,6 +57,8 @@ def _remove_varied_values(base: Mapping[str, Any], plan: SweepPlan) -> dict[str,
     """Return a base scenario without the countries' own values that `--vary` replaces. In a file they would stay."""
     tree = yaml_node_from_data(dict(base), SourceLocation(SWEEP_FILE))
     for dimension in plan.dimensions:
+        if dimension.operator:  # it starts from those values
+            continue
         for code in dimension.list_countries(base):
             tree = remove_own_value(tree, "countries", code, dimension.path.rpartition(".")[2])
     return {**base, "countries": tree.data["countries"]}

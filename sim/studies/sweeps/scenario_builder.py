@@ -68,7 +68,7 @@ class ScenarioVariantBuilder:
 
 
 def _has_policy_numbers(scenario: Scenario, numbers: PolicyNumbers) -> bool:
-    """Return whether the policies of a scenario hold the given numbers under the given paths."""
+    """Return whether a scenario's policies hold the given numbers. A path that ends in an operator holds none."""
     for path, number in numbers.items():
         index, keys = _locate_policy_field(scenario, path)
         if index is None:

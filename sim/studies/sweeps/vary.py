@@ -31,33 +31,45 @@ _ROUND_STEP_DIGITS = ((1,), (2,), (5,), (2, 5))
 """The significant digits of a round step, such as 0.1, 20 or 2.5."""
 
 
+def split_operator(name: str) -> tuple[str, str]:
+    """Split `PATH*` or `PATH*=` into the path and the operator. The operator of a plain path is empty."""
+    stem = name.strip().removesuffix("=")
+    if stem.endswith(RELATIVE_OPERATORS):
+        return stem[:-1].strip(), stem[-1]
+    return name, ""
+
+
 @dataclass(frozen=True)
 class VaryArgument:
-    """An argument of `--vary`, which has the form `PATH` or `PATH=VALUES`.
+    """An argument of `--vary`, which has the form `PATH`, `PATH=VALUES` or, for example, `PATH*=FACTORS`.
 
     Attributes:
         path: The full path of the parameter.
         values: The text after the equals sign; None if there is none.
         location: The argument as typed, for error messages.
         scenario: The name of the only scenario in which it is varied; empty for all.
+        operator: The character before the equals sign of a relative change; otherwise empty.
     """
 
     path: str
     values: str | None
     location: SourceLocation
     scenario: str = ""
+    operator: str = ""
 
     @classmethod
     def parse(cls, text: str, scenarios: Sequence[Scenario], sources: Sequence[object] = ()) -> VaryArgument:
         """Split an argument, and resolve its path for the given scenarios as `resolve_setting` does."""
         location = SourceLocation(f"--vary {text}")
         name, equals_sign, values = text.partition("=")
-        if name.rstrip().endswith(RELATIVE_OPERATORS):
-            raise InputError.at(location.file, "takes the values themselves; only --set accepts *=, += and -=")
+        name, operator = split_operator(name)
         setting = resolve_setting(name, scenarios, location, sources)
         if not all(setting.path.split(".")):
             raise InputError.at(location.file, "must start with a parameter, as in --vary tariff=0:50")
-        return cls(setting.path, values.strip() if equals_sign else None, location, setting.scenario)
+        if misplaced := re.fullmatch(r"\s*(?:([*/])=?|([-+])=)(.+)", values):
+            corrected = f"{name}{misplaced[1] or misplaced[2]}={misplaced[3].strip()}"
+            raise InputError.at(location.file, "the operator goes before the equals sign", corrected)
+        return cls(setting.path, values.strip() if equals_sign else None, location, setting.scenario, operator)
 
     def reject(self, message: str, suggestion: str | None = None) -> NoReturn:
         """Raise an `InputError` that quotes the argument."""
@@ -86,8 +98,9 @@ class VaryArgument:
         """Return warnings about values that may have been meant differently: as increases, or as thousands."""
         text = self.values or ""
         warnings = []
-        if re.search(r"(^|[,:\[])\s*\+[\d.]", text) and not self.path.endswith(".change"):
-            warnings.append(f"{self.location.file} gives the values themselves, not increases; only --set accepts +=")
+        gives_changes = bool(self.operator) or self.path.endswith(".change")
+        if re.search(r"(^|[,:\[])\s*\+[\d.]", text) and not gives_changes:
+            warnings.append(f"{self.location.file} gives the values themselves, not increases; to add them, use +=")
         if re.fullmatch(r"\d{1,3}(,\d{1,3})+", text):
             numbers = [int(item) for item in text.split(",")]
             is_ordered = numbers in (sorted(numbers), sorted(numbers, reverse=True))
