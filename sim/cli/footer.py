@@ -70,7 +70,9 @@ def read_typed_scenario_arguments(values: Mapping[str, Any], manifest: Manifest)
 def format_overview_footer(
     results: StudyResults, folder: Path, typed: TypedScenarioArguments | None = None, *, details: bool = False
 ) -> list[str]:
-    """Return at most five lines that follow a summary, a ranking or an explanation.
+    """Return the lines that follow a summary, a ranking or an explanation.
+
+    A summary's screen has room for three of them, so its details add the others.
 
     Args:
         results: The study.
@@ -79,12 +81,18 @@ def format_overview_footer(
         details: Whether the details have been printed too.
     """
     reference = _refer_to_study(results.manifest, folder)
+    figures = _find_figures(results.manifest, folder)
     entries = {
-        "Saved": _describe_study_folder(folder),
-        "Figures": _list_figures(results.manifest, folder) or format_shell_command(["pactsim", "plot", reference]),
+        "Saved": _describe_study_folder(folder, "summary.md, tables"),
+        "Figures": _list_figures(figures) or format_shell_command(["pactsim", "plot", reference]),
     }
     if typed is not None:
         entries |= _suggest_next_commands(results, typed)
+    if _follows_full_screen(results) and not details:
+        kept = next(label for label in ("Isolate", "Why", "Figures") if label in entries)
+        entries = {"Saved": entries["Saved"], kept: entries[kept]}
+        if figures and kept != "Figures":
+            entries["Saved"] = _describe_study_folder(folder, next(iter(figures.values())))
     if details:
         entries["Again"] = format_shell_command(_build_repeat_command(results.manifest, display_path(folder)))
     else:
@@ -121,24 +129,34 @@ def _refer_to_study(manifest: Manifest, folder: Path) -> str:
     return manifest.study.rpartition("-")[2] if is_in_default_folder else display_path(folder)
 
 
-def _describe_study_folder(folder: Path) -> str:
-    """Return a study's path in full, followed by its contents if they fit on the line."""
+def _follows_full_screen(results: StudyResults) -> bool:
+    from sim.output.text.ranking import shows_ranking
+
+    return results.manifest.kind in ("run", "compare") and results.run is None and not shows_ranking(results)
+
+
+def _describe_study_folder(folder: Path, contents: str) -> str:
+    """Return a study's path in full, followed by some of its contents if they fit on the line."""
     path = display_path(folder)
-    with_contents = f"{path} (summary.md, tables)"
+    with_contents = f"{path} ({contents})"
     return with_contents if len(with_contents) <= _MAX_TEXT_WIDTH else path
 
 
-def _list_figures(manifest: Manifest, folder: Path) -> str:
-    """Name a study's lead figure and as many of the others as fit on the line. Empty if none has been drawn."""
+def _find_figures(manifest: Manifest, folder: Path) -> dict[str, str]:
+    """Return the first file of each figure that has been drawn, starting with the lead figure."""
     first_files = {
         name: min(folder.glob(f"figures/{name}*.png"), default=None)
         for name in all_figure_names(manifest.kind, manifest.tables)
     }
-    drawn = {name: path for name, path in first_files.items() if path is not None}
-    if not drawn:
+    return {name: f"figures/{path.name}" for name, path in first_files.items() if path is not None}
+
+
+def _list_figures(figures: Mapping[str, str]) -> str:
+    """Name the lead figure and as many of the others as fit on the line. Empty if none has been drawn."""
+    if not figures:
         return ""
-    lead, *others = drawn
-    start = f"figures/{drawn[lead].name}"
+    lead, *others = figures
+    start = figures[lead]
     for count in range(len(others), 0, -1):
         more = f" and {len(others) - count} more" if count < len(others) else ""
         text = f"{start}; also {', '.join(others[:count])}{more}"
@@ -156,7 +174,9 @@ def _suggest_next_commands(results: StudyResults, typed: TypedScenarioArguments)
     changes = typed.changes
     code, year = choose_country_to_explain(results)
     year_option = [] if year is None else ["--year", str(year)]
-    suggestions = {"Why": _format_if_short(["explain", scenario, code, *year_option, *changes, *typed.context])}
+    options = [*year_option, *changes, *typed.context]
+    by_name = _format_if_short(["explain", scenario, results.manifest.country(code), *options])
+    suggestions = {"Why": by_name or _format_if_short(["explain", scenario, code, *options])}
     before_and_after = _format_if_short(["compare", scenario, *changes, *typed.context])
     if has_shared_changes(results):
         suggestions["Isolate"] = before_and_after or "repeat this command without the first scenario"

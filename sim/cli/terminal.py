@@ -36,6 +36,8 @@ _ASCII_SUBSTITUTES = {
     "\N{EN DASH}": "-",
     "\N{EM DASH}": "-",
     "\N{RIGHTWARDS ARROW}": "->",
+    "\N{MIDDLE DOT}": ".",
+    "\N{BOX DRAWINGS LIGHT HORIZONTAL}": "-",
     "\N{PLUS-MINUS SIGN}": "+/-",
     "\N{LEFT DOUBLE QUOTATION MARK}": '"',
     "\N{RIGHT DOUBLE QUOTATION MARK}": '"',

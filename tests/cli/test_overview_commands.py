@@ -21,7 +21,7 @@ QUICK = ("--replicates", "2", "--no-figures")
 def read_footer(output: str) -> dict[str, str]:
     """Return the footer's entries by label, after checking that the output fits on one screen."""
     lines = output.splitlines()
-    assert len(lines) <= 45
+    assert len(lines) <= 42
     assert max(len(line) for line in lines if not line.startswith("Saved:")) <= 80
     start = next(index for index, line in enumerate(lines) if line.startswith("Saved:"))
     return {label: text.strip() for label, _, text in (line.partition(":") for line in lines[start:])}
@@ -29,7 +29,7 @@ def read_footer(output: str) -> dict[str, str]:
 
 def test_saved_study_is_shown_again_with_its_details(inside: Call, compared: Any) -> None:
     footer = read_footer(compared.said.out)
-    assert list(footer) == ["Saved", "Figures", "Why", "Tweak", "Details"]
+    assert list(footer) == ["Saved", "Why", "Details"]
     overview = compared.said.out.partition("Saved:")[0]
     assert overview.count("The pact forms by") == 1
 
@@ -55,15 +55,16 @@ def test_suggested_commands_work_as_printed(inside: Call) -> None:
     first = inside("compare", "status_quo", "hub_exit", "--set", "KOR.dispute*=0.5", "--until", "2030", *QUICK)
     footer = read_footer(first.out)
     assert footer["Isolate"].replace('"', "'") == "pactsim compare hub_exit --set 'KOR.dispute*=0.5' --until 2030"
-    assert inside(*shlex.split(footer["Why"])[1:], *QUICK).code == 0
 
     isolated = inside(*shlex.split(footer["Isolate"])[1:], *QUICK)
     assert ", before and after:" in isolated.out.splitlines()[0]
     (folder,) = Path().glob(read_footer(isolated.out)["Saved"].split()[0])
     assert folder.name.startswith("compare-hub_exit-hub_exit_KOR")
 
-    tweak = read_footer(inside("run", "hub_exit", "--until", "2030", *QUICK).out)["Tweak"]
-    assert inside(*shlex.split(tweak)[1:], *QUICK).code == 0
+    detailed = inside("run", "hub_exit", "--until", "2030", "--details", *QUICK).out
+    for label in ("Why", "Tweak"):
+        command = re.search(f"^{label}: +pactsim (.*)", detailed, re.MULTILINE)[1]
+        assert inside(*shlex.split(command), *QUICK).code == 0
 
 
 @pytest.mark.slow

@@ -6,7 +6,7 @@ import pytest
 from summary_checks import simulate_with_parent
 
 import sim
-from sim.output.summary.blocks import tabulate_summary
+from sim.output.summary.blocks import tabulate_countries, tabulate_region
 from sim.output.summary.build import build_summary
 
 KINDS_OF_SUMMARY = {
@@ -25,10 +25,13 @@ KINDS_OF_SUMMARY = {
 def outline(study: sim.Study) -> tuple[object, ...]:
     """Return the parts, columns and rows of a study's summary, without any result."""
     summary = build_summary(study.material)
-    table = tabulate_summary(summary)
+    tables = [
+        (table.headers, [row[0] for row in table.rows])
+        for table in (tabulate_countries(summary), tabulate_region(summary))
+    ]
     voters = summary.pact and [vote.code for vote in summary.pact.votes]
     wars = [(war.year, war.attacked) for war in summary.wars]
-    return summary.simulated, voters, wars, table.headers, [row[0] for row in table.rows], summary.notes
+    return summary.simulated, voters, wars, tables, summary.notes
 
 
 @pytest.mark.slow

@@ -79,7 +79,7 @@ def test_interrupt_before_the_slow_tables_keeps_the_others(tmp_path: Path) -> No
         def show_results(self, results: StudyResults, *, is_complete: bool) -> None:
             if not is_complete:
                 raise KeyboardInterrupt
-            self.lines = [line.text for line in lay_out_findings(build_summary(results))]
+            self.lines = [line.text for line in lay_out_findings(results, build_summary(results))]
 
     reporter = InterruptedEarly(tmp_path, shows_results=True)
     session = QuestionSession(reporter, until=2028, workers=1, output_dir=tmp_path)

@@ -6,12 +6,13 @@ import re
 from typing import Any
 
 import numpy as np
+import pandas as pd
 import yaml
 from sentence_checks import matches_share, normalise, rounds_to
 
 import sim
 from sim.errors import InputError
-from sim.output.summary.blocks import tabulate_summary
+from sim.output.summary.blocks import tabulate_region
 from sim.output.summary.build import build_summary
 from sim.scenario.catalogue import list_scenarios
 from sim.studies.simulation.request import check_scenarios_comparable
@@ -27,9 +28,13 @@ REGIONAL_ROWS = [
     ("Expected wars by", "expected_wars.sum", 1),
     ("Defence spending", "effort.mean", 1),
     ("Nuclear-armed countries", "nuclear.end", 1),
-    ("Added economic loss", "economic_loss.sum", 1),
+    ("Economic loss", "economic_loss.sum", 1),
 ]
-"""The start of each row's label, its outcome, and the factor by which it is printed."""
+"""The start of the label of each row of the details, its outcome, and the factor by which it is printed."""
+
+SCREEN_ROWS = [REGIONAL_ROWS[index] for index in (1, 4, 5, 6, 8)]
+CELL = r"(?:[+-]?\d+\.\d+|·)\??"
+SHARE = r"[<>]?\d+%"
 
 
 def simulate_with_parent(name: str, seed: int = 2026) -> sim.Study:
@@ -59,50 +64,108 @@ def has_pact(study: sim.Study, scenario: str) -> bool:
     return any(policy["type"] == "formal_pact" or policy.get("duty") for policy in policies)
 
 
-def check_change(text: str, row: dict[Any, Any], factor: int) -> None:
+def check_change(text: str, row: dict[Any, Any], factor: int, decimals: int = 1) -> None:
     """A change is printed as in its table. Unless it is significant, it is marked or as good as zero."""
-    assert rounds_to(text.removesuffix("?"), factor * row["difference"])
+    number = text.removesuffix("?").replace("·", f"{0:.{decimals}f}")
+    assert rounds_to(number, factor * row["difference"])
     if row["ci_low"] > 0 or row["ci_high"] < 0:
         assert not text.endswith("?")
     elif not text.endswith("?"):
-        assert float(text) == 0
+        assert float(number) == 0
 
 
-def check_table(study: sim.Study) -> None:
-    table = tabulate_summary(build_summary(study.material))
-    last_year = str(study.table("countries")["year"].max().astype(int))
-    codes = {study.manifest.country(code): code for code in study.table("countries")["country"].unique()}
-    assert last_year in table.headers[0]
-    assert sorted(row[0] for row in table.rows[: len(codes)]) == sorted(codes)
+def check_level_and_changes(study: sim.Study, cells: list[str], outcome: str, scope: str, factor: int = 1) -> None:
+    """Check a level in the last scenario, the effect on it, and the effect (in a run, the level) if all join."""
+    keys = {"outcome": outcome, "scope": scope}
+    level, *changes = cells
+    (stored,) = select(study, "levels", scenario=study.scenarios[-1], **keys)
+    assert rounds_to(level, factor * stored["mean"]) if level else outcome == "economic_loss.sum"
 
-    expected = [(row[0], "alignment.end", 1) for row in table.rows[: len(codes)]] + REGIONAL_ROWS
+    is_comparison = len(study.scenarios) > 1
+    expected = select(study, "comparison", **keys)
+    if not (is_comparison and select(study, "pact_votes", scenario=study.scenarios[0])):
+        expected += select(study, "pact_effects", scenario=study.scenarios[-1], **keys)
+    for text, row in zip(changes, expected, strict=True):
+        if is_comparison:
+            check_change(text, row, factor, len(level.partition(".")[2]))
+        else:
+            assert rounds_to(text, factor * row["in_force"])
+
+
+def read_screen_row(text: str, label: str) -> list[str]:
+    """Return the numbers after a label, which is a pattern. They may be on the next line."""
+    found = re.search(rf"^{label}((?:\s+{CELL})+)$", text, re.MULTILINE)
+    assert found is not None, label
+    return found[1].split()
+
+
+def find_expected_posture(study: sim.Study, last_step: pd.DataFrame) -> tuple[list[str], float]:
+    """Return a country's likeliest postures, of which there are several in a tie, and their share of runs."""
+    postures = last_step["posture"].astype(str).where(last_step["fallen"] == 0, "conquered")
+    counts = postures.value_counts()
+    is_membership_likeliest = counts.get("pact", 0) > counts.drop("pact", errors="ignore").to_numpy().max(initial=0)
+    if not is_membership_likeliest and not study.manifest.has_hubless_pact(study.scenarios[-1]):
+        counts = postures.replace("pact", "ally").value_counts()
+    return list(counts.index[counts == counts.max()]), counts.max() / len(postures)
+
+
+def check_screen_countries(study: sim.Study, text: str) -> None:
+    """Check each country's row against the yearly table, and its effects against the stored differences."""
+    yearly = study.table("countries").query(f"scenario == '{study.scenarios[-1]}'")
+    for code, rows in yearly.groupby("country", observed=True):
+        name = re.escape(study.manifest.country(code))
+        start, *alignment, spending, loss = read_screen_row(text, rf"{name}\s+\D+? {SHARE}")
+        first, last = (rows[rows["year"] == year] for year in (rows["year"].min(), rows["year"].max()))
+        assert rounds_to(start, first["alignment"].mean())
+        assert rounds_to(alignment[0], last["alignment"].mean())
+        check_level_and_changes(study, alignment, "alignment.end", code)
+
+        label, share = re.search(rf"^{name}\s+(\D+?) +({SHARE})\s+{CELL}", text, re.MULTILINE).groups()
+        postures, expected_share = find_expected_posture(study, last)
+        assert label in map(study.material.posture_label, postures)
+        assert matches_share(share.removesuffix("%"), expected_share)
+
+        for cell, outcome, decimals in ((spending, "effort.mean", 2), (loss, "economic_loss.sum", 1)):
+            if len(study.scenarios) > 1:
+                check_change(cell, select(study, "comparison", outcome=outcome, scope=code)[0], 1, decimals)
+            else:
+                assert rounds_to(cell, select(study, "levels", outcome=outcome, scope=code)[0]["mean"])
+
+
+def check_screen_region(study: sim.Study, text: str) -> None:
+    for start, outcome, factor in SCREEN_ROWS:
+        check_level_and_changes(study, read_screen_row(text, f"{start}.*?"), outcome, "all", factor)
+    for row in select(study, "levels", outcome="conquered.end", kind="country"):
+        if row["mean"] > 0:
+            cells = read_screen_row(text, rf"{re.escape(study.manifest.country(row['scope']))} conquered by \d+, %")
+            check_level_and_changes(study, cells, "conquered.end", row["scope"], 100)
+
+
+def check_regional_table(study: sim.Study) -> None:
+    """Check the table of the details and of `summary.md`, which has every row and the baseline's levels too."""
+    table = tabulate_region(build_summary(study.material))
+    expected = REGIONAL_ROWS
     if sum(has_pact(study, name) for name in study.scenarios) < 2:
         expected = [row for row in expected if row[1] != "members.end"]
-    for (label, *cells), (start, outcome, factor) in zip(table.rows, expected, strict=True):
+    rows = [list(map(normalise, row)) for row in table.rows if " conquered by " not in row[0]]
+    for (label, *cells), (start, outcome, factor) in zip(rows, expected, strict=True):
         assert label.startswith(start)
-        assert outcome == "alignment.end" or last_year in label
-        keys = {"outcome": outcome, "scope": codes.get(label, "all")}
-        level, *changes = map(normalise, cells)
-        (stored,) = select(study, "levels", scenario=study.scenarios[0], **keys)
-        assert rounds_to(level, factor * stored["mean"]) if level else outcome == "economic_loss.sum"
-        for header, text in zip(table.headers[2:], changes, strict=True):
-            imposed = select(study, "pact_effects", scenario=study.scenarios[-1], **keys)
-            if header == "Pact imposed":
-                assert rounds_to(text, factor * imposed[0]["in_force"])
-            elif "imposed" in header:
-                check_change(text, imposed[0], factor)
-            elif header.startswith("Change"):
-                check_change(text, select(study, "comparison", **keys)[0], factor)
+        if len(study.scenarios) > 1:
+            baseline = cells.pop(0)
+            (stored,) = select(study, "levels", scenario=study.scenarios[0], outcome=outcome, scope="all")
+            assert rounds_to(baseline, factor * stored["mean"]) if baseline else outcome == "economic_loss.sum"
+        check_level_and_changes(study, cells, outcome, "all", factor)
 
 
 def check_pact(study: sim.Study, text: str) -> None:
     scenario = study.scenarios[-1]
     votes = select(study, "pact_votes", scenario=scenario)
-    stated = re.search(r"The pact forms by (\d+) in (\S+)% of runs", text)
+    stated = re.search(r"The pact forms by (\d+) in (\S+)% of runs(?: \(.*?\))?(?:, by (\d+) in (\S+)%)?", text)
     assert stated or not votes
-    if stated:
-        years = study.table("theatre").query(f"scenario == '{scenario}' and year <= {stated[1]}")
-        assert matches_share(stated[2], (years.groupby("replicate")["pact_in_force"].max() > 0).mean())
+    for year, share in (stated.group(1, 2), stated.group(3, 4)) if stated else ():
+        if year:
+            years = study.table("theatre").query(f"scenario == '{scenario}' and year <= {year}")
+            assert matches_share(share, (years.groupby("replicate")["pact_in_force"].max() > 0).mean())
     for vote in votes:
         willing = re.search(rf"Willing .*?{study.manifest.country(vote['country'])} (\S+)%", text)
         assert willing is not None
@@ -120,7 +183,11 @@ def check_wars(study: sim.Study, text: str) -> None:
 
 def check_summary(study: sim.Study) -> None:
     text = normalise(" ".join(str(study).split()))
-    check_table(study)
+    screen = str(study).replace("\N{MINUS SIGN}", "-")
+    assert max(map(len, screen.splitlines())) <= 80
+    check_screen_countries(study, screen)
+    check_screen_region(study, screen)
+    check_regional_table(study)
     check_pact(study, text)
     check_wars(study, text)
     assert not re.search(r"\b(nan|None)\b", text)

@@ -1,11 +1,20 @@
-"""Lay out a summary as paragraphs and a table, which the terminal, Markdown and HTML all render."""
+"""Lay out a summary as paragraphs and tables, which the terminal, Markdown and HTML all render."""
 
 from __future__ import annotations
 
+from collections.abc import Callable
+
+from sim.common.schema.tables import ALL_RUNS
 from sim.common.utils.formatting import MISSING_VALUE
 from sim.common.utils.page import Block
 from sim.common.utils.text_table import RowStyle, TextTable
-from sim.output.summary.model import ScenarioSummary, SummaryRow
+from sim.output.summary.model import Change, ScenarioSummary, SummaryRow
+
+ChangeFormat = Callable[[SummaryRow, Change], str]
+
+
+def _read_text(_: SummaryRow, change: Change) -> str:
+    return change.text
 
 
 def list_summary_blocks(summary: ScenarioSummary) -> list[Block]:
@@ -14,19 +23,60 @@ def list_summary_blocks(summary: ScenarioSummary) -> list[Block]:
     blocks += [" ".join(war.sentences) for war in summary.wars]
     if summary.pact:
         blocks.append(" ".join(summary.pact.sentences))
-    blocks += [tabulate_summary(summary), summary.reversal_sentence, " ".join(summary.notes)]
-    return [block for block in blocks if block]
+    blocks += [tabulate_countries(summary), tabulate_region(summary), summary.reversal_sentence]
+    return [block for block in (*blocks, " ".join(summary.notes)) if block]
 
 
 def describe_regional_changes(summary: ScenarioSummary) -> list[str]:
     """Return a line for each of the region's rows, with its change on every basis."""
     lines = []
     for row in (*filter(None, [summary.alignment.mean]), *summary.sides, *summary.outcomes):
-        label, _, *texts = _format_row(summary, row)
+        texts = _format_changes(summary, row, _read_text)
         changes = [f"{column.heading.lower()} {text}" for column, text in zip(summary.columns, texts, strict=True)]
-        subject = f"{summary.alignment.heading}, mean" if row is summary.alignment.mean else label
+        subject = f"{summary.alignment.heading}, mean" if row is summary.alignment.mean else row.full_label
         lines.append(f"{subject}: {'; '.join(changes)}")
     return lines
+
+
+def tabulate_countries(summary: ScenarioSummary, format_change: ChangeFormat = _read_text) -> TextTable:
+    """Tabulate each country's posture, its alignment at the start and the end, and the effects on it."""
+    standings = [standing for group in summary.standings for standing in group]
+    headers = ["Country", f"Likeliest posture in {summary.last_year}", "Runs"]
+    headers += [f"Alignment in {summary.first_year}", f"Alignment in {summary.last_year}"]
+    headers += [column.heading for column in summary.columns]
+    headers += [cost.label for cost in standings[0].costs]
+
+    rows = []
+    for standing in standings:
+        row = standing.alignment
+        cells = [row.label, standing.posture, standing.posture_share, standing.start_text or MISSING_VALUE]
+        cells += [row.scenario_text, *_format_changes(summary, row, format_change)]
+        for cost in standing.costs:
+            cells.append(format_change(cost, cost.changes[ALL_RUNS]) if summary.baseline else cost.scenario_text)
+        rows.append(cells)
+    return TextTable(headers, rows, note=" ".join(summary.legend))
+
+
+def tabulate_region(summary: ScenarioSummary) -> TextTable:
+    """Tabulate the level of each of the region's outcomes in every scenario, and its changes."""
+    headers = ["The region", summary.level_heading]
+    if summary.baseline:
+        headers.append(summary.scenario_heading)
+    rows = []
+    for row in (*filter(None, [summary.alignment.mean]), *summary.sides, *summary.outcomes, *summary.conquests):
+        levels = [row.level_text, row.scenario_text] if summary.baseline else [row.level_text]
+        rows.append([row.full_label, *levels, *_format_changes(summary, row, _read_text)])
+    return TextTable([*headers, *(column.heading for column in summary.columns)], rows)
+
+
+def format_regional_row(summary: ScenarioSummary, row: SummaryRow, format_change: ChangeFormat) -> list[str]:
+    """Return a row's label, its level in the summarised scenario, and its changes."""
+    return [row.full_label, row.scenario_text, *_format_changes(summary, row, format_change)]
+
+
+def _format_changes(summary: ScenarioSummary, row: SummaryRow, format_change: ChangeFormat) -> list[str]:
+    changes = [row.changes.get(column.basis) for column in summary.columns]
+    return [format_change(row, change) if change else MISSING_VALUE for change in changes]
 
 
 def tabulate_summary(summary: ScenarioSummary) -> TextTable:
@@ -36,9 +86,6 @@ def tabulate_summary(summary: ScenarioSummary) -> TextTable:
     styles: list[RowStyle] = ["strong" if row is alignment.mean else "" for row in rows]
     headers = [alignment.heading, summary.level_heading, *(column.heading for column in summary.columns)]
     cells = [_format_row(summary, row) for row in rows]
-    if not summary.columns:  # levels alone leave room for the postures
-        headers.append("Most common posture")
-        cells = [[*texts, alignment.postures.get(row.scope, "")] for texts, row in zip(cells, rows, strict=True)]
     return TextTable(headers, cells, row_styles=styles)
 
 

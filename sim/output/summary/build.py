@@ -5,15 +5,24 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from sim.common.schema.tables import ALL_RUNS, IF_IMPOSED
-from sim.common.utils.formatting import format_count
-from sim.common.utils.messages import Message
+from sim.common.utils.formatting import MINUS, format_count
+from sim.common.utils.messages import Message, translatable
 from sim.output.summary.model import Column, ScenarioSummary
 from sim.output.summary.pact import build_pact
-from sim.output.summary.policies import imposes_war, is_pact_the_only_change, list_policies
+from sim.output.summary.policies import has_pact, imposes_war, is_pact_the_only_change, list_policies
 from sim.output.summary.reactions import describe_reactions
 from sim.output.summary.reversals import build_reversals
-from sim.output.summary.rows import build_alignment, build_outcome_rows, build_side_rows, list_bases
+from sim.output.summary.rows import (
+    ECONOMIC_LOSS,
+    build_alignment,
+    build_conquest_rows,
+    build_outcome_rows,
+    build_side_rows,
+    list_bases,
+    list_cost_outcomes,
+)
 from sim.output.summary.simulated import describe_scenarios, describe_study_size, list_change_notes, name_scenarios
+from sim.output.summary.standings import ALLY, build_standings, counts_members_as_allies
 from sim.output.summary.wars import build_wars
 from sim.output.text.changes import is_before_after
 from sim.output.text.phrases import get_great_power_names
@@ -23,7 +32,9 @@ from sim.studies.analysis.results import StudyResults
 MIN_RELIABLE_RUNS = 30
 """With fewer runs, the output warns that its results are unreliable."""
 
-LAST_COLUMN_NOTE = Message("The last column compares the imposed pact with the same scenario without a pact.")
+LAST_COLUMN_NOTE = Message("If all join: every invited country is a member, against the same scenario without a pact.")
+
+_HEADINGS = translatable({ALL_RUNS: "Effect", IF_IMPOSED: "If all join"})
 
 
 def has_summary(results: StudyResults) -> bool:
@@ -48,22 +59,29 @@ def build_summary(results: StudyResults, scenario: str | None = None) -> Scenari
         scenario=scenario,
         baseline=results.scenarios[0] if results.is_comparison else None,
         runs=results.world_count,
+        first_year=int(results.years[0]),
         last_year=results.last_year,
         heading=f"{name_scenarios(results, scenario)}: {describe_study_size(results)}",
         simulated=describe_scenarios(results, scenario),
         changes=list_change_notes(results),
+        brief_changes=list_change_notes(results, names_what_if=False),
         reactions=describe_reactions(results, scenario),
         pact=build_pact(results, scenario),
         wars=build_wars(results, scenario),
         level_heading=_label_levels(results, bases),
-        columns=tuple(Column(basis, _label_basis(results, scenario, basis)) for basis in bases),
+        scenario_heading="After" if is_before_after(results) else results.scenario_title(scenario),
+        columns=tuple(Column(basis, Message(_HEADINGS[basis])) for basis in bases),
         main_basis=main_basis,
         alignment=alignment,
+        standings=build_standings(results, scenario, alignment),
         sides=sides,
         outcomes=outcomes,
+        conquests=build_conquest_rows(results, scenario),
         reversals=reversals,
         reversal_sentence=reversal_sentence,
+        caveats=tuple(_list_caveats(results, scenario)),
         notes=_list_notes(results, scenario, bases),
+        legend=_write_legend(results, scenario, bases),
     )
 
 
@@ -76,32 +94,55 @@ def warn_of_few_runs(results: StudyResults) -> list[str]:
 
 def _label_levels(results: StudyResults, bases: Sequence[str]) -> str:
     if not results.is_comparison:
-        return Message("Pact offered") if bases else Message("Mean")
+        return Message("As offered") if bases else Message("Mean")
     return Message("Before") if is_before_after(results) else results.scenario_title(results.scenarios[0])
 
 
-def _label_basis(results: StudyResults, scenario: str, basis: str) -> str:
-    if not results.is_comparison:
-        return Message("Pact imposed")
-    if is_pact_the_only_change(results, scenario):
-        return Message("Change if offered") if basis == ALL_RUNS else Message("Change if imposed")
-    return Message("Change") if basis == ALL_RUNS else Message("Pact alone, if imposed")
+def _list_caveats(results: StudyResults, scenario: str) -> list[str]:
+    notes: list[str] = []
+    compared = (results.scenarios[0], scenario)
+    if any(policy["type"] == "war" for name in compared for policy in list_policies(results, name)):
+        notes.append(Message("Crises and wars include the scripted ones."))
+    if _scripts_war_or_conquest(results, scenario):
+        notes.append(Message("A conquered country's crises end, which is no gain."))
+    if any(map(results.manifest.has_hubless_pact, compared)):
+        powers = get_great_power_names(results)
+        notes.append(Message("A pact without {hub} puts its members on no side, even if they keep a treaty.", **powers))
+    return notes + warn_of_few_runs(results)
+
+
+def _scripts_war_or_conquest(results: StudyResults, scenario: str) -> bool:
+    compared = (results.scenarios[0], scenario)
+    return any(
+        imposes_war(results, name) or list_imposed_conquests(results.manifest.scenarios[name]) for name in compared
+    )
 
 
 def _list_notes(results: StudyResults, scenario: str, bases: Sequence[str]) -> tuple[str, ...]:
     notes: list[str] = []
-    if results.is_comparison and IF_IMPOSED in bases and not is_pact_the_only_change(results, scenario):
+    if results.is_comparison and IF_IMPOSED in bases:
         notes.append(LAST_COLUMN_NOTE)
-    compared = (results.scenarios[0], scenario)
-    if any(policy["type"] == "war" for name in compared for policy in list_policies(results, name)):
-        notes.append(Message("Crises and wars include the scripted ones."))
-    if any(imposes_war(results, name) or list_imposed_conquests(results.manifest.scenarios[name]) for name in compared):
+    if _scripts_war_or_conquest(results, scenario):
         notes.append(Message("A conquered country counts as \N{MINUS SIGN}1 in its own row, and not in the mean."))
-        notes.append(Message("Its crises end, which is no gain."))
-    if any(map(results.manifest.has_hubless_pact, compared)):
-        powers = get_great_power_names(results)
-        notes.append(Message("A pact without {hub} puts its members on no side, even if they keep a treaty.", **powers))
-    notes += warn_of_few_runs(results)
+    notes += _list_caveats(results, scenario)
     if results.is_comparison:
         return (*notes, Message("Means of all runs; ? marks a change that may be noise. This is not a forecast."))
     return (*notes, Message("Means of all runs, without a baseline to show a cause. This is not a forecast."))
+
+
+def _write_legend(results: StudyResults, scenario: str, bases: Sequence[str]) -> tuple[str, ...]:
+    """Explain the table of the standings. The page does not show it, so the lines are not translatable."""
+    scale = results.insert_power_names(f"Alignment: {MINUS}1 is {{challenger}} or conquered, +1 {{hub}}.")
+    period = f"by {results.last_year}" if ECONOMIC_LOSS in list_cost_outcomes(results) else "yearly"
+    if results.is_comparison:
+        lines = [f"{scale} Effect: against the baseline."]
+        lines.append(f"Spending (yearly) and loss ({period}) are effects, in % of a year's GDP.")
+    else:
+        lines = [scale, f"Spending (yearly) and added loss ({period}) are in % of a year's GDP."]
+
+    pact = []
+    if IF_IMPOSED in bases:
+        pact.append("If all join: against no pact." if results.is_comparison else "If all join: nobody refuses.")
+    if has_pact(results, scenario) and counts_members_as_allies(results, scenario):
+        pact.append(f"“{results.posture_label(ALLY)}” includes the pact's members.")
+    return tuple(filter(None, (*lines, " ".join(pact))))

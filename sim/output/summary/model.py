@@ -7,6 +7,7 @@ from dataclasses import dataclass
 
 from sim.common.schema.outcomes import Outcome
 from sim.common.utils.formatting import format_outcome_value
+from sim.common.utils.messages import join_commas, join_sentences
 
 UNCLEAR_MARK = "?"
 
@@ -17,7 +18,7 @@ class Column:
 
     Attributes:
         basis: `ALL_RUNS` for the scenario against the baseline, with its pact as offered. `IF_IMPOSED` for the scenario
-            with its pact in force against the same scenario without a pact.
+            if all invited countries join its pact, against the same scenario without a pact.
         heading: The heading of the column.
     """
 
@@ -56,7 +57,9 @@ class SummaryRow:
         unit: The unit, if the label does not imply it.
         level: The mean in the baseline, or in the only scenario.
         level_text: That mean without its unit. Empty if only differences have a meaning.
+        scenario_text: The same in the summarised scenario.
         changes: The change on each basis that the study has for this row.
+        is_builtin: Whether the outcome is not the user's own, which may have the name of a built-in one.
     """
 
     outcome: Outcome
@@ -65,11 +68,37 @@ class SummaryRow:
     unit: str
     level: float
     level_text: str
+    scenario_text: str
     changes: Mapping[str, Change]
+    is_builtin: bool = True
 
     def format_level(self, value: float) -> str:
         """Format a level of the outcome, with a per cent sign if it is a share."""
         return format_outcome_value(self.outcome, value)
+
+    @property
+    def full_label(self) -> str:
+        """The label, followed by the unit if there is one."""
+        return join_commas([self.label, self.unit]) if self.unit else self.label
+
+
+@dataclass(frozen=True)
+class Standing:
+    """Where a country stands in the summarised scenario, and what that costs it.
+
+    Attributes:
+        alignment: Its alignment in the last year.
+        start_text: Its mean alignment in the first year. Empty if the study has no yearly paths.
+        posture: The label of its likeliest posture in the last year.
+        posture_share: The share of runs in which it holds that posture, such as "74%".
+        costs: Its defence spending and its economic loss, as far as the study has them.
+    """
+
+    alignment: SummaryRow
+    start_text: str
+    posture: str
+    posture_share: str
+    costs: tuple[SummaryRow, ...]
 
 
 @dataclass(frozen=True)
@@ -80,13 +109,11 @@ class Alignment:
         heading: The quantity, its year and its scale.
         countries: A row for each country, by its posture in the base year, from the hub's side to the challenger's.
         mean: The mean of the countries.
-        postures: Each country's most common posture and its share of runs, in words. Empty in a comparison.
     """
 
     heading: str
     countries: tuple[SummaryRow, ...]
     mean: SummaryRow | None
-    postures: Mapping[str, str]
 
 
 @dataclass(frozen=True)
@@ -134,7 +161,7 @@ class Vote:
 
 @dataclass(frozen=True)
 class Pact:
-    """A pact that the scenario offers or imposes.
+    """A pact that the scenario offers, or that all invited countries join unasked.
 
     Attributes:
         is_imposed: Whether it is in force in every run, whatever countries choose.
@@ -147,9 +174,11 @@ class Pact:
         change: The change in the chance, if the baseline offers a pact too.
         range: The chance across the most influential assumption, if any clearly matters.
         votes: The answers of the invited countries in alphabetical order, and then the hub's.
-        chance_sentence: The chance and the quorum.
+        offer_year: The year of these answers. None if the pact is offered on a condition or by a custom policy.
+        chance_sentence: The chance.
+        quorum_sentence: Who must agree. Empty if that is not known, or if the pact is always in force.
         range_sentence: The range. Empty if the study has not examined the assumptions.
-        votes_sentence: Who holds back, and why. Empty for an imposed pact.
+        votes_sentence: Who holds back, and why. Empty if no country is asked.
     """
 
     is_imposed: bool
@@ -162,14 +191,17 @@ class Pact:
     change: Change | None
     range: ChanceRange | None
     votes: tuple[Vote, ...]
+    offer_year: int | None
     chance_sentence: str
+    quorum_sentence: str
     range_sentence: str
     votes_sentence: str
 
     @property
     def sentences(self) -> tuple[str, ...]:
         """The sentences that are not empty, in order."""
-        return tuple(filter(None, (self.chance_sentence, self.range_sentence, self.votes_sentence)))
+        chance = join_sentences(list(filter(None, (self.chance_sentence, self.quorum_sentence))))
+        return tuple(filter(None, (chance, self.range_sentence, self.votes_sentence)))
 
 
 @dataclass(frozen=True)
@@ -199,6 +231,7 @@ class Reversal:
         side: Whether they reverse `below` or `above` the turning point.
         threshold: The side and the turning point in words, as a range if the outcomes turn at different values.
         effects: The reversed changes in words.
+        sentence: All of these in words.
     """
 
     outcomes: tuple[str, ...]
@@ -206,6 +239,7 @@ class Reversal:
     side: str
     threshold: str
     effects: str
+    sentence: str
 
 
 @dataclass(frozen=True)
@@ -216,43 +250,58 @@ class ScenarioSummary:
         scenario: The scenario's name.
         baseline: The baseline's name, or None for a single scenario.
         runs: The number of runs.
+        first_year: The first simulated year.
         last_year: The last simulated year.
         heading: The scenarios and the size of the study.
         simulated: What happens in the scenarios.
         changes: The overridden values, and the notes on how to read them.
+        brief_changes: The same without the note that they are a what-if, which they usually are.
         reactions: How often and when each policy with a condition acted, and a note. Empty if there is none.
         pact: The scenario's pact, if it has one.
         wars: The wars that it scripts.
         level_heading: The heading of the column of levels.
+        scenario_heading: In a comparison, the heading of the summarised scenario's levels.
         columns: The bases of the changes. A single scenario has none, unless it offers a pact.
         main_basis: The basis that shows best what the scenario does: the imposed pact if that is its only change.
         alignment: Each country's alignment.
+        standings: The same with each country's posture and costs, in groups by its posture in the base year.
         sides: The number of countries on each side, and in the pact if both scenarios have one.
         outcomes: The fixed list of outcomes, followed by the user's own.
-        reversals: What would reverse a change on the main basis, starting with what does so in most runs.
+        conquests: How often each country that can be conquered is.
+        reversals: What would reverse a change, starting with what does so in most runs. If a pact is the scenario's
+            only change, these are the changes if all join.
         reversal_sentence: The same in words. Empty if the study has not examined the assumptions.
-        notes: How to read the table.
+        caveats: What could be misread in this scenario's numbers.
+        notes: How to read a table of the rows. They include the caveats.
+        legend: How to read the table of the standings. It takes the place of the other notes.
     """
 
     scenario: str
     baseline: str | None
     runs: int
+    first_year: int
     last_year: int
     heading: str
     simulated: tuple[str, ...]
     changes: tuple[str, ...]
+    brief_changes: tuple[str, ...]
     reactions: tuple[str, ...]
     pact: Pact | None
     wars: tuple[ScriptedWar, ...]
     level_heading: str
+    scenario_heading: str
     columns: tuple[Column, ...]
     main_basis: str
     alignment: Alignment
+    standings: tuple[tuple[Standing, ...], ...]
     sides: tuple[SummaryRow, ...]
     outcomes: tuple[SummaryRow, ...]
+    conquests: tuple[SummaryRow, ...]
     reversals: tuple[Reversal, ...]
     reversal_sentence: str
+    caveats: tuple[str, ...]
     notes: tuple[str, ...]
+    legend: tuple[str, ...]
 
     def find_row(self, outcome: str) -> SummaryRow | None:
         """Return the region's row of an outcome, if the summary has one."""

@@ -6,11 +6,13 @@ import math
 from collections.abc import Collection, Sequence
 from typing import NamedTuple
 
+import numpy as np
+
 from sim.common.schema.outcomes import ALL
 from sim.common.schema.tables import PACT_TERMS
 from sim.common.utils.formatting import format_percent
-from sim.common.utils.messages import Message, join_commas, join_sentences
-from sim.common.utils.statistics import CONFIDENCE_LEVEL, MIN_RUNS_FOR_SHARE, student_t_quantile
+from sim.common.utils.messages import Message, join_commas
+from sim.common.utils.statistics import CONFIDENCE_LEVEL, MIN_RUNS_FOR_SHARE, student_t_quantile, wilson_interval
 from sim.output.summary.assumptions import describe_assumption
 from sim.output.summary.model import ChanceRange, Change, Pact, Vote
 from sim.output.summary.policies import (
@@ -24,11 +26,16 @@ from sim.output.summary.policies import (
 from sim.output.summary.rows import build_change
 from sim.output.summary.shares import format_share, format_share_of_runs
 from sim.output.text.pacts import NEAR_CERTAIN, describe_domestic_obstacles, is_voluntary_refusal, read_hub_share
-from sim.output.text.phrases import get_great_power_names
+from sim.output.text.phrases import format_share_interval, get_great_power_names
 from sim.studies.analysis.results import Row, StudyResults
 
 _FIFTHS = 5
 """The ends of an assumption are the fifth of runs with its lowest and with its highest values."""
+
+_MIN_RUNS_WITHOUT_MARGIN = 1000
+"""From this number of runs on, a chance is within 3 points (90% CI), and its interval is left to the details."""
+
+_EVER_IN_FORCE = "pact_in_force.ever"
 
 _MIN_ALLIES = 2
 """An alliance without the hub has no quorum: it exists as soon as two countries have signed."""
@@ -42,7 +49,7 @@ class _Terms(NamedTuple):
 
 
 def build_pact(results: StudyResults, scenario: str) -> Pact | None:
-    """Summarise the pact that a scenario offers or imposes. None if it has none."""
+    """Summarise the pact that a scenario offers or puts in force. None if it has none."""
     terms = _read_terms(results, scenario)
     outcome, deadline = get_pact_formation_outcome(results, scenario)
     level = results.level_rows(scenario, outcome).get(ALL)
@@ -55,32 +62,29 @@ def build_pact(results: StudyResults, scenario: str) -> Pact | None:
     if results.is_comparison and _read_terms(results, results.scenarios[0]):
         change = build_change(results.outcomes[outcome], results.comparison_rows(outcome, scenario)[ALL])
 
-    quorum_text = _describe_quorum(terms)
+    votes = _list_votes(results, scenario)
     is_always_imposed = terms.is_imposed and not has_conditional_pact(results, scenario)
     if is_always_imposed:
-        sentences: list[str] = [Message("The pact is imposed: no country is asked.")]
+        chance_sentence: str = Message("All invited countries join the pact; none is asked.")
     else:
-        sentences = [describe_chance(results, deadline, chance_text, change)]
-        if terms.is_imposed:
-            sentences.append(Message("It is then imposed: no country is asked."))
-        elif quorum_text:
-            sentences.append(Message("It {needs} to ratify.", needs=quorum_text))
+        chance_sentence = _describe_chance_in_full(results, scenario, chance, change)
 
-    votes = _list_votes(results, scenario)
     rows = _list_examined_assumptions(results, scenario, outcome)
     chance_range = _find_chance_range(results, rows)
     return Pact(
         is_imposed=is_always_imposed,
         is_led=terms.is_led,
         invited=terms.invited,
-        quorum_text=quorum_text,
+        quorum_text=_describe_quorum(terms),
         deadline=int(deadline),
         chance=chance,
         chance_text=chance_text,
         change=change,
         range=chance_range,
         votes=tuple(votes),
-        chance_sentence=join_sentences(sentences),
+        offer_year=find_year_of_offer(results, scenario),
+        chance_sentence=chance_sentence,
+        quorum_sentence="" if is_always_imposed else _describe_who_must_agree(results, scenario, terms),
         range_sentence=_describe_range(chance_range, rows[0]) if rows else "",
         votes_sentence=_describe_votes(results, scenario, votes) or _describe_members(results, scenario, terms),
     )
@@ -108,12 +112,24 @@ def _read_terms(results: StudyResults, scenario: str) -> _Terms | None:
 
 def _describe_quorum(terms: _Terms) -> str:
     if terms.is_imposed:
-        return Message("imposed")
+        return Message("all join")
     if terms.quorum is None:
         return ""
     if terms.quorum == len(terms.invited):
         return Message("needs all {invited}", invited=len(terms.invited))
     return Message("needs {quorum} of {invited}", quorum=terms.quorum, invited=len(terms.invited))
+
+
+def _describe_who_must_agree(results: StudyResults, scenario: str, terms: _Terms) -> str:
+    if terms.is_imposed:
+        return Message("All invited countries then join; none is asked.")
+    if terms.quorum is None:
+        return ""
+    return Message(
+        "It {needs} and {hub}." if _needs_hub_consent(results, scenario) else "It {needs} to ratify.",
+        needs=_describe_quorum(terms),
+        **get_great_power_names(results),
+    )
 
 
 def describe_chance(results: StudyResults, deadline: str, chance_text: str, change: Change | None) -> str:
@@ -127,6 +143,26 @@ def describe_chance(results: StudyResults, deadline: str, chance_text: str, chan
         year=deadline,
         runs=chance_text,
         before=format_share(change.before, results.world_count),
+    )
+
+
+def _describe_chance_in_full(results: StudyResults, scenario: str, chance: float, change: Change | None) -> str:
+    """State the chance of a pact with its margin of error, if that is wide, and with its chance by the last year."""
+    _, deadline = get_pact_formation_outcome(results, scenario)
+    runs = format_share_of_runs(chance, results.world_count)
+    if MIN_RUNS_FOR_SHARE <= results.world_count < _MIN_RUNS_WITHOUT_MARGIN:
+        low, high = wilson_interval(np.array(chance * results.world_count), results.world_count)
+        runs = Message("{runs} ({interval})", runs=runs, interval=format_share_interval(float(low), float(high)))
+
+    ever = results.level_rows(scenario, _EVER_IN_FORCE).get(ALL)
+    if change is not None or ever is None or int(deadline) == results.last_year:
+        return describe_chance(results, deadline, runs, change)
+    return Message(
+        "The pact forms by {year} in {runs}, by {last} in {share}.",
+        year=deadline,
+        runs=runs,
+        last=results.last_year,
+        share=format_share(ever["mean"], results.world_count),
     )
 
 
@@ -167,7 +203,7 @@ def _describe_range(chance_range: ChanceRange | None, first: Row) -> str:
     if chance_range is None:
         return Message("These runs show no assumption that changes this chance; more runs might.")
     return Message(
-        "The chance is {low} to {high} as “{meaning}” varies.",
+        "“{meaning}” alone makes the chance {low} to {high}.",
         low=format_percent(chance_range.low),
         high=format_percent(chance_range.high),
         meaning=chance_range.assumption.meaning,
@@ -183,11 +219,15 @@ def _list_votes(results: StudyResults, scenario: str) -> list[Vote]:
         name = results.manifest.country(row["country"])
         votes.append(_build_vote(results, row["country"], name, row["signs"], _name_main_obstacle(results, row)))
     hub = results.manifest.facts.hub
-    consents = read_hub_share(results, scenario, "hub_consents")
-    if hub is not None and consents < 1:
+    if hub is not None and _needs_hub_consent(results, scenario):
         name = get_great_power_names(results)["hub"]
+        consents = read_hub_share(results, scenario, "hub_consents")
         votes.append(_build_vote(results, hub.code, name, consents, Message("America First")))
     return votes
+
+
+def _needs_hub_consent(results: StudyResults, scenario: str) -> bool:
+    return read_hub_share(results, scenario, "hub_consents") < 1
 
 
 def _build_vote(results: StudyResults, code: str, name: str, willing: float, obstacle: str) -> Vote:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import replace
 
 from sim.common.schema.outcomes import ALL
 from sim.common.schema.tables import IF_IMPOSED
@@ -40,18 +41,13 @@ def build_reversals(
         return (), Message("These runs show no assumption that reverses a change; more runs might.")
 
     groups = sorted(by_end.values(), key=lambda rows: -max(float(row["reversed_share"]) for row in rows))
-    reversals = tuple(_build_reversal(results, rows) for rows in groups)
+    reversals = tuple(_build_reversal(results, basis, rows) for rows in groups)
     described = list(dict.fromkeys(reversal.assumption for reversal in reversals))[:_MAX_DESCRIBED]
     clauses = [
         _describe_reversals([reversal for reversal in reversals if reversal.assumption == assumption])
         for assumption in described
     ]
-    sentence = Message(
-        "With the pact imposed, some changes can reverse: {clauses}."
-        if basis == IF_IMPOSED
-        else "Some changes can reverse: {clauses}.",
-        clauses=join_semicolons(clauses),
-    )
+    sentence = _introduce(basis, clauses)
     named = {assumption.meaning for assumption in described}
     if others := [meaning for meaning in _list_meanings(results, groups) if meaning not in named]:
         quoted = [Message("“{meaning}”", meaning=meaning) for meaning in others]
@@ -59,22 +55,31 @@ def build_reversals(
     return reversals, sentence
 
 
-def _build_reversal(results: StudyResults, rows: Sequence[Row]) -> Reversal:
+def _introduce(basis: str, clauses: Sequence[str]) -> str:
+    return Message(
+        "If all join, effects can reverse: {clauses}." if basis == IF_IMPOSED else "Effects can reverse: {clauses}.",
+        clauses=join_semicolons(clauses),
+    )
+
+
+def _build_reversal(results: StudyResults, basis: str, rows: Sequence[Row]) -> Reversal:
     """Describe the effects that reverse at the same end of one assumption."""
     side = rows[0]["side"]
-    turning_points = [float(row["turning_point"]) for row in rows]
+    turning_points = [Conclusion(results, row).turning_point for row in rows]
     lowest, highest = min(turning_points), max(turning_points)
     value = attach_unit(format_number(highest, 4), format_unit(rows[0]["unit"]))
     if lowest < highest:
         value = Message("{low} to {high}", low=format_number(lowest, 4), high=value)
     threshold = Message("below about {value}" if side == "below" else "above about {value}", value=value)
-    return Reversal(
+    reversal = Reversal(
         outcomes=tuple(row["outcome"] for row in rows),
         assumption=describe_assumption(results, rows[0]),
         side=side,
         threshold=threshold,
         effects=join_list([Conclusion(results, {**row, "sign": -row["sign"]}).direction for row in rows]),
+        sentence="",
     )
+    return replace(reversal, sentence=_introduce(basis, [_describe_reversals([reversal])]))
 
 
 def _describe_reversals(reversals: Sequence[Reversal]) -> str:

@@ -5,23 +5,24 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 
-from sim.common.schema.outcome_labels import label_summary_outcome
+from sim.common.schema.outcome_labels import CONQUEST_LABEL, label_summary_outcome
 from sim.common.schema.outcome_resolver import ScopedOutcome
 from sim.common.schema.outcomes import ALL, FIRST_YEARS, Outcome
-from sim.common.schema.tables import ALL_RUNS, CONQUERED, IF_IMPOSED
+from sim.common.schema.tables import ALL_RUNS, IF_IMPOSED
 from sim.common.utils.formatting import MINUS, PERCENT, format_outcome_difference, format_outcome_value
 from sim.common.utils.messages import Message, translatable
 from sim.output.summary.model import UNCLEAR_MARK, Alignment, Change, SummaryRow
 from sim.output.summary.policies import has_pact, offers_pact
-from sim.output.summary.shares import format_share
 from sim.output.text.phrases import get_great_power_names, is_significant_row, pact_effect_to_comparison_row
-from sim.studies.analysis.caveats import is_void
+from sim.studies.analysis.caveats import is_void, list_imposed_conquests
 from sim.studies.analysis.results import Row, StudyResults
 
 ALIGNMENT = "alignment.end"
 ECONOMIC_LOSS = "economic_loss.sum"
 MEMBERS = "members.end"
 TRADE_LOSS = "trade_loss.mean"
+
+_CONQUERED = "conquered.end"
 
 SIDES = ("hub_countries.end", "challenger_countries.end")
 
@@ -36,7 +37,7 @@ _PERIODS = translatable(
 
 
 def list_bases(results: StudyResults, scenario: str) -> list[str]:
-    """List the bases of a scenario's changes. An imposed pact says nothing about a baseline that offers one too."""
+    """List the bases of a scenario's changes. That all join says nothing about a baseline that has a pact too."""
     bases = [ALL_RUNS] if results.is_comparison else []
     has_own_pact = offers_pact(results, scenario) and not (bases and offers_pact(results, results.scenarios[0]))
     if has_own_pact and results.scenario_rows("pact_effects", scenario):
@@ -61,7 +62,6 @@ def build_alignment(results: StudyResults, scenario: str) -> Alignment:
         heading=heading,
         countries=tuple(filter(None, rows)),
         mean=_build_row(results, scenario, replace(outcome, decimals=3), ALL, Message("Mean of unconquered countries")),
-        postures={} if results.is_comparison else _describe_postures(results, scenario),
     )
 
 
@@ -74,19 +74,42 @@ def list_side_outcomes(results: StudyResults, scenario: str) -> tuple[str, ...]:
 
 def build_side_rows(results: StudyResults, scenario: str) -> tuple[SummaryRow, ...]:
     """Build the rows on how many countries end on each side. An older study lacks those of the two powers."""
-    return _build_builtin_rows(results, scenario, list_side_outcomes(results, scenario))
+    return build_builtin_rows(results, scenario, list_side_outcomes(results, scenario))
 
 
 def list_fixed_outcomes(results: StudyResults) -> list[str]:
     """List the outcomes of the region that every summary has. An older study has the nearest that it measured."""
-    loss = ECONOMIC_LOSS if results.level_rows(results.scenarios[0], ECONOMIC_LOSS) else TRADE_LOSS
-    return ["flashpoint_deterrence.mean", "crises.sum", results.war_outcome, "effort.mean", "nuclear.end", loss]
+    spending, loss = list_cost_outcomes(results)
+    return ["flashpoint_deterrence.mean", "crises.sum", results.war_outcome, spending, "nuclear.end", loss]
+
+
+def list_cost_outcomes(results: StudyResults) -> tuple[str, str]:
+    """List the outcomes that a summary has for each country too: its defence spending and its economic loss."""
+    return "effort.mean", ECONOMIC_LOSS if results.level_rows(results.scenarios[0], ECONOMIC_LOSS) else TRADE_LOSS
 
 
 def build_outcome_rows(results: StudyResults, scenario: str) -> tuple[SummaryRow, ...]:
     """Build the rows of the fixed outcomes, followed by those of the user's own."""
     custom = [_build_custom_row(results, scenario, results.outcomes[name]) for name in _list_custom_names(results)]
-    return (*_build_builtin_rows(results, scenario, list_fixed_outcomes(results)), *filter(None, custom))
+    return (*build_builtin_rows(results, scenario, list_fixed_outcomes(results)), *filter(None, custom))
+
+
+def build_conquest_rows(results: StudyResults, scenario: str) -> tuple[SummaryRow, ...]:
+    """Build a row for each country that is at risk of conquest, or whose conquest a scenario scripts."""
+    if _CONQUERED in _list_custom_names(results):
+        return ()
+    at_risk: set[str] = set()
+    for name in (results.scenarios[0], scenario):
+        risks = results.level_rows(name, "conquest_risk.mean", "country")
+        at_risk.update(code for code, row in risks.items() if row["mean"] > 0)
+        at_risk.update(list_imposed_conquests(results.manifest.scenarios[name]))
+
+    outcome = replace(results.outcomes[_CONQUERED], display="percent", decimals=1)
+    rows = []
+    for code in sorted(at_risk):
+        label = Message(CONQUEST_LABEL, country=results.manifest.country(code), year=results.last_year)
+        rows.append(_build_row(results, scenario, outcome, code, label))
+    return tuple(filter(None, rows))
 
 
 def build_change(outcome: Outcome, row: Row) -> Change:
@@ -114,22 +137,9 @@ def _sort_countries(results: StudyResults) -> list[str]:
     return sorted(results.countries, key=lambda code: (-ranks.get(code, 0), results.manifest.country(code)))
 
 
-def _describe_postures(results: StudyResults, scenario: str) -> dict[str, str]:
-    """Name each country's most common final posture, with its share of runs."""
-    shares: dict[str, dict[str, float]] = {}
-    for posture in results.postures:
-        outcome = "conquered.end" if posture == CONQUERED else f"posture.{posture}.end"
-        for code, row in results.level_rows(scenario, outcome, "country").items():
-            shares.setdefault(code, {})[posture] = row["mean"]
-    texts: dict[str, str] = {}
-    for code, by_posture in shares.items():
-        posture = max(by_posture, key=by_posture.__getitem__)
-        share = format_share(by_posture[posture], results.world_count)
-        texts[code] = f"{results.posture_label(posture)}, {share}"
-    return texts
-
-
-def _build_builtin_rows(results: StudyResults, scenario: str, names: Sequence[str]) -> tuple[SummaryRow, ...]:
+def build_builtin_rows(
+    results: StudyResults, scenario: str, names: Sequence[str], scope: str = ALL
+) -> tuple[SummaryRow, ...]:
     """Build the rows of those of some built-in outcomes that the study has, and that the user has not redefined."""
     rows = []
     for name in names:
@@ -141,9 +151,10 @@ def _build_builtin_rows(results: StudyResults, scenario: str, names: Sequence[st
         outcome = replace(outcome, decimals=_DECIMALS.get(name, outcome.decimals))
         label = label_summary_outcome(name, results.last_year, get_great_power_names(results))
         unit = Message(_UNITS[name]) if name in _UNITS else ""
-        row = _build_row(results, scenario, outcome, ALL, label, unit)
+        row = _build_row(results, scenario, outcome, scope, label, unit)
         if row is not None and results.is_comparison and name in (ECONOMIC_LOSS, TRADE_LOSS):
-            row = replace(row, level_text="")  # the base year's tariffs count as no loss, so a level would mislead
+            # The base year's tariffs count as no loss, so a level would mislead.
+            row = replace(row, level_text="", scenario_text="")
         rows.append(row)
     return tuple(filter(None, rows))
 
@@ -161,8 +172,8 @@ def _build_row(
 ) -> SummaryRow | None:
     """Build a row, or return None if the study lacks the outcome."""
     kind = ALL if scope == ALL else "country"
-    level = results.level_rows(results.scenarios[0], outcome.name, kind).get(scope)
-    if level is None:
+    level, own = (results.level_rows(name, outcome.name, kind).get(scope) for name in (results.scenarios[0], scenario))
+    if level is None or own is None:
         return None
     changes = {}
     for basis in list_bases(results, scenario):
@@ -173,7 +184,10 @@ def _build_row(
             changes[basis] = change
     mean = float(level["mean"])
     unit = PERCENT if outcome.display == "percent" else unit
-    return SummaryRow(outcome, scope, label, unit, mean, _format_level(outcome, mean), changes)
+    texts = _format_level(outcome, mean), _format_level(outcome, own["mean"])
+    return SummaryRow(
+        outcome, scope, label, unit, mean, *texts, changes, outcome.name not in _list_custom_names(results)
+    )
 
 
 def _find_difference(results: StudyResults, scenario: str, basis: str, key: tuple[str, str, str]) -> Row | None:

@@ -94,7 +94,7 @@ def _remove_entry(resolved: dict[str, Any], parts: Sequence[str]) -> None:
             _remove_entry(resolved, parents)
 
 
-def list_change_notes(results: StudyResults) -> tuple[str, ...]:
+def list_change_notes(results: StudyResults, *, names_what_if: bool = True) -> tuple[str, ...]:
     """List the changed values, and say whether they are a what-if or a new calibration of the base year."""
     manifest = results.manifest
     changes = describe_changes(results)
@@ -110,9 +110,9 @@ def list_change_notes(results: StudyResults) -> tuple[str, ...]:
     modes = {mode: paths for mode, paths in manifest.modes.items() if paths}
     # A theatre of its own has no earlier calibration to depart from.
     has_own_theatre = "the countries that the scenario defines" in modes.get("recalibrated", ())
-    if changes:
+    if changes and (names_what_if or "recalibrated" in modes):
         notes += summarise_calibration_modes(modes)
-    elif not has_own_theatre:
+    elif not changes and not has_own_theatre:
         notes += describe_calibration_modes(modes)
     return (*notes, *describe_replaced_ranges(manifest.replaced_ranges))
 

@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
-from sim.common.schema.tables import CONQUERED
 from sim.common.utils.formatting import (
     MINUS,
     MISSING_VALUE,
@@ -14,6 +13,7 @@ from sim.common.utils.formatting import (
     format_percent_without_symbol,
 )
 from sim.common.utils.text_table import TextTable
+from sim.output.summary.standings import count_allies_and_members, read_final_posture_shares
 from sim.output.text.compact_layout import ARROW, format_change
 from sim.output.text.summary_tables import VERDICT_TONES, OutcomeDifference
 from sim.studies.analysis.results import StudyResults
@@ -25,22 +25,10 @@ PostureShares = Mapping[str, float]
 """Share of runs by posture, including `ALLY_OR_MEMBER`."""
 
 
-def name_final_posture_outcome(posture: str) -> str:
-    """Return the outcome that measures how often a country ends in a posture."""
-    return "conquered.end" if posture == CONQUERED else f"posture.{posture}.end"
-
-
-def read_final_posture_shares(results: StudyResults, scenario: str) -> dict[str, PostureShares]:
-    """Return the share of runs in which each country ends in each posture."""
-    shares: dict[str, dict[str, float]] = {code: {} for code in results.countries}
-    for posture in results.postures:
-        rows = results.level_rows(scenario, name_final_posture_outcome(posture), "country")
-        for code, by_posture in shares.items():
-            by_posture[posture] = float(rows[code]["mean"]) if code in rows else 0.0
-    for by_posture in shares.values():
-        total = by_posture.get("ally", 0.0) + by_posture.get("pact", 0.0)
-        by_posture[ALLY_OR_MEMBER] = round(total, 9)  # remove floating-point error, so that 100% is not ">99%"
-    return dict(shares)
+def read_shares_with_allies_and_members(results: StudyResults, scenario: str) -> dict[str, PostureShares]:
+    """Return the share of runs in which each country ends in each posture, and as `ALLY_OR_MEMBER`."""
+    by_country = read_final_posture_shares(results, scenario)
+    return {code: {**shares, ALLY_OR_MEMBER: count_allies_and_members(shares)} for code, shares in by_country.items()}
 
 
 def label_posture_column(results: StudyResults, posture: str) -> str:
@@ -106,7 +94,9 @@ def _describe_shown_scenarios(results: StudyResults, scenario: str) -> str:
 
 def tabulate_final_country_postures(results: StudyResults, scenario: str, *codes: str) -> TextTable:
     """Tabulate how often the given countries, or all, end in each posture. A comparison gives both scenarios."""
-    by_scenario = [read_final_posture_shares(results, name) for name in list_shown_scenarios(results, scenario)]
+    by_scenario = [
+        read_shares_with_allies_and_members(results, name) for name in list_shown_scenarios(results, scenario)
+    ]
     all_shares = [shares for by_country in by_scenario for shares in by_country.values()]
     postures = [posture for posture in results.postures if any(shares[posture] for shares in all_shares)]
     note = ""

@@ -11,7 +11,7 @@ from sim.common.utils.formatting import format_count
 from sim.common.utils.page import Block, Section, drop_empty_sections
 from sim.common.utils.statistics import MIN_RUNS_FOR_SHARE, wilson_interval
 from sim.common.utils.text_table import TextTable
-from sim.output.summary.blocks import list_summary_blocks
+from sim.output.summary.blocks import list_summary_blocks, tabulate_region
 from sim.output.summary.build import build_summary
 from sim.output.summary.model import ScenarioSummary
 from sim.output.text.assumptions import describe_key_assumptions
@@ -40,12 +40,14 @@ from sim.studies.analysis.results import StudyResults
 def build_details_page(results: StudyResults) -> list[Section]:
     """Build the full list of changes and, for each scenario, the remaining sentences and the full tables."""
     summaries = [build_summary(results, scenario) for scenario in list_scenarios_needing_own_answer(results)]
-    page = [_build_changes_section(results, summaries[0].changes)]
+    is_ranking = shows_ranking(results)
+    page = [_build_changes_section(results, summaries[0].changes if is_ranking else summaries[0].brief_changes)]
     for summary in summaries:
         scenario = summary.scenario
-        if shows_ranking(results):  # the ranking has taken the place of the summaries, and lists the changes
+        if is_ranking:  # the ranking has taken the place of the summaries, and lists the changes
             page.append(Section(summary.heading, list_summary_blocks(replace(summary, changes=()))))
         blocks: list[Block] = [
+            *([] if is_ranking else _list_blocks_left_out(summary)),
             *tabulate_scripted_war_results(results, scenario),
             _describe_chance(results, summary),
             *build_pact_tables(results, scenario),
@@ -78,6 +80,13 @@ def _build_changes_section(results: StudyResults, screen: Sequence[str]) -> Sect
     changes = [*list_all_changes(manifest), *describe_calibration_modes(manifest.modes)]
     changes += describe_replaced_ranges(manifest.replaced_ranges)
     return Section("", [_drop_printed_sentences(changes, screen)])
+
+
+def _list_blocks_left_out(summary: ScenarioSummary) -> list[Block]:
+    """Return the parts of a summary that its screen shortens or leaves out."""
+    pact = summary.pact
+    unknown_range = pact.range_sentence if pact and pact.range is None else ""
+    return [tabulate_region(summary), unknown_range, summary.reversal_sentence]
 
 
 def _describe_timing(results: StudyResults) -> str:

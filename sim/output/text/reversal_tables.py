@@ -20,7 +20,7 @@ from sim.studies.analysis.results import Row, StudyResults
 if TYPE_CHECKING:
     import pandas as pd
 
-_BASIS_LABELS = {ALL_RUNS: "Over all runs", IF_IMPOSED: "If the pact is imposed"}
+_BASIS_LABELS = {ALL_RUNS: "Over all runs", IF_IMPOSED: "If all join"}
 
 _NO_EFFECT = "no significant effect"
 
@@ -31,13 +31,11 @@ _NOTE = (
     "at a time, while all others vary. Percentages differ in points."
 )
 
-_PACT_NOTE = (
-    "An imposed pact has all invited countries as members, and is compared with the same scenario without a pact."
-)
+_PACT_NOTE = "If all join: every invited country is a member, against the same scenario without a pact."
 
 
 def tabulate_conclusions(results: StudyResults, scenario: str) -> TextTable:
-    """Tabulate each main effect and what would reverse it, as offered and if imposed. It may have no rows."""
+    """Tabulate each main effect and what would reverse it, as offered and if all join. It may have no rows."""
     by_basis = {basis: list(find_effect_rows(results, scenario, basis).values()) for basis in _BASIS_LABELS}
     has_pact = bool(by_basis[IF_IMPOSED])
     cells: list[Sequence[str]] = []

@@ -5,6 +5,7 @@ This module is part of the browser bundle, so it must not import pandas.
 
 from __future__ import annotations
 
+import math
 from dataclasses import dataclass
 
 from sim.common.schema.outcomes import ALL
@@ -20,7 +21,7 @@ _MAX_EXCEPTIONAL_SHARE = 0.4
 
 _REGIONAL_DIRECTIONS = translatable(
     {
-        "flashpoint_deterrence.mean": ("defenders prevail more often", "defenders prevail less often"),
+        "flashpoint_deterrence.mean": ("defenders win more often", "defenders win less often"),
         "crises.sum": ("more crises", "fewer crises"),
         "wars.sum": ("more wars", "fewer wars"),
         "expected_wars.sum": ("more wars", "fewer wars"),
@@ -112,8 +113,18 @@ class Conclusion:
         if self.verdict == "undecided":
             return Message(_CONDITIONS["doubt", row["side"]], parameter=parameter)
         case = "split" if self._is_split else "exception"
-        value = attach_unit(format_number(row["turning_point"], 4), format_unit(row["unit"]))
+        value = attach_unit(format_number(self.turning_point, 4), format_unit(row["unit"]))
         return Message(_CONDITIONS[case, row["side"]], parameter=parameter, value=value)
+
+    @property
+    def turning_point(self) -> float:
+        """The turning point to about a tenth of its assumption's range, by which it varies between samples."""
+        point = float(self.row["turning_point"])
+        low, _, high = _find_range(self.results, self.row["scenario"], self.row["parameter"]) or (point,) * 3
+        if low == high:
+            return point
+        rounded = round(point, -round(math.log10((high - low) / 10)))
+        return rounded if low < rounded < high else point
 
     @property
     def phrase(self) -> str:

@@ -368,10 +368,10 @@ def build_pact_terms_table(results: StudyResults, scenario: str) -> TextTable:
         )
 
     _, deadline = get_pact_formation_outcome(results, scenario)
-    headers = ("Terms", "Pact forms", "Willing to sign at first", "Defenders prevail", "Crises")
+    headers = ("Terms", "Pact forms", "Willing to sign at first", "Defenders win a clash", "Crises")
     note = (
         f"Percentages are of runs; the pact forms by {deadline}. A country that can stop the pact by refusing keeps "
-        "its treaty. The last two columns are the effects of imposing the pact on all invited countries: percentage "
+        "its treaty. The last two columns are the effects if all invited countries join: percentage "
         f"points, and crises by {results.last_year}."
     )
     # Older studies lack some of the columns.
@@ -386,7 +386,7 @@ def _build_pact_effects_table(results: StudyResults, scenario: str) -> TextTable
         if row["kind"] == ALL and not results.is_superseded(row["outcome"]):
             outcome = results.outcomes[row["outcome"]]
             rows.append((f"{outcome.label} ({outcome.unit})", OutcomeDifference(outcome, row).cell_text))
-    title = "If the pact is imposed on all invited countries, compared with the same scenario without a pact"
+    title = "If all invited countries join, compared with the same scenario without a pact"
     return TextTable(("Outcome", "Difference [90% CI]"), rows, title)
 
 

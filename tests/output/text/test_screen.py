@@ -9,12 +9,14 @@ from typing import Any
 import pandas as pd
 import pytest
 from rich.cells import cell_len
+from summary_checks import CELL, check_summary
 
 import sim
 from sim.api.display import render_rich_as_text
 from sim.common.schema.tables import PACT_TERMS
 from sim.evidence.loader import Evidence
 from sim.output.summary.build import build_summary
+from sim.output.summary.standings import find_likeliest_posture
 from sim.output.text.compact_layout import wrap_lines
 from sim.output.text.screen import lay_out_opening
 from sim.output.text.summary import format_study_summary_markdown
@@ -25,7 +27,16 @@ from sim.studies.simulation.request import RunRequest
 
 SHORT = "horizon.end=2030"
 SMALL: dict[str, Any] = {"replicates": 30, "workers": 1}
-FOOTER_LINES = 5
+FOOTER_LINES = 3
+BOYCOTT = {
+    "name": "boycott",
+    "title": "A pact of four, and a boycott",
+    "extends": "status_quo",
+    "policies": [
+        {"type": "formal_pact", "start": 2027, "invited": ["AUS", "JPN", "KOR", "PHL"], "quorum": 3},
+        {"type": "embargo", "share": "30%", "when": "member", "duration": 3},
+    ],
+}
 
 
 def list_lines(results: StudyResults, *, details: bool = False) -> list[str]:
@@ -41,9 +52,9 @@ def read_text(results: StudyResults, *, details: bool = False) -> str:
 
 
 def find_cells(lines: list[str], label: str) -> list[str]:
-    """Return the cells after the label in the first table row that starts with it."""
-    row = next(line.strip() for line in lines if line.strip().startswith(label) and "  " in line.strip())
-    return re.split(" {2,}", row.replace("\N{MINUS SIGN}", "-"))[1:]
+    """Return the numbers at the end of the first table row that starts with a label."""
+    text = "\n".join(lines).replace("\N{MINUS SIGN}", "-")
+    return re.search(rf"^{label}.*?((?: +(?:{CELL}|\N{{EM DASH}}))+)$", text, re.MULTILINE)[1].split()
 
 
 def with_tables(results: StudyResults, **tables: object) -> StudyResults:
@@ -64,17 +75,55 @@ def test_comparison_has_its_parts_in_order(pact: sim.Comparison) -> None:
     lines = list_lines(pact.material)
     assert str(pact).splitlines() == lines
     assert lines[0] == "Asian NATO vs. Status quo: 12 countries, 2026-2030, 30 paired runs"
-    starts = ("In 2027", "The pact forms by 2030", "Willing in 2027", "Alignment in 2030", "  Australia", "  Vietnam")
-    starts += ("Countries with the US in 2030", "Crises by 2030", "Means of all runs")
+    starts = ("In 2027", "The pact forms by 2030", "It needs all 3 and the US.", "  The US", "Australia", "Vietnam")
+    starts += ("Countries with the US in 2030", "Crises by 2030", "Taiwan conquered by 2030", "Means of all runs")
     positions = [next(index for index, line in enumerate(lines) if line.startswith(start)) for start in starts]
     assert positions == sorted(positions)
-    assert "It needs all 3 to ratify." in read_text(pact.material)
-    assert not re.search("90% CI|[Ww]here it|where the pact", read_text(pact.material))
+    assert not re.search("[Ww]here it|where the pact|impos", read_text(pact.material, details=True))
+
+
+def test_numbers_are_those_of_the_tables(pact: sim.Comparison) -> None:
+    check_summary(pact)
 
 
 @pytest.mark.slow
-def test_default_comparison_fits_in_42_lines() -> None:
-    assert len(list_lines(sim.compare("status_quo", "asian_nato").material)) + FOOTER_LINES <= 42
+@pytest.mark.parametrize(
+    "arguments",
+    [
+        ("status_quo", "asian_nato"),
+        ("status_quo", "us_retreat"),
+        ("asian_nato", {"extends": "asian_nato", "name": "tweak", "countries": {"JPN": {"trust_in_us": 0.3}}}),
+        ("status_quo", BOYCOTT),
+    ],
+    ids=["pact", "retreat", "tweak", "boycott"],
+)
+def test_comparison_fits_in_42_lines(arguments: tuple[object, ...]) -> None:
+    runs = 1000 if arguments[1] == "asian_nato" else 100  # only 1,000 runs give the range and the reversal
+    lines = list_lines(sim.compare(*arguments, replicates=runs, workers=1).material)
+    assert len(lines) + FOOTER_LINES <= 42
+
+
+@pytest.mark.parametrize(
+    ("shares", "members_are_allies", "expected"),
+    [
+        ({"network": 0.01, "ally": 0.74, "pact": 0.25}, True, ("ally", 0.99)),
+        ({"network": 0.01, "ally": 0.74, "pact": 0.25}, False, ("ally", 0.74)),
+        ({"network": 0.01, "ally": 0.46, "pact": 0.53}, True, ("pact", 0.53)),
+        ({"network": 0.40, "ally": 0.25, "pact": 0.35}, True, ("ally", 0.60)),
+        ({"network": 0.55, "ally": 0.00, "pact": 0.45}, True, ("network", 0.55)),
+    ],
+)
+def test_members_of_a_us_pact_count_as_allies_unless_membership_is_likeliest(
+    shares: dict[str, float], members_are_allies: bool, expected: tuple[str, float]
+) -> None:
+    assert find_likeliest_posture(shares, members_are_allies=members_are_allies) == expected
+
+
+def test_details_add_what_the_screen_leaves_out(pact: sim.Comparison) -> None:
+    screen, details = read_text(pact.material), read_text(pact.material, details=True)
+    for label in ("Mean of unconquered countries", "Countries with China in 2030", "Defence spending, % of GDP"):
+        assert label not in screen
+        assert label in details
 
 
 def test_details_add_the_interval_and_the_other_terms(pact: sim.Comparison) -> None:
@@ -85,15 +134,15 @@ def test_details_add_the_interval_and_the_other_terms(pact: sim.Comparison) -> N
 
 
 def test_every_output_has_the_same_table(pact: sim.Comparison) -> None:
-    cells = find_cells(list_lines(pact.material), "Australia")
-    row = f"| Australia | {' | '.join(cells)} |"
-    assert row in format_study_summary_markdown(pact.material).replace("\N{MINUS SIGN}", "-")
-    assert re.search(">Australia<" + "".join(f"[^0-9+]*{re.escape(cell)}<" for cell in cells), pact._repr_html_())
+    cells = find_cells(list_lines(pact.material), "Australia")[:4]
+    row = rf"\| Australia \| US ally \| \S+ \| {re.escape(' | '.join(cells))} \|"
+    assert re.search(row, format_study_summary_markdown(pact.material).replace("\N{MINUS SIGN}", "-"))
+    assert re.search(">Australia<.*?" + "".join(f"[^0-9+]*{re.escape(cell)}<" for cell in cells), pact._repr_html_())
 
 
 @pytest.mark.parametrize(
     ("difference", "half_width", "text"),
-    [(0.31, 0.1, "+0.3"), (0.31, 0.4, "+0.3?"), (0.01, 0.4, "0.0?"), (0.01, 0.02, "0.0"), (-0.26, 0.1, "-0.3")],
+    [(0.31, 0.1, "+0.3"), (0.31, 0.4, "+0.3?"), (0.01, 0.4, "·?"), (0.01, 0.02, "·"), (-0.26, 0.1, "-0.3")],
 )
 def test_unclear_change_is_marked(pact: sim.Comparison, difference: float, half_width: float, text: str) -> None:
     table = pact.material.frame("comparison").assign(
@@ -110,7 +159,7 @@ def test_range_of_the_chance_needs_20_runs_at_each_end(pact: sim.Comparison, run
         "high_result": 0.08, "worlds": runs,
     }  # fmt: skip
     text = read_text(with_tables(pact.material, assumptions=[row]))
-    assert ("The chance is 8% to 41% as “Weight of domestic politics” varies." in text) == is_stated
+    assert ("“Weight of domestic politics” alone makes the chance 8% to 41%." in text) == is_stated
 
 
 @pytest.mark.parametrize(("runner_up", "is_named"), [(0.15, True), (-0.25, False)])
@@ -122,9 +171,9 @@ def test_assumption_is_named_only_if_it_stands_out(pact: sim.Comparison, runner_
         "high_result": 0.0, "worlds": 100, "correlation": -0.45,
     }  # fmt: skip
     second = {**first, "rank": 2, "parameter": "parameters.order", "significant": False, "correlation": runner_up}
-    text = read_text(with_tables(pact.material, assumptions=[first, second]))
-    assert ("Weight of domestic politics" in text) == is_named
-    assert ("cannot tell which assumption" in text) != is_named
+    results = with_tables(pact.material, assumptions=[first, second])
+    assert ("Weight of domestic politics" in read_text(results)) == is_named
+    assert ("cannot tell which assumption" in build_summary(results).pact.range_sentence) != is_named
 
 
 @pytest.mark.slow
@@ -139,16 +188,9 @@ def test_before_and_after_states_the_change_and_both_chances(tweak: StudyResults
     text = read_text(tweak)
     row = tweak.comparison_rows("pact_in_force.ten_years", tweak.scenarios[1])["all"]
     assert "Changed: pact quorum: 3 -> 2" in text
-    assert f"in {row['level_b']:.0%} of runs, instead of {row['level_a']:.0%}. It needs 2 of 3 to ratify." in text
-    assert "imposed" not in text
-
-
-@pytest.mark.slow
-def test_imposed_pact_beside_other_policies_is_said_to_stand_alone() -> None:
-    results = sim.compare("status_quo", "asian_nato_with_tariffs", sets=["horizon.end=2028"], replicates=4).material
-    summary = build_summary(results)
-    assert [column.heading for column in summary.columns] == ["Change", "Pact alone, if imposed"]
-    assert summary.main_basis == "all"
+    chances = rf"in {row['level_b']:.0%} of runs \(90% CI \d+-\d+%\), instead of {row['level_a']:.0%}\."
+    assert re.search(rf"{chances} It needs 2 of 3 and the US\.", text)
+    assert "If all" not in text
 
 
 def test_alliance_without_the_us_is_a_pact() -> None:
@@ -160,13 +202,18 @@ def test_alliance_without_the_us_is_a_pact() -> None:
 
 def test_run_states_the_level_and_posture_of_every_country_and_no_change() -> None:
     study = sim.run({"extends": ["whole_theatre", "taiwan_attacked"], "name": "war"}, sets=[SHORT], **SMALL)
-    lines = list_lines(study.material)
-    for code, rows in study.table("countries").query("year == 2030").groupby("country", observed=True):
-        alignment, posture = find_cells(lines, study.manifest.country(str(code)))
-        assert float(alignment) == pytest.approx(rows["alignment"].mean(), abs=0.0051)
-        if not rows["fallen"].any():
-            assert posture.endswith(f", {rows['posture'].value_counts(normalize=True).max():.0%}")
-    assert "Change" not in " ".join(lines)
+    check_summary(study)
+    assert "Effect" not in read_text(study.material)
+
+
+def test_long_labels_get_a_line_of_their_own_and_are_not_cut(pact: sim.Comparison) -> None:
+    name = "Democratic Republic of the Southern Islands"
+    facts = pact.manifest.facts
+    countries = {**facts.countries, "TWN": facts.countries["TWN"].model_copy(update={"name": name})}
+    manifest = pact.manifest.model_copy(update={"facts": facts.model_copy(update={"countries": countries})})
+    lines = list_lines(replace(pact.material, manifest=manifest))
+    assert lines[lines.index(name) + 1].split()[:2] == ["US", "partner"]
+    assert f"{name} conquered by 2030, %" in lines
 
 
 def test_older_study_shows_what_its_tables_allow(pact: sim.Comparison) -> None:
@@ -174,9 +221,9 @@ def test_older_study_shows_what_its_tables_allow(pact: sim.Comparison) -> None:
     tables = {name: pact.material.frame(name).query(older) for name in ("levels", "comparison")}
     tables["pact_effects"] = pact.material.frame("pact_effects").query("outcome != 'alignment.end'")
     lines = list_lines(with_tables(pact.material, **tables))
-    assert find_cells(lines, "Australia")[-1] == "\N{EM DASH}"
+    assert find_cells(lines, "Australia")[3] == "\N{EM DASH}"
     assert find_cells(lines, "Wars by 2030")
-    assert find_cells(lines, "Added trade loss")
+    assert any(line.endswith("Trade") for line in lines)
     assert not any(line.startswith("Countries with") for line in lines)
 
 
@@ -217,8 +264,8 @@ def test_custom_posture_and_wide_title_fit_with_two_runs() -> None:
         "countries": {"VNM": {"posture": "quiet_cooperation"}},
     }
     lines = list_lines(sim.run(scenario, replicates=2, sets=[SHORT], workers=1).material)
-    assert "cooperation" in find_cells(lines, "Vietnam")[1]
-    assert lines[-2].startswith("Only 2 runs: too few")
+    assert any(re.match("Vietnam +quiet cooperation", line) for line in lines)
+    assert any(line.startswith("Only 2 runs: too few") for line in lines)
 
 
 def test_control_codes_in_a_title_do_not_reach_the_terminal() -> None:

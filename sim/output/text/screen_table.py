@@ -1,0 +1,145 @@
+"""Lay out the table of a summary's screen: the countries, and below them the region in the same columns."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from itertools import islice
+from typing import NamedTuple
+
+from rich.cells import cell_len
+
+from sim.output.summary.blocks import format_regional_row, tabulate_countries
+from sim.output.summary.model import UNCLEAR_MARK, Change, ScenarioSummary, SummaryRow
+from sim.output.summary.rows import ECONOMIC_LOSS, MEMBERS, TRADE_LOSS, rounds_to_zero
+from sim.output.text.compact_layout import SCREEN_WIDTH, StyledLine, pad_to_width, wrap_lines
+
+ZERO_MARK = "\N{MIDDLE DOT}"
+
+_RULE = "\N{BOX DRAWINGS LIGHT HORIZONTAL}"
+_COST_HEADINGS = {"effort.mean": "Defence spending", ECONOMIC_LOSS: "Economic loss", TRADE_LOSS: "Trade loss"}
+_LEFT_TO_DETAILS = ("challenger_countries.end", MEMBERS, *_COST_HEADINGS)
+_MAX_GAP = 3
+_MAX_POSTURE_WIDTH = 26
+
+_Rows = Sequence[Sequence[str]]
+
+
+class ScreenTable(NamedTuple):
+    """The lines of the header, of each group of countries, and of the region."""
+
+    header: list[StyledLine]
+    groups: list[list[StyledLine]]
+    region: list[StyledLine]
+
+
+def list_screen_rows(summary: ScenarioSummary) -> list[SummaryRow]:
+    """List those of the region's rows that the screen shows."""
+    rows = (*summary.sides, *summary.outcomes, *summary.conquests)
+    return [row for row in rows if not (row.is_builtin and row.outcome.name in _LEFT_TO_DETAILS)]
+
+
+def lay_out_screen_table(summary: ScenarioSummary) -> ScreenTable:
+    """Lay out the table in 80 columns."""
+    format_change = _format_effect if summary.baseline else _format_level
+    countries = tabulate_countries(summary, format_change).rows
+    region = [format_regional_row(summary, row, format_change) for row in list_screen_rows(summary)]
+    headings = _list_headings(summary)
+    posture_heading = f"posture in {summary.last_year}"
+    grid = _measure_grid(countries, region, headings, posture_heading)
+
+    # In the first line, one heading spans the columns on alignment.
+    top, middle, bottom = zip(*headings, strict=True)
+    n_spanned = 2 + len(summary.columns)
+    banner = " Alignment ".center(len(grid.join([""] * n_spanned)) - grid.gap, _RULE)
+    header = [
+        grid.join_labels("", "Likeliest") + " " * grid.gap + banner + grid.join(top[n_spanned:], n_spanned),
+        grid.join_labels("", posture_heading) + grid.join(middle),
+        grid.join_labels("", "") + grid.join(bottom),
+    ]
+
+    rows = iter(countries)
+    groups: list[list[StyledLine]] = []
+    for group in summary.standings:
+        groups.append([])
+        for row in islice(rows, len(group)):
+            groups[-1] += grid.lay_out_country(*row)
+    region_lines = [line for row in region for line in grid.lay_out_region(*row)]
+    return ScreenTable([StyledLine(line.rstrip(), "bold") for line in header if line.strip()], groups, region_lines)
+
+
+@dataclass(frozen=True)
+class _Grid:
+    """The widths of the columns: the names, the postures with their shares, and each column of numbers."""
+
+    name: int
+    posture: int
+    numbers: Sequence[int]
+    gap: int
+
+    def join(self, cells: Sequence[str], first: int = 0) -> str:
+        """Join the cells of consecutive columns of numbers, each after a gap."""
+        return "".join(cell.rjust(self.gap + width) for cell, width in zip(cells, self.numbers[first:], strict=False))
+
+    def join_labels(self, name: str, posture: str) -> str:
+        """Join the cells of the first two columns."""
+        return pad_to_width(name, self.name + self.gap) + pad_to_width(posture, self.posture)
+
+    def lay_out_country(self, name: str, posture: str, share: str, *cells: str) -> list[StyledLine]:
+        """Lay out the row of a country."""
+        posture = f"{pad_to_width(posture, self.posture - len(share) - 1)} {share}"
+        return _lay_out_row(name, self.name, " " * self.gap + posture + self.join(cells))
+
+    def lay_out_region(self, label: str, *cells: str) -> list[StyledLine]:
+        """Lay out a row of the region. It has no number for the first year, so its label may take that column."""
+        return _lay_out_row(label, len(self.join_labels("", "") + self.join([""])), self.join(cells, 1))
+
+
+def _measure_grid(countries: _Rows, region: _Rows, headings: _Rows, posture_heading: str) -> _Grid:
+    """Fit the columns to the screen. The gaps give way first, and then the names."""
+    numbers = [max(map(len, heading)) for heading in headings]
+    for cells in (*(row[3:] for row in countries), *(["", *row[1:]] for row in region)):
+        for index, cell in enumerate(cells):
+            numbers[index] = max(numbers[index], len(cell))
+    name = max(cell_len(row[0]) for row in countries)
+    posture = max(len(posture_heading), *(cell_len(f"{row[1]} {row[2]}") for row in countries))
+    posture = min(posture, _MAX_POSTURE_WIDTH)
+
+    n_gaps = len(numbers) + 1
+    room = SCREEN_WIDTH - posture - sum(numbers)
+    gap = max(1, min(_MAX_GAP, (room - name) // n_gaps))
+    spare = room - gap * n_gaps - name
+    if gap < _MAX_GAP and spare > 0:  # too little to widen every gap, so the first ones get it
+        numbers = [width + (index < spare - 1) for index, width in enumerate(numbers)]
+    return _Grid(max(0, name + min(spare, int(gap < _MAX_GAP))), posture, numbers, gap)
+
+
+def _lay_out_row(label: str, width: int, rest: str) -> list[StyledLine]:
+    """Lay out a label and the cells after it. A label that is too wide gets a line of its own."""
+    if cell_len(label) <= width:
+        return [StyledLine((pad_to_width(label, width) + rest).rstrip())]
+    return [StyledLine(line) for line in (*wrap_lines(label), (" " * width + rest).rstrip())]
+
+
+def _list_headings(summary: ScenarioSummary) -> list[list[str]]:
+    """Return the three lines of the heading of each column of numbers."""
+    years = [["", str(year), ""] for year in (summary.first_year, summary.last_year)]
+    others = [["", *_split_heading(column.heading)] for column in summary.columns]
+    others += [[*_split_heading(_COST_HEADINGS[cost.outcome.name]), ""] for cost in summary.standings[0][0].costs]
+    room_for_mark = " " if summary.baseline else ""
+    return years + [[line + room_for_mark for line in heading] for heading in others]
+
+
+def _split_heading(heading: str) -> tuple[str, str]:
+    first, _, last = heading.rpartition(" ")
+    return (first, last) if first else (last, "")
+
+
+def _format_effect(row: SummaryRow, change: Change) -> str:
+    """Show a zero as a dot, so that the effects stand out. Leave room for the mark, so that digits line up."""
+    text = ZERO_MARK if rounds_to_zero(row.outcome, change.difference) else change.text.removesuffix(UNCLEAR_MARK)
+    return text + (UNCLEAR_MARK if change.text.endswith(UNCLEAR_MARK) else " ")
+
+
+def _format_level(_: SummaryRow, change: Change) -> str:
+    return change.text
