@@ -78,7 +78,7 @@ def test_differences_equal_those_of_the_runs_on_each_basis(pact: sim.Comparison)
 def test_reversal_appears_in_every_text(pact: sim.Comparison) -> None:
     results = replace(pact.material, tables={**pact.material.tables, "pact_reversals": [REVERSAL]})
     sentence = (
-        "With the pact imposed, some changes can reverse: "
+        "If all join, effects can reverse: "
         "fewer crises if “How easily China is provoked” is below about 0.5 (range 0 to 2)."
     )
     assert build_summary(results).reversal_sentence == sentence

@@ -57,7 +57,7 @@ def test_baseline_formation_is_a_change_only_if_it_clearly_differs(share: float,
     )
     pact = build_pact(results, "storm")
     assert pact is not None
-    assert pact.chance_sentence == f"The pact forms by 2035 in 50% of runs{text}"
+    assert pact.chance_sentence == f"The pact forms by 2035 in 50% of runs (90% CI 44-56%){text}"
     assert pact.votes_sentence == "Willing at first (main obstacle): Aaa 100%."
 
 

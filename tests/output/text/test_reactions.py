@@ -212,7 +212,7 @@ def test_conditional_pact_has_no_first_vote_and_is_counted_to_the_end() -> None:
     study = sim.compare("status_quo", pact, replicates=20, until=2038, workers=1)
     assert not {"pact_votes", "pact_effects", "flips", "politics"} & set(study.material.manifest.tables)
     summary = build_summary(study.material)
-    assert [column.heading for column in summary.columns] == ["Change"]
+    assert [column.heading for column in summary.columns] == ["Effect"]
     assert summary.pact.chance_sentence.startswith("The pact forms by 2038")
     assert summary.pact.votes_sentence.startswith("Members by 2038: Japan")
 
@@ -274,5 +274,6 @@ def test_pact_that_is_imposed_on_a_condition_has_a_chance() -> None:
     assert 0 < share < 1
     chance = f"The pact forms by 2032 in {share:.0%} of runs."
     summary = build_summary(study.material)
-    assert summary.pact.chance_sentence == f"{chance} It is then imposed: no country is asked."
+    assert summary.pact.chance_sentence.startswith(chance.removesuffix("."))
+    assert summary.pact.quorum_sentence == "All invited countries then join; none is asked."
     assert chance in describe_finding(study.material, summary)
