@@ -12,7 +12,7 @@ description: >-
   A collective-defence pact is offered to Ratner's core four. From 2027 the United States offers Australia, Japan and
   the Philippines a mutual-defence treaty with joint planning and command. All three must ratify before it enters into
   force. Each signs if membership has a higher utility than refusing. The US administration must consent too, which an
-  America First one may not. To impose the pact regardless of these choices, add --set policies.pact.in_force=true.
+  America First one may not. To see its effects if all join, add --set policies.pact.in_force=true.
 extends: status_quo
 policies:
   - {id: pact, type: formal_pact, start: 2027, invited: [AUS, JPN, PHL], quorum: 3, minimum: 2, preparedness: 0.6}

@@ -10,7 +10,7 @@ events:
   2029: China attacks Taiwan
 group: Beijing
 description: >-
-  The same attack, after a pact of Australia, Japan and the Philippines has been imposed in 2027. Taiwan is not a
+  The same attack, after Australia, Japan and the Philippines have all joined a pact in 2027. Taiwan is not a
   member. The members plan jointly, but owe it no more than any ally of the United States does.
 extends: taiwan_attacked
 policies:

@@ -9,7 +9,7 @@ events:
   2029: China attacks Taiwan
 group: Beijing
 description: >-
-  The same attack, with Taiwan as a member of the pact that is imposed in 2027.
+  The same attack, with Taiwan as a member of the pact, which all invited countries join in 2027.
 extends: taiwan_attacked_asian_nato
 policies:
   - {id: pact, invited: [AUS, JPN, PHL, TWN], quorum: 4}

@@ -2,7 +2,7 @@ title: The disputed parameters, one at a time
 question: Which disputed parameters determine whether a pact forms, and what it does?
 description: >-
   Each parameter is varied over its range in the evidence while the others listed stay at their central values. There
-  are three scenarios: no pact, a pact on offer (does it form?) and an imposed pact (what does it do?). All other
+  are three scenarios: no pact, a pact on offer (does it form?) and one that all join (what does it do?). All other
   parameters are drawn at random, with the same draws at every point.
 claims: [C001, C034, C047]
 base:

@@ -1,7 +1,7 @@
 title: Retreat, with a pact and without
 question: Can a pact hold the region together while the US withdraws, and under which conditions?
 description: >-
-  A US retreat with and without an imposed pact. The levers are the cuts in US commitment and troops. The uncertainties
+  A US retreat with and without a pact that all join. The levers are the cuts in US commitment and troops. The uncertainties
   include the pact's preparedness, how fast trust is lost and regained, the effect of deterrence and China's reaction.
 claims: [C115, C123, C126, C130]
 base:

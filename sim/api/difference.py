@@ -116,7 +116,7 @@ class Difference:
     def __str__(self) -> str:
         subject = self.label if self.of == ALL else f"{self.label} of {self.of}".replace(" of mean of ", ", mean of ")
         if math.isnan(self.value):
-            return f"{subject}: no value, because a scenario imposes a conquest"
+            return f"{subject}: no value, because a scenario scripts a conquest"
         level_a = format_outcome_value(self.outcome, self.level_a)
         level_b = format_outcome_value(self.outcome, self.level_b)
         change = self.finding.difference_text

@@ -48,7 +48,7 @@ def build_ranking_page(results: StudyResults) -> list[Section]:
     )
     tables = [*outcomes, *countries] if matrix.is_ranked else [*countries, *outcomes]
     tables += _tabulate_for_terminal(matrix, "Pacts", matrix.pacts, levels=False)
-    tables += _tabulate_for_terminal(matrix, "Imposed wars and conquests", matrix.wars, levels=False)
+    tables += _tabulate_for_terminal(matrix, "Scripted wars and conquests", matrix.wars, levels=False)
 
     notes = [*describe_all_reactions(results, _MAX_REACTION_LINES), *matrix.list_notes()]
     if skipped := results.manifest.options.get("skipped"):

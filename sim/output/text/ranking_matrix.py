@@ -259,7 +259,7 @@ class RankingMatrix:
         return level, changes
 
     def _has_meaning(self, selected: ScopedOutcome, scenario: str) -> bool:
-        if selected.key == _WAR_LOSS != self._ranked_key:  # without an imposed war, it rests on a few runs
+        if selected.key == _WAR_LOSS != self._ranked_key:  # without a scripted war, it rests on a few runs
             return any(imposes_war(self.results, name) for name in (self.baseline, scenario))
         return not is_void(self.results.manifest, selected, scenario)
 
@@ -276,7 +276,7 @@ class RankingMatrix:
 
     @cached_property
     def pacts(self) -> list[TextColumn]:
-        """Whether each pact is offered or imposed, its chance, its quorum, and who is invited but never joins."""
+        """Whether each pact is offered or joined by all, its chance, its quorum, and who is invited but never joins."""
         bases, quorums, absent = {}, {}, {}
         chances: dict[str, dict[str, str]] = defaultdict(dict)
         for scenario in self.results.scenarios:
@@ -289,7 +289,7 @@ class RankingMatrix:
                     bases[scenario] = "custom"
                     chances[deadline][scenario] = chance
                 continue
-            bases[scenario] = "imposed" if pact.get("in_force") else "offered"
+            bases[scenario] = "all join" if pact.get("in_force") else "offered"
             if is_conditional(pact):
                 bases[scenario] += " on a condition"
             if not pact.get("led", True):
@@ -330,10 +330,10 @@ class RankingMatrix:
 
     @cached_property
     def wars(self) -> list[TextColumn]:
-        """How often each country that a scenario has attacked or conquered holds out, and what a war costs."""
+        """How often each country that a scenario has attacked or conquered ends as conquered, and what a war costs."""
         if not self.results.level_rows(self.baseline, _WAR_LOSS):  # older versions had no invasions
             return []
-        holds: dict[str, dict[str, str]] = defaultdict(dict)
+        shares: dict[str, dict[str, str]] = defaultdict(dict)
         losses = {}
         for scenario in self.results.scenarios:
             invaded = self._list_invaded_countries(scenario)
@@ -344,16 +344,16 @@ class RankingMatrix:
                 *invaded,
                 *list_imposed_conquests(self.results.manifest.scenarios[scenario], in_every_run=True),
             ]:
-                holds[self.results.manifest.country(code)][scenario] = self._format_share(1 - conquered[code])
-        caption = f"{self._share_unit}, to {self.results.last_year}"
-        columns = [TextColumn(f"{name} holds out", caption, holds[name]) for name in sorted(holds)]
+                shares[self.results.manifest.country(code)][scenario] = self._format_share(conquered[code])
+        caption = f"{self._share_unit}, by {self.results.last_year}"
+        columns = [TextColumn(f"{name} conquered", caption, shares[name]) for name in sorted(shares)]
         if losses:
             cost = self._build_column(_WAR_LOSS)
             columns.append(TextColumn(cost.name, cost.caption, losses))
         return columns
 
     def _list_invaded_countries(self, scenario: str) -> list[str]:
-        """List the countries that are invaded in the wars which a scenario imposes in every run."""
+        """List the countries that are invaded in the wars which a scenario scripts in every run."""
         if all(map(is_conditional, list_wars(self.results.manifest.scenarios[scenario]))):
             return []
         shares = self._read_levels(scenario, "attacked.any", "country")

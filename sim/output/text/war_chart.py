@@ -58,7 +58,7 @@ class WarChart:
         finding: How often it holds out, as a clause.
         survival: The outcome in all runs, and by what the hub does.
         helpers: The hub, and the countries that help most often.
-        premise: What the scenario imposes, as a sentence.
+        premise: What the scenario scripts, as a sentence.
     """
 
     scenario: str
@@ -97,7 +97,7 @@ def _build_war_chart(results: StudyResults, war: Mapping[str, Row], baseline_war
         helped, alone = (format_percent(war[who]["holds"]) for who in (HUB_COMES, HUB_STAYS_OUT))
         finding += f" ({helped} if {hub} fights, {alone} if not)"
 
-    premise = f"The scenario imposes an attack on {country} in {int(overall['year'])}"
+    premise = f"The scenario scripts an attack on {country} in {int(overall['year'])}"
     if response := find_scripted_response(results, war):
         premise += f", and has {hub} {'fight' if response == 'fights' else 'stay out'}"
 

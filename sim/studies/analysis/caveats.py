@@ -69,7 +69,7 @@ def list_caveats(
 
 
 def _choose_verb(policies: Iterable[Settings]) -> str:
-    return "can impose" if any(map(is_conditional, policies)) else "imposes"
+    return "can script" if any(map(is_conditional, policies)) else "scripts"
 
 
 # --- Imposed conquests ---

@@ -127,7 +127,7 @@ def test_a_chosen_outcome_decides_the_order_and_adds_ranks(rank, first, last):
 def test_a_pact_has_its_basis_chance_quorum_and_absentees(study, cells):
     headers = ["Pact", "Quorum", "Never joins, by 2036"]
     assert [cells["seven"][header] for header in headers] == ["offered", "any 4 of 7", "India"]
-    assert [cells["attacked"][header] for header in headers] == ["imposed", "", ""]
+    assert [cells["attacked"][header] for header in headers] == ["all join", "", ""]
     assert [cells["alone"][header] for header in headers[:2]] == ["offered, no US", "any 2 of 4"]
     assert [cells["retreat"][header] for header in headers] == ["", "", ""]
     assert read_rows(study, "members.ever").loc[("seven", "IND"), "level_b"] == 0
@@ -135,13 +135,13 @@ def test_a_pact_has_its_basis_chance_quorum_and_absentees(study, cells):
     assert to_number(cells["seven"]["Pact forms, % of runs, by 2035"]) == pytest.approx(100 * chance, abs=0.5)
 
 
-def test_an_imposed_war_has_its_result_and_cost(study, cells):
-    holds, losses = "Taiwan holds out, % of runs, to 2036", "Invasion losses, % of a year's GDP, by 2036"
+def test_a_scripted_war_has_its_result_and_cost(study, cells):
+    falls, losses = "Taiwan conquered, % of runs, by 2036", "Invasion losses, % of a year's GDP, by 2036"
     conquered = read_rows(study, "conquered.end").loc[("attacked", "TWN"), "level_b"]
-    assert to_number(cells["attacked"][holds]) == pytest.approx(100 * (1 - conquered), abs=0.5)
+    assert to_number(cells["attacked"][falls]) == pytest.approx(100 * conquered, abs=0.5)
     cost = read_rows(study, "war_loss.sum").loc[("attacked", "all"), "level_b"]
     assert to_number(cells["attacked"][losses]) == pytest.approx(cost, abs=0.05)
-    assert cells["retreat"][holds] == cells["retreat"][losses] == ""
+    assert cells["retreat"][falls] == cells["retreat"][losses] == ""
 
 
 @pytest.mark.slow
