@@ -34,6 +34,7 @@ from sim.agents.rule_warnings import warn_once_per_rule
 from sim.agents.scalar_view import RECORDED_MODEL_ATTRIBUTES, BatchView, SingleWorldView, read_recorded_attribute
 from sim.agents.user_code import inspect_model_class, inspect_rule
 from sim.agents.world_array import unwrap_rule_result
+from sim.common.schema.labels import find_by_label
 from sim.errors import suggest_similar_name
 from sim.model.base_year import calibrate_base_year
 from sim.model.batch_model import BatchModel
@@ -374,7 +375,8 @@ class MesaBatchModel(BatchModel, Model):  # type: ignore[misc]
         return int(text) if text.isdigit() else self.posture_index(text)
 
     def posture_index(self, name: str) -> int:
-        """Return the index of a posture, or raise `ValueError` if the scenario has none of that name."""
+        """Return the index of a posture, or raise `ValueError` if the scenario has none of that name or label."""
+        name = find_by_label(name, self.inputs.evidence.posture_labels) or name
         if name not in self.posture_names:
             suggestion = suggest_similar_name(name, self.posture_names)
             hint = f"; did you mean {suggestion}?" if suggestion else ""

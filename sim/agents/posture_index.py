@@ -5,6 +5,7 @@ They differ from plain indices only in comparisons with a string. The result of 
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from typing import Any, NamedTuple
 
 import numpy as np
@@ -13,6 +14,7 @@ from numpy.typing import NDArray
 
 from sim.agents.rule_warnings import warn_once_per_rule
 from sim.agents.world_array import WorldArray
+from sim.common.schema.labels import find_by_label
 from sim.common.schema.tables import CONQUERED
 from sim.errors import suggest_similar_name
 
@@ -21,22 +23,23 @@ class PostureNames(NamedTuple):
     """What the indices of one country's postures are called in the table `countries`.
 
     Attributes:
-        names: the names of the postures, by index.
+        labels: the labels of the postures by name, in the order of their indices.
         is_conquered: whether the country is conquered, in one world or in each. It then has no other name.
     """
 
-    names: tuple[str, ...]
+    labels: Mapping[str, str]
     is_conquered: Any
 
-    def match(self, indices: Any, name: str) -> Any:
-        """Return whether each index has a name, with a warning if no posture has it."""
-        if name in self.names:
-            return (indices == self.names.index(name)) & np.logical_not(self.is_conquered)
-        if name != CONQUERED:
-            known = (*self.names, CONQUERED)
-            suggestion = suggest_similar_name(name, known)
+    def match(self, indices: Any, text: str) -> Any:
+        """Return whether each index has a name or a label, with a warning if no posture has it."""
+        known = {**self.labels, CONQUERED: CONQUERED}
+        name = find_by_label(text, known)
+        if name in self.labels:
+            return (indices == list(known).index(name)) & np.logical_not(self.is_conquered)
+        if name is None:
+            suggestion = suggest_similar_name(text, known)
             advice = f"did you mean '{suggestion}'?" if suggestion else f"the postures are {', '.join(known)}"
-            warn_once_per_rule(PostureIndex, f"a posture is compared with '{name}', which it never equals; {advice}")
+            warn_once_per_rule(PostureIndex, f"a posture is compared with '{text}', which it never equals; {advice}")
         return np.full(np.shape(indices), name == CONQUERED) & self.is_conquered
 
 
@@ -67,7 +70,7 @@ class PostureIndexArray(np.ndarray[Any, Any]):
     _names: PostureNames
 
     def __array_finalize__(self, source: Any) -> None:
-        self._names = getattr(source, "_names", PostureNames((), False))
+        self._names = getattr(source, "_names", PostureNames({}, False))
 
     def __array_wrap__(self, array: Any, context: Any = None, return_scalar: bool = False) -> Any:
         return array[()] if return_scalar else array

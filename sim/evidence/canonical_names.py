@@ -48,7 +48,9 @@ def canonicalize_key(path: Sequence[str | int], to_code: Callable[[str], str] = 
     return path[-1]
 
 
-def canonicalize_names_within_scenario(entry: YamlNode, path: KeyPath = ()) -> YamlNode:
+def canonicalize_names_within_scenario(
+    entry: YamlNode, path: KeyPath = (), to_code: Callable[[str], str] = to_country_code
+) -> YamlNode:
     """Return the scenario node at `path` with all its keys and text values in canonical form.
 
     A single year under `horizon` is the last year, and a group in place of a list of countries is a list of one.
@@ -61,13 +63,13 @@ def canonicalize_names_within_scenario(entry: YamlNode, path: KeyPath = ()) -> Y
     if path in (("include",), ("add",), ("drop",)) and str(entry.value).casefold() in COUNTRY_GROUPS:
         entry = entry.with_items([entry])
     if entry.children is None:
-        if isinstance(entry.value, str) and (value := canonicalize_key((*path, entry.value))) != entry.value:
+        if isinstance(entry.value, str) and (value := canonicalize_key((*path, entry.value), to_code)) != entry.value:
             return replace(entry, value=value)
         return entry
 
     children: dict[str | int, YamlNode] = {}
     for written_key, child in entry.children.items():
-        key = canonicalize_key((*path, written_key))
+        key = canonicalize_key((*path, written_key), to_code)
         is_alias = key != written_key and key == to_stored_parameter_name(str(written_key))
         if is_alias:
             child = replace(child, alias=str(written_key))
@@ -76,5 +78,5 @@ def canonicalize_names_within_scenario(entry: YamlNode, path: KeyPath = ()) -> Y
             noun = "parameter" if is_parameter else "country" if path else "setting"
             message = f"is the same {noun} as in {children[key].key_location}"
             raise InputError([InputProblem(child.key_location, str(written_key), message)])
-        children[key] = canonicalize_names_within_scenario(child, (*path, key))
+        children[key] = canonicalize_names_within_scenario(child, (*path, key), to_code)
     return replace(entry, children=children)

@@ -27,6 +27,7 @@ from pydantic.fields import FieldInfo
 from sim.common.parsing.country_names import suggest_country, to_country_code
 from sim.common.parsing.flashpoint_names import find_flashpoint
 from sim.common.parsing.scalars import coerce_scalar, to_decimal_year
+from sim.common.schema.labels import find_by_label
 from sim.errors import suggest_similar_name
 from sim.evidence.canonical_names import canonicalize_setting_path
 from sim.evidence.records import COUNTRY_GROUPS
@@ -57,7 +58,8 @@ def make_known_name_validator(kind: str) -> Any:
     """Create a pydantic validator that accepts only the names listed under `kind` in the validation context.
 
     Args:
-        kind: Key of the context, such as `countries` or `postures`. Country names are converted to their codes.
+        kind: Key of the context, such as `countries` or `postures`. Country names are converted to their codes,
+            and the labels of postures to their names.
     """
 
     def check_name(name: str, info: ValidationInfo) -> str:
@@ -68,6 +70,8 @@ def make_known_name_validator(kind: str) -> Any:
             return to_country_code(name)
         if kind == "flashpoints" and name not in valid_names and (flashpoint := find_flashpoint(name, valid_names)):
             return flashpoint
+        if kind == "postures" and isinstance(valid_names, Mapping) and (posture := find_by_label(name, valid_names)):
+            return posture
         if name in valid_names or describe_deprecated_parameter(name):
             return name
 

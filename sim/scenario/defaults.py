@@ -13,6 +13,7 @@ from sim.evidence.records import ALLIES
 from sim.policy.base import CONDITION_KEYWORDS, DEFAULT_YEARS, list_timing_fields
 from sim.policy.builtin import find_policy_class
 from sim.scenario.groups import copy_values_to_allies, expand_groups_in_policy, expand_groups_in_selection
+from sim.scenario.posture_labels import label_evidence_postures, replace_posture_labels
 from sim.scenario.short_paths import expand_short_path
 
 
@@ -21,6 +22,7 @@ def complete_scenario_tree(
 ) -> tuple[YamlNode, Evidence]:
     """Return a scenario with defaults and expanded lists of countries, and its edition with its custom actors."""
     tree, evidence = _select_evidence_edition(tree, evidence.without_custom_actors, problems)
+    tree = _name_postures(tree, evidence)
     evidence = add_custom_actors_to_evidence(evidence, tree, problems)
     tree = expand_groups_in_selection(tree, evidence)
 
@@ -32,6 +34,23 @@ def complete_scenario_tree(
     completed = [_complete_policy(policy, base_year, evidence) for policy in policies.child_nodes()]
     completed = [expand_groups_in_policy(policy, tree, evidence) for policy in completed]
     return tree.with_child("policies", policies.with_items(completed)), evidence
+
+
+def name_labelled_postures(tree: YamlNode, evidence: Evidence) -> YamlNode:
+    """Return a scenario in which the countries and the section `postures` give postures by name."""
+    _, edition = _select_evidence_edition(tree, evidence.without_custom_actors, [])
+    return _name_postures(tree, edition)
+
+
+def _name_postures(tree: YamlNode, edition: Evidence) -> YamlNode:
+    if not (tree.child("countries") or tree.child("postures")):
+        return tree
+    # The labels depend on the scenario's powers. An entry without `after` adds no posture, and may be a label.
+    entries = tree.get_mapping("postures")
+    added = [name for name, entry in entries.items() if entry.child("after") is not None]
+    labels = label_evidence_postures(add_custom_actors_to_evidence(edition, tree, []))
+    known = {name: label for name, label in labels.items() if name in edition.postures or name in added}
+    return replace_posture_labels(tree, known)
 
 
 def expand_allies_entry(tree: YamlNode, evidence: Evidence) -> YamlNode:

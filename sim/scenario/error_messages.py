@@ -30,10 +30,10 @@ from sim.evidence.region_builder import RANGE_KEYS
 from sim.evidence.retired import describe_deprecated_parameter
 from sim.evidence.what_if import WHAT_IF
 from sim.policy.base import get_field_unit
-from sim.policy.builtin import find_policy_class, registry
+from sim.policy.builtin import find_policy_class, list_accepted_fields, registry
 from sim.scenario.country_resolvers import build_evidence_resolver
 from sim.scenario.models import ParameterUncertaintyRange
-from sim.scenario.name_advice import advise_on_country_name, advise_on_parameter_name
+from sim.scenario.name_advice import advise_on_country_name, advise_on_parameter_name, format_nested_keys
 
 ModelT = TypeVar("ModelT", bound=BaseModel)
 
@@ -259,6 +259,15 @@ class ScenarioErrorConverter(ValidationErrorConverter):
         return node.key_location
 
     def diagnose_unknown_key(self, path: KeyPath) -> ErrorWithSuggestion:
+        """Describe an unknown key. A file has no dotted paths, so it is shown how to nest the keys instead."""
+        message, suggestion = self._find_intended_key(path)
+        node = self.get_node(path)
+        if suggestion is None or "." not in suggestion or node.key_location.file.startswith("--set"):
+            return ErrorWithSuggestion(message, suggestion)
+        value = node.value if type(node.value) in (int, float) else "VALUE"
+        return ErrorWithSuggestion(f"{message}; write {format_nested_keys(suggestion, value)}")
+
+    def _find_intended_key(self, path: KeyPath) -> ErrorWithSuggestion:
         """Describe an unknown key, which may be a country, a posture, or a key that belongs in another section."""
         key = str(path[-1])
         parent = path[:-1]
@@ -286,8 +295,9 @@ class ScenarioErrorConverter(ValidationErrorConverter):
             return ErrorWithSuggestion("unknown posture; to add it, say which one it comes 'after'")
 
         message = "unknown key"
-        if parent[:1] == ("policies",) and known:
-            current = [name for name in known if name not in ("id", "type") and not fields[name].deprecated]
+        if parent[:1] == ("policies",) and known and (policy_class := find_policy_class(self.get_node(parent))):
+            known = ["type", *list_accepted_fields(policy_class)]
+            current = [name for name in known if name not in ("id", "type")]
             message += f"; the fields of {self.get_node(parent).get_text('type')} are {', '.join(current)}"
             if _POLICY_FIELD_SYNONYMS.get(key) in known:
                 return ErrorWithSuggestion(message, _POLICY_FIELD_SYNONYMS[key])
@@ -298,7 +308,7 @@ class ScenarioErrorConverter(ValidationErrorConverter):
             return ErrorWithSuggestion(message, suggestion)
         if suggestion is not None:
             return ErrorWithSuggestion("unknown key", nested_keys.get(suggestion))
-        if deprecated_key := suggest_similar_name(key, [name for name in fields if name not in known]):
+        if deprecated_key := suggest_similar_name(key, [name for name, field in fields.items() if field.deprecated]):
             return ErrorWithSuggestion(f"unknown key; {deprecated_key} {fields[deprecated_key].deprecated}")
         return ErrorWithSuggestion(message)
 

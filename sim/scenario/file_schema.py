@@ -35,6 +35,7 @@ from sim.policy.base import CountryName, Policy
 from sim.policy.base import unit as declare_unit
 from sim.policy.builtin import registry
 from sim.scenario.models import ParameterUncertaintyRange, ScenarioFileSchema, ScenarioSectionSchema
+from sim.scenario.posture_labels import label_evidence_postures
 
 FieldDefinitions = dict[str, Any]
 """Arguments for `pydantic.create_model`: pairs of a type and a `Field`, by field name."""
@@ -48,7 +49,7 @@ def build_policy_pydantic_context(evidence: Evidence) -> dict[str, Collection[st
     return {
         "countries": tuple(evidence.countries),
         "powers": {power.iso3: power.role for power in (evidence.hub, evidence.challenger)},
-        "postures": tuple(evidence.postures),
+        "postures": label_evidence_postures(evidence),
         "flashpoints": {key: flashpoint.name for key, flashpoint in evidence.flashpoints.items()},
         "institutions": tuple(evidence.bodies),
         "parameters": list_settable_parameters(evidence),

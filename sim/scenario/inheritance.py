@@ -2,15 +2,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Container, Iterator, Sequence
+import re
+from collections.abc import Container, Iterable, Iterator, Sequence
 from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
+from sim.common.parsing.country_names import to_country_code
 from sim.common.parsing.scalars import coerce_scalar
 from sim.common.parsing.yaml_errors import advise_space_after_colon
 from sim.common.parsing.yaml_reader import read_yaml
 from sim.common.parsing.yaml_tree import YamlNode, copy_yaml_tree_without_node, yaml_node_from_data
+from sim.common.schema.labels import find_by_label
 from sim.errors import InputError, InputProblem, collect_input_errors, suggest_similar_name
 from sim.evidence.canonical_names import canonicalize_names_within_scenario
 from sim.evidence.custom_actors import iter_added_countries
@@ -79,7 +82,7 @@ def _collect_ancestor_scenarios(
 
     # Ignore keys without a value, such as `policies:` above lines that are all commented out.
     empty_keys = [key for key, entry in tree.get_mapping().items() if entry.children is None and entry.value is None]
-    tree = add_custom_countries_to_include_list(canonicalize_names_within_scenario(tree.without_keys(*empty_keys)))
+    tree = tree.without_keys(*empty_keys)
 
     references = list_parent_scenarios(tree)
     parent_files = []
@@ -90,11 +93,26 @@ def _collect_ancestor_scenarios(
                 _collect_ancestor_scenarios(read_yaml(parent, problems), parent, problems, [*descendants, path], layers)
             parent_files.append(parent.resolve())
 
+    tree = add_custom_countries_to_include_list(_canonicalize_names(tree, layers.values()))
     if len(parent_files) == len(references):
         layers[path.resolve()] = tree.without_keys("extends")
     else:
         layers[path.resolve()] = tree.with_child("extends", replace(tree, value="", children=None))
     return parent_files
+
+
+def _canonicalize_names(tree: YamlNode, ancestors: Iterable[YamlNode]) -> YamlNode:
+    """Put a scenario's names in canonical form, including those of the countries that it or an ancestor defines."""
+    entries = [item for layer in (*ancestors, tree) for item in layer.get_mapping("countries").items()]
+    names = {code: name for code, entry in entries if (name := entry.get_text("name"))}
+
+    def to_code(text: str) -> str:
+        code = to_country_code(text)
+        if re.fullmatch("[A-Z]{3}", code):
+            return code
+        return find_by_label(text, names) or code
+
+    return canonicalize_names_within_scenario(tree, to_code=to_code)
 
 
 def list_parent_scenarios(tree: YamlNode) -> list[YamlNode]:

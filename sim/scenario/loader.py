@@ -25,7 +25,7 @@ from sim.errors import InputError, InputProblem, SourceLocation, collect_input_e
 from sim.evidence.canonical_names import canonicalize_names_within_scenario
 from sim.evidence.loader import Evidence, load_evidence
 from sim.scenario.copied_texts import drop_outdated_description, find_copied_texts, is_described_by
-from sim.scenario.defaults import expand_allies_entry
+from sim.scenario.defaults import expand_allies_entry, name_labelled_postures
 from sim.scenario.files import is_built_in_scenario_file, locate_scenario_file, looks_like_file_path
 from sim.scenario.inheritance import merge_scenario_with_ancestors
 from sim.scenario.models import MAX_NAME_LENGTH, NAME_PATTERN, OVERRIDE_SECTIONS, Scenario
@@ -75,7 +75,7 @@ class UnvalidatedScenario:
             raise InputError(self.problems)
 
         without_tables, sets, tables = extract_country_tables(self._drop_outdated_texts(self.tree, evidence), sets)
-        base = without_tables = expand_allies_entry(without_tables, evidence)
+        base = without_tables = expand_allies_entry(name_labelled_postures(without_tables, evidence), evidence)
         earlier_overrides = original.overrides if original else ()
         problems = list(self.problems)
         if tables and not problems:

@@ -145,8 +145,14 @@ def _advise_on_dotted_key(key: str, evidence: Evidence) -> ErrorWithSuggestion |
     section, *keys = full_path.split(".")
     if section == "policies":
         return _add_advice(f"in a file, write policies: [{{id: {keys[0]}, {keys[-1]}: VALUE}}]")
-    nested = "".join(f"{{{part}: " for part in keys) + "VALUE" + "}" * len(keys)
-    return _add_advice(f"in a file, write {section}: {nested}")
+    return _add_advice(f"in a file, write {format_nested_keys(full_path)}")
+
+
+def format_nested_keys(path: str, value: object = "VALUE") -> str:
+    """Return the line of a file that sets a dotted path, such as `horizon: {end: 2040}`."""
+    section, *keys = path.split(".")
+    opening = "".join(f"{{{key}: " for key in keys)
+    return f"{section}: {opening}{value}" + "}" * len(keys)
 
 
 def _find_intended_parameters(key: str, known: Collection[str], evidence: Evidence) -> list[str]:

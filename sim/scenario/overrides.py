@@ -26,6 +26,7 @@ from sim.scenario.inheritance import (
     merge_child_into_parent_scenario,
 )
 from sim.scenario.models import DESCRIPTIVE_KEYS, MEMBERSHIP_KEYS, NARRATIVE_KEYS
+from sim.scenario.posture_labels import label_evidence_postures, replace_posture_labels
 from sim.scenario.relative_changes import RELATIVE_OPERATORS, SettingPath, resolve_relative_change
 from sim.scenario.short_paths import build_implied_policy, expand_short_path, is_short_path, split_path
 from sim.scenario.tree_paths import convert_override_path_to_keys, find_node_at_override_path
@@ -227,7 +228,7 @@ def parse_override(text: str, tree: YamlNode, evidence: Evidence) -> ParsedOverr
     operator = name[-1] if name.endswith(RELATIVE_OPERATORS) else ""
     name = name.removesuffix(operator).strip()
 
-    if is_short_path(name) or _HAS_ACTOR_NAME.match(name):
+    if is_short_path(name) or _HAS_ACTOR_NAME.match(name) or name.startswith("postures."):
         completed, scenario_evidence = complete_scenario_tree(tree, evidence, [])
         policies = completed.child("policies")
         entries = [entry.data for entry in policies.child_nodes() if entry.is_mapping] if policies else []
@@ -248,6 +249,9 @@ def parse_override(text: str, tree: YamlNode, evidence: Evidence) -> ParsedOverr
     except InputError as error:
         # A line and column inside the value would mean nothing to the user.
         raise InputError(InputProblem(location, problem.path, problem.sentence) for problem in error.problems) from None
+    if "posture" in text:
+        _, scenario_evidence = complete_scenario_tree(tree, evidence, [])
+        node = replace_posture_labels(node, label_evidence_postures(scenario_evidence), tuple(path))
     written_key = name.rpartition(".")[2]
     is_alias = written_key != path[-1] and to_stored_parameter_name(written_key) == path[-1]
     return ParsedOverride(path, operator, replace(node, alias=written_key) if is_alias else node)

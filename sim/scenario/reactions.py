@@ -17,6 +17,7 @@ from sim.policy.levers import Levers, TimeGrid
 from sim.scenario.country_resolvers import build_scenario_resolver
 from sim.scenario.models import Scenario
 from sim.scenario.paths import get_policy_path_in_scenario
+from sim.scenario.posture_labels import label_evidence_postures
 from sim.scenario.schedule import apply_policies_to_neutral_levers, get_category_labels
 from sim.scenario.step_conditions import StepCondition, parse_step_condition
 
@@ -126,7 +127,9 @@ def parse_reaction(scenario: Scenario, index: int, grid: TimeGrid) -> Reaction:
     flashpoints = {key: scenario.evidence.flashpoints[key].name for key in grid.flashpoints}
     resolver = StepValueResolver(build_scenario_resolver(scenario), flashpoints)
     location = SourceLocation(f"policies[{index}].{written.keyword}")
-    condition = parse_step_condition(written.text, resolver, get_category_labels(grid), location)
+    categories = {column: {name: name for name in names} for column, names in get_category_labels(grid).items()}
+    categories["posture"] |= label_evidence_postures(scenario.evidence)
+    condition = parse_step_condition(written.text, resolver, categories, location)
     return Reaction(index, policy, written.keyword, condition)
 
 

@@ -7,6 +7,7 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from typing import Any
 
 from sim.common.parsing.country_names import to_country_code
+from sim.common.schema.labels import find_by_label
 from sim.common.schema.parameter_names import to_stored_parameter_name
 from sim.evidence.canonical_names import canonicalize_path_parts, canonicalize_setting_path
 from sim.evidence.loader import Evidence
@@ -33,6 +34,7 @@ from sim.policy.base import (
 from sim.policy.builtin import registry
 from sim.scenario.country_resolvers import build_evidence_resolver
 from sim.scenario.models import OVERRIDE_SECTIONS, Scenario, ScenarioFileSchema
+from sim.scenario.posture_labels import label_evidence_postures
 
 PolicyEntries = Sequence[Mapping[str, Any]]
 """The policies of a scenario as plain data."""
@@ -95,7 +97,16 @@ def expand_short_path(path: str, evidence: Evidence, policies: PolicyEntries = (
     def to_code(name: str) -> str:
         return build_evidence_resolver(evidence).find_actor(name) or to_country_code(name)
 
-    return ".".join(canonicalize_path_parts(path.split("."), to_code))
+    parts = canonicalize_path_parts(path.split("."), to_code)
+    match parts:
+        case ["postures", posture, attribute] if attribute != "after":  # a new posture can have any name
+            parts[1] = _find_posture(posture, evidence)
+    return ".".join(parts)
+
+
+def _find_posture(text: str, evidence: Evidence) -> str:
+    """Return the name of the posture that has a label, or else the text itself."""
+    return find_by_label(text, label_evidence_postures(evidence)) or text
 
 
 def build_implied_policy(name: str) -> dict[str, Any] | None:
@@ -135,6 +146,8 @@ def _expand_owned_path(owner: str, fields: list[str], evidence: Evidence, polici
     if field in _list_policy_fields(policy_type):
         return ["policies", policy_name, *rest]
 
+    if field in POSTURE_ATTRIBUTES and not policy_name:
+        key = _find_posture(key, evidence)
     sections: dict[str, tuple[Collection[str], Collection[str]]] = {
         "flashpoints": (evidence.flashpoints, (*FLASHPOINT_PARAMETERS, *FLASHPOINT_MAPS)),
         "institutions": (evidence.bodies, (INSTITUTION_DEPTH.name,)),

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass
 from functools import reduce
 from typing import Any
@@ -12,6 +12,7 @@ from numpy.typing import NDArray
 
 from sim.common.parsing.scalars import is_fraction_unit, is_percent_unit
 from sim.common.schema.expressions import KEYWORDS, ComparisonWithConstant, ExpressionParser
+from sim.common.schema.labels import find_by_label
 from sim.common.schema.step_resolver import StepValue, StepValueResolver
 from sim.errors import SourceLocation, suggest_similar_name
 
@@ -65,14 +66,14 @@ StepCondition = ValueTest | Combination
 
 
 def parse_step_condition(
-    text: str, resolver: StepValueResolver, categories: Mapping[str, Sequence[str]], location: SourceLocation
+    text: str, resolver: StepValueResolver, categories: Mapping[str, Mapping[str, str]], location: SourceLocation
 ) -> StepCondition:
     """Parse a condition. `not` binds most tightly, then `and`, then `or`.
 
     Args:
         text: The condition.
         resolver: The names that it may use.
-        categories: The labels of each column of text, in the order of their indices.
+        categories: For each column of text, the labels of its values by name, in the order of their indices.
         location: Where it is written.
 
     Raises:
@@ -87,7 +88,11 @@ def parse_step_condition(
 
 class _ConditionParser(ExpressionParser):
     def __init__(
-        self, text: str, resolver: StepValueResolver, categories: Mapping[str, Sequence[str]], location: SourceLocation
+        self,
+        text: str,
+        resolver: StepValueResolver,
+        categories: Mapping[str, Mapping[str, str]],
+        location: SourceLocation,
     ) -> None:
         super().__init__(text, location, _EXAMPLE)
         self._resolver = resolver
@@ -143,13 +148,13 @@ class _ConditionParser(ExpressionParser):
             self.fail(self.next_token.column, f"compare {name} by == or != with one of {choices}")
         symbol = self.consume("equality", "==").text
         is_quoted = self._accept("'") or self._accept('"')
-        label = self.consume("name", f"one of {choices}")
+        label = self.parse_name(f"one of {choices}")
         text = label.text.rstrip("'\"") if is_quoted else label.text
-        by_spelling = {known.casefold(): index for index, known in enumerate(labels)}
-        if text.casefold() not in by_spelling:
+        category = find_by_label(text, labels)
+        if category is None:
             message = f"unknown {value.column.name} '{text}'; expected one of {choices}"
             self.fail(label.column, message, suggest_similar_name(text, labels))
-        return ComparisonWithConstant(symbol, by_spelling[text.casefold()])
+        return ComparisonWithConstant(symbol, list(labels).index(category))
 
     def _parse_comparison(self, name: str, value: StepValue) -> ComparisonWithConstant:
         symbol = self.consume(self.next_token.kind, "a comparison").text

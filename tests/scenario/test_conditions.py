@@ -121,7 +121,7 @@ def test_and_or_not_bind_as_in_logic():
         (TARIFF % "when: export_share > 0.3", "write 30%", None),
         (TARIFF % "when: alignment", "is a number", None),
         (TARIFF % "when: posture = hedge", "does not compare", "=="),
-        (TARIFF % "when: posture == hedging", "unknown posture", "hedge"),
+        (TARIFF % "when: posture == hedg", "unknown posture", "hedge"),
         (TARIFF % "when: posture.allies == ally", "name one country", None),
         (TARIFF % "when: pact_in_force.Japan", "whole region", "pact_in_force"),
         (TARIFF % "when: hazard > 1", "needs a flashpoint", "hazard.east_china_sea"),

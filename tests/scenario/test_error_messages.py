@@ -73,7 +73,7 @@ Refusal = Callable[..., list[str]]
         ("policies: [{type: tariff, start: 2027, change: 1, countries: 'AUS, JPN'}]",
          "1:62: policies[0].countries", "write [AUS, JPN]"),
         ("policies: tariff", "1:11: policies", "a list, not 'tariff'"),
-        ("hub_trust: 0.3", "1:1: hub_trust", "'countries.all.trust_in_us'"),
+        ("hub_trust: 0.3", "1:1: hub_trust", "write countries: {all: {trust_in_us: 0.3}}"),
         ("policies: [{type: tariff, start: 2046, change: 1}]", "1:34: policies[0].start", "2026 to 2045"),
         ("policies: [{type: tariff, start: 2020, end: 2025-12-31, change: 1}]",
          "1:45: policies[0].end", "2026 to 2045"),
@@ -100,10 +100,10 @@ Refusal = Callable[..., list[str]]
         ("extends: nato_1950\npolicies: [{id: pact, quorum: 2}, {id: aid, remove: true}]\nhorizon: {end: 1955}\n"
          "countries: {POL: {hub_trust: 0.2}}\nadd: [POL]", "1:10: extends", "'nato_1955'"),
         # what people write who have not read the guide
-        ("deterrence: 4", "1:1: deterrence", "'parameters.deterrence'"),
-        ("deterence: 4", "1:1: deterence", "'parameters.deterrence'"),
-        ("JPN: {hub_trust: 0.4}", "1:1: JPN", "'countries.JPN'"),
-        ("start: 2030", "1:1: start", "'horizon.start'"),
+        ("deterrence: 4", "1:1: deterrence", "write parameters: {deterrence: 4}"),
+        ("deterence: 4", "1:1: deterence", "write parameters: {deterrence: 4}"),
+        ("JPN: {hub_trust: 0.4}", "1:1: JPN", "write countries: {JPN: VALUE}"),
+        ("start: 2030", "1:1: start", "write horizon: {start: 2030}"),
         ("years: 2026-2030", "1:1: years", "write horizon: YEAR"),
         ("horizon: 2026-2030", "1:10: horizon", "{start: 2026, end: 2045}"),
         ("countries: {JPN: {hub_trust: 0,4}}", "1:32: countries.JPN.4", "write 0.4"),

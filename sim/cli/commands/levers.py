@@ -125,16 +125,12 @@ def _build_policy_types_table(policy_types: Mapping[str, type[Policy]], name_pow
 def _build_policy_fields_table(policy_type: type[Policy], name_powers: Callable[[str], str]) -> TextTable:
     """Build a table of a policy type's fields from its JSON Schema."""
     from sim.policy.base import CONDITION_KEYWORDS, list_timing_fields
+    from sim.policy.builtin import list_accepted_fields
 
     properties: Mapping[str, Mapping[str, Any]] = policy_type.model_json_schema()["properties"]
-    common_fields = [name for name in _COMMON_FIELDS if name in properties]  # a custom type may reuse a name
-    if policy_type.one_time:
-        lasting = set(list_timing_fields(policy_type)) - {"when"}
-        common_fields = [name for name in common_fields if name not in lasting]
-    skipped = (*_COMMON_FIELDS, "type")
-    specific_fields = [
-        name for name, field in properties.items() if name not in skipped and not field.get("deprecated")
-    ]
+    accepted = [name for name in list_accepted_fields(policy_type) if name in properties]
+    specific_fields = [name for name in accepted if name not in _COMMON_FIELDS]
+    common_fields = [name for name in _COMMON_FIELDS if name in accepted]
     rows = []
     for name in (*specific_fields, *common_fields):
         field = policy_type.model_fields[name]

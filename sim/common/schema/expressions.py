@@ -170,6 +170,9 @@ class ExpressionParser:
             token = self.next_token
             is_keyword = token.text.casefold() in KEYWORDS and not has_spelt_out_scope
             is_word = token.kind == "name" and not is_keyword
+            # A label can have a year and a unit, as in `Pact forms by 2035, %`.
+            is_word |= token.kind == "number" and last.text.casefold() in ("in", "by", "to", ",")
+            is_word |= token.text == "%" and last.text in (",", "(")
             if not (is_word or token.text in (",", "(", "]") or (token.text == ")" and depth)):
                 return first._replace(text=self._text[first.column - 1 : last.column - 1 + len(last.text)])
             depth += (token.text == "(") - (token.text == ")")

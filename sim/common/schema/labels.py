@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Iterable, Mapping
 from typing import TYPE_CHECKING
 
 from sim.common.utils.formatting import UNEXPLAINED, add_article_to_country_name
@@ -28,7 +29,7 @@ _TERM_LABELS = {
     "market": "{hubs} market",
     "demands": "defence costs",
     "home": "domestic politics",
-    UNEXPLAINED: "baseline residual",
+    UNEXPLAINED: "not explained by the model",
 }
 
 _SHORT_NAMES = {"USA": ("the US", "US")}
@@ -74,6 +75,26 @@ def label_posture(posture: str, metadata: StudyReferenceData) -> str:
     if posture in _POSTURE_LABELS:
         return Message(_POSTURE_LABELS[posture], **build_power_name_placeholders(metadata))
     return posture.replace("_", " ")
+
+
+def label_postures(postures: Iterable[str], metadata: StudyReferenceData) -> dict[str, str]:
+    """Return the labels of some postures by name."""
+    return {posture: label_posture(posture, metadata) for posture in postures}
+
+
+def find_by_label(text: str, labels: Mapping[str, str]) -> str | None:
+    """Return the name that a text is, or is the label of, given the labels by name. None if there is none."""
+    if text in labels:
+        return text
+    words = to_label_words(str(text))
+    spellings = [*zip(labels, labels, strict=True), *labels.items()]
+    return next((name for name, spelling in spellings if to_label_words(spelling) == words), None)
+
+
+def to_label_words(text: str) -> str:
+    """Return the form in which labels are compared: without case, punctuation and `the`, and in British spelling."""
+    words = re.findall(r"[^\W_]+", text.casefold().replace("defense", "defence").replace("ization", "isation"))
+    return " ".join(word for word in words if word != "the")
 
 
 def label_posture_by_role(posture: str) -> str:

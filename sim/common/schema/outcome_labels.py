@@ -1,4 +1,7 @@
-"""The labels under which the screens of runs, comparisons and sweeps print the main outcomes."""
+"""The labels under which the screens of runs, comparisons and sweeps print the main outcomes.
+
+`outcome_label_reader` reads the same tables, so that a label can be typed in place of a name.
+"""
 
 from __future__ import annotations
 
@@ -26,6 +29,14 @@ SUMMARY_LABELS = translatable(
 
 PACT_CHANCE_LABEL = translatable("Pact forms by {year}")
 CONQUEST_LABEL = translatable("{country} conquered by {year}")
+
+MATRIX_LABELS = {"alignment.end": "Mean alignment", "side.end": "Mean side", "war_loss.sum": "Invasion losses"}
+"""The further columns of the matrix of scenarios."""
+
+
+def remove_year(template: str) -> str:
+    """Return the template of a label without its year, for a column whose caption gives the period."""
+    return template.removesuffix(" in {year}").removesuffix(" by {year}")
 
 
 def label_summary_outcome(name: str, year: int | str, powers: Mapping[str, str]) -> str:

@@ -1,7 +1,7 @@
 """Resolve what users write for an outcome, such as `defenders_prevail`, `alignment.Japan` or `crises@2030`.
 
 A name is a stem, and optionally a suffix such as `.end`, a year and a scope. A scope is a country, a group of countries
-or a flashpoint.
+or a flashpoint. A text that is no name may be a printed label, which `outcome_label_reader` reads.
 """
 
 from __future__ import annotations
@@ -19,6 +19,7 @@ from sim.errors import InputError, InputProblem, SourceLocation, suggest_similar
 
 if TYPE_CHECKING:
     from sim.common.parsing.country_resolver import CountryResolver
+    from sim.common.schema.outcome_label_reader import OutcomeLabelReader
 
 OUTCOME_ALIASES = {
     "pact": "pact_in_force",
@@ -83,7 +84,7 @@ class ScopedOutcome:
         """Says which outcome was chosen if the name had no suffix and there are several. Otherwise empty."""
         if not self.alternatives:
             return ""
-        stem = _strip_suffix(self.outcome.name)
+        stem = strip_suffix(self.outcome.name)
         return f"{stem} is read as {self.outcome.name} (others: {', '.join(self.alternatives)})"
 
 
@@ -97,6 +98,7 @@ class OutcomeResolver:
         outcomes: The catalogue of outcomes.
         countries: The countries and groups.
         flashpoints: The names of the flashpoints, by key.
+        labels: The printed labels, which can be written in place of names.
         years: The first and the last year that outcomes cover, if they are known.
         measured: For a finished sweep, the full names of all that it measured. None if anything can be measured.
     """
@@ -104,11 +106,12 @@ class OutcomeResolver:
     outcomes: Mapping[str, Outcome]
     countries: CountryResolver
     flashpoints: Mapping[str, str]
+    labels: OutcomeLabelReader
     years: tuple[int, int] | None = None
     measured: Collection[str] | None = None
 
     def resolve(self, text: str, location: SourceLocation, other_names: Iterable[str] = ()) -> ScopedOutcome:
-        """Return the outcome and the scope that a name refers to.
+        """Return the outcome and the scope that a name or a label refers to.
 
         A name without a suffix means the headline outcome of that stem, or else the first.
 
@@ -120,7 +123,7 @@ class OutcomeResolver:
         Raises:
             InputError: If the name is unknown or cannot be measured.
         """
-        name, scope, year = split_outcome_name(text, self.match)
+        name, scope, year = self.split(text, location)
         if not name:
             self._fail_unknown(text.strip(), location, other_names)
         names = self.match(name)
@@ -137,13 +140,26 @@ class OutcomeResolver:
         suffixes = [key.removeprefix(f"{name}.") for key in self.outcomes if key.startswith(f"{name}.")]
         return self.add_scope(selected, scope, location, suffixes)
 
+    def split(self, text: str, location: SourceLocation) -> tuple[str, str, str | None]:
+        """Split a name or a label into a name, a scope and a year. The name is empty if the text is neither."""
+        name, scope, year = split_outcome_name(text, self.match)
+        # A label such as `Changes of posture` only looks like a name with a scope.
+        if name and (not scope or " of " not in text or self._is_scope(scope)):
+            return name, scope, year
+        if labelled := self.labels.read(_remove_year(text), location):
+            return labelled.name, labelled.scope, labelled.year if year is None else year
+        return name, scope, year
+
+    def _is_scope(self, text: str) -> bool:
+        return bool(find_flashpoint(text, self.flashpoints) or self.countries.find_members(text))
+
     def match(self, name: str) -> list[str]:
         """Return the outcomes that a name without year and scope can mean: itself, or those that add a suffix."""
         standard = standardise_outcome_spelling(name)
         stem, dot, suffix = standard.partition(".")
         for spelling in (name, standard, OUTCOME_ALIASES.get(stem, stem) + dot + suffix):
             names = [key for key in self.outcomes if key == spelling]
-            names = names or [key for key in self.outcomes if spelling and _strip_suffix(key) == spelling]
+            names = names or [key for key in self.outcomes if spelling and strip_suffix(key) == spelling]
             if names:
                 # A user's own outcome keeps its stem when a later built-in outcome has the same.
                 return [key for key in names if key not in REPLACEABLE_OUTCOMES] or names
@@ -170,7 +186,7 @@ class OutcomeResolver:
         elif is_by_country and not text.startswith(tuple(suffixes)) and (code := self.countries.find_country(text)):
             scope, name, members = code, self.countries.countries[code], (code,)
         elif suffix := suggest_similar_name(text, suffixes):
-            _fail(location, f"{_strip_suffix(outcome.name)} has no suffix '{text}'", suffix)
+            _fail(location, f"{strip_suffix(outcome.name)} has no suffix '{text}'", suffix)
         elif is_by_country and (self.countries.find_actor(text) or not find_flashpoint(text, self.flashpoints)):
             _fail(location, *self.countries.explain(text))
         elif is_by_country:
@@ -180,7 +196,7 @@ class OutcomeResolver:
             _fail(location, message, suggest_similar_name(text, self.flashpoints))
         else:
             _fail(location, f"{outcome.name} is measured only for the whole region; remove '{text}'")
-        scoped = replace(regional, outcome=_define_for_scope(outcome), scope=scope, scope_name=name, members=members)
+        scoped = replace(regional, outcome=define_for_scope(outcome), scope=scope, scope_name=name, members=members)
         return self._check_measured(scoped, location)
 
     def _add_year(self, names: list[str], year: str, location: SourceLocation) -> list[str]:
@@ -191,7 +207,7 @@ class OutcomeResolver:
             _fail(location, f"{year} lies outside the horizon {self.years[0]}-{self.years[1]}")
         dated = [f"{name}{YEAR_SEPARATOR}{year}" for name in names if self.outcomes[name].when != "first_ten_years"]
         if not dated:
-            ever = f"{_strip_suffix(names[0])}.ever{YEAR_SEPARATOR}{year}"
+            ever = f"{strip_suffix(names[0])}.ever{YEAR_SEPARATOR}{year}"
             message = f"{names[0]} always covers the first ten years, so it takes no year"
             _fail(location, message, ever if ever in self.outcomes else None)
         return dated
@@ -211,9 +227,11 @@ class OutcomeResolver:
             _fail(location, message, f"{last}.{first}")
 
         valid = [key for key in self.outcomes if self.measured is None or key in self.measured]
-        stems = list(dict.fromkeys(map(_strip_suffix, valid)))
+        stems = list(dict.fromkeys(map(strip_suffix, valid)))
         aliases = [alias for alias, target in OUTCOME_ALIASES.items() if target in (*valid, *stems)]
         candidates = [*valid, *stems, *aliases, *other_names]
+        if " " in text:
+            candidates += self.labels.list_labels(valid)
         ends = [match.start() for match in re.finditer(f"{_SCOPE_SEPARATOR.pattern}|{YEAR_SEPARATOR}", text)]
         for end in (len(text), *reversed(ends)):
             if YEAR_SEPARATOR not in text[:end] and (suggestion := suggest_similar_name(text[:end], candidates)):
@@ -243,7 +261,7 @@ def split_outcome_name(text: str, is_known: Callable[[str], object]) -> tuple[st
     return "", "", year
 
 
-def _define_for_scope(outcome: Outcome) -> Outcome:
+def define_for_scope(outcome: Outcome) -> Outcome:
     """Return an outcome as it is shown for one country or the mean of several. A count of countries is then a share."""
     if outcome.unit != "countries" or outcome.across != "sum" or outcome.when not in ("end", "any"):
         return outcome
@@ -261,7 +279,8 @@ def _remove_year(name: str) -> str:
     return _YEAR.sub("", name)
 
 
-def _strip_suffix(name: str) -> str:
+def strip_suffix(name: str) -> str:
+    """Return the stem of an outcome's full name."""
     return name.partition(YEAR_SEPARATOR)[0].rpartition(".")[0]
 
 

@@ -14,6 +14,7 @@ from sim.common.parsing.files import display_path
 from sim.common.parsing.yaml_reader import read_yaml
 from sim.common.parsing.yaml_tree import YamlNode
 from sim.common.schema.outcome_catalogue import build_outcome_catalogue
+from sim.common.schema.outcome_label_reader import OutcomeLabelReader
 from sim.common.schema.outcome_resolver import OutcomeResolver
 from sim.common.schema.outcomes import UNIT_COLUMNS
 from sim.errors import InputError, InputProblem, KeyPath, SourceLocation, format_key_path, suggest_similar_name
@@ -28,6 +29,7 @@ from sim.scenario.held_values import hold_one_sided_ranges
 from sim.scenario.loader import load_inline_scenario, load_scenario
 from sim.scenario.models import Scenario
 from sim.studies.analysis.outcome_resolvers import build_scenario_outcome_resolver
+from sim.studies.simulation.provenance import extract_evidence_for_analysis
 
 THEORY = "theory"
 """Document id of the claims that come from the theoretical literature instead of an essay."""
@@ -243,7 +245,10 @@ class _ClaimsFileReader:
         self.claims = {claim_id: claim for claim_id, claim in evidence.claims.items() if claim.document == document}
         self.outcomes = build_outcome_catalogue(evidence.postures)
         flashpoints = {key: flashpoint.name for key, flashpoint in evidence.flashpoints.items()}
-        self.resolver = OutcomeResolver(self.outcomes, build_evidence_resolver(evidence), flashpoints)
+        countries = build_evidence_resolver(evidence)
+        facts = extract_evidence_for_analysis(evidence, ())
+        labels = OutcomeLabelReader(build_outcome_catalogue(evidence.postures, facts), facts, countries, None)
+        self.resolver = OutcomeResolver(self.outcomes, countries, flashpoints, labels)
         self.context = {
             "countries": tuple(evidence.countries),
             "flashpoints": tuple(evidence.flashpoints),

@@ -12,6 +12,13 @@ from typing import NamedTuple
 
 from sim.common.schema.builtin_outcomes import CONQUERED_AT_END
 from sim.common.schema.manifest import Manifest
+from sim.common.schema.outcome_labels import (
+    CONQUEST_LABEL,
+    MATRIX_LABELS,
+    PACT_CHANCE_LABEL,
+    SUMMARY_LABELS,
+    remove_year,
+)
 from sim.common.schema.outcome_resolver import ScopedOutcome
 from sim.common.schema.outcomes import ALL
 from sim.common.schema.stored_policies import is_conditional, list_wars
@@ -46,17 +53,17 @@ _SIDE = "side.end"
 _HUB_SIDE = "hub_countries.end"
 _WAR_LOSS = "war_loss.sum"
 
-_SHORT_LABELS = {
-    _ALIGNMENT: ("Mean alignment", "", 3),
-    _SIDE: ("Mean side", "", 3),
-    _HUB_SIDE: ("Countries with {hub}", "", 1),
-    "flashpoint_deterrence.mean": ("Defenders win a clash", "%", 1),
-    "crises.sum": ("Crises", "", 2),
-    "expected_wars.sum": ("Expected wars", "", 3),
-    "wars.sum": ("Wars", "", 3),
-    _WAR_LOSS: ("Invasion losses", "% of a year's GDP", 1),
+_FORMATS = {
+    _ALIGNMENT: ("", 3),
+    _SIDE: ("", 3),
+    _HUB_SIDE: ("", 1),
+    "flashpoint_deterrence.mean": ("%", 1),
+    "crises.sum": ("", 2),
+    "expected_wars.sum": ("", 3),
+    "wars.sum": ("", 3),
+    _WAR_LOSS: ("% of a year's GDP", 1),
 }
-"""Name, unit and decimals of the regional outcomes that the summary shows too."""
+"""Unit and decimals of the regional outcomes that the summary shows too."""
 
 _PERIOD_IN_LABEL = re.compile(r", (end|(to )?\d{4})$")
 
@@ -217,9 +224,9 @@ class RankingMatrix:
     def _build_column(self, key: str) -> OutcomeColumn:
         selected = self.results.outcome_resolver.resolve(key, SourceLocation("ranking"))
         outcome = selected.outcome
-        if key in _SHORT_LABELS and key not in [custom["name"] for custom in self.results.manifest.facts.outcomes]:
-            name, unit, decimals = _SHORT_LABELS[key]
-            name = self.results.insert_power_names(name)
+        if key in _FORMATS and key not in [custom["name"] for custom in self.results.manifest.facts.outcomes]:
+            unit, decimals = _FORMATS[key]
+            name = self.results.insert_power_names(remove_year(MATRIX_LABELS.get(key) or SUMMARY_LABELS[key]))
         else:
             # The caption gives the period, so the name and the unit do not.
             undated = replace(
@@ -305,7 +312,7 @@ class RankingMatrix:
         columns = [
             TextColumn("Pact", "", bases),
             *(
-                TextColumn("Pact forms", f"{self._share_unit}, by {deadline}", chances[deadline])
+                TextColumn(remove_year(PACT_CHANCE_LABEL), f"{self._share_unit}, by {deadline}", chances[deadline])
                 for deadline in sorted(chances)
             ),
             TextColumn("Quorum", "", quorums),
@@ -346,7 +353,8 @@ class RankingMatrix:
             ]:
                 shares[self.results.manifest.country(code)][scenario] = self._format_share(conquered[code])
         caption = f"{self._share_unit}, by {self.results.last_year}"
-        columns = [TextColumn(f"{name} conquered", caption, shares[name]) for name in sorted(shares)]
+        label = remove_year(CONQUEST_LABEL)
+        columns = [TextColumn(label.format(country=name), caption, shares[name]) for name in sorted(shares)]
         if losses:
             cost = self._build_column(_WAR_LOSS)
             columns.append(TextColumn(cost.name, cost.caption, losses))

@@ -13,7 +13,7 @@ from sim.common.parsing.country_names import (
     normalize_unicode_and_spaces,
 )
 from sim.common.parsing.scalars import coerce_scalar
-from sim.common.schema.labels import label_posture
+from sim.common.schema.labels import find_by_label
 from sim.common.schema.parameter_names import to_display_parameter_name
 from sim.errors import suggest_similar_name
 from sim.evidence.loader import Evidence
@@ -21,7 +21,7 @@ from sim.evidence.records import TREATY_STATES, CountryRecord
 from sim.scenario.country_resolvers import build_evidence_resolver
 from sim.scenario.country_table.columns import label_parameter_unit
 from sim.scenario.country_table.header import CellError, ParameterColumn, normalise_label
-from sim.scenario.description import build_great_power_metadata
+from sim.scenario.posture_labels import label_evidence_postures
 
 NumberParser = Callable[[str], float | None]
 """Reads a number in the notation of its table, such as `1.234,5`. Returns None for other text."""
@@ -88,14 +88,11 @@ def parse_status(text: str, name: str, evidence: Evidence) -> str:
     Raises:
         CellError: The word is unknown.
     """
-    choices = TREATY_STATES if name == "treaty" else tuple(evidence.postures)
-    by_spelling = {normalise_label(choice): choice for choice in choices}
-    if name == "posture":
-        powers = build_great_power_metadata(evidence)
-        by_spelling |= {normalise_label(label_posture(choice, powers)): choice for choice in choices}
-    if normalise_label(text) not in by_spelling:
+    choices = {state: state for state in TREATY_STATES} if name == "treaty" else label_evidence_postures(evidence)
+    status = find_by_label(normalise_label(text), choices)
+    if status is None:
         raise CellError(f"must be one of {', '.join(choices)}, not '{text}'", suggest_similar_name(text, choices))
-    return by_spelling[normalise_label(text)]
+    return status
 
 
 def find_country_code(text: str, countries: Mapping[str, CountryRecord], evidence: Evidence) -> str:

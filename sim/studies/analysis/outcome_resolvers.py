@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 
 from sim.common.schema.manifest import Manifest, find_common_year_range
 from sim.common.schema.outcome_catalogue import build_outcome_catalogue
+from sim.common.schema.outcome_label_reader import OutcomeLabelReader
 from sim.common.schema.outcome_resolver import OutcomeResolver
 from sim.scenario.country_resolvers import build_scenario_resolver, build_study_resolver
 from sim.studies.simulation.provenance import extract_evidence_for_analysis
@@ -27,7 +28,9 @@ def build_scenario_outcome_resolver(*scenarios: Scenario) -> OutcomeResolver:
         if all(key in scenario.evidence.flashpoints for scenario in scenarios)
     }
     catalogue = build_outcome_catalogue(evidence.postures, facts, years)
-    return OutcomeResolver(catalogue, build_scenario_resolver(*scenarios), flashpoints, years)
+    countries = build_scenario_resolver(*scenarios)
+    labels = OutcomeLabelReader(catalogue, facts, countries, years)
+    return OutcomeResolver(catalogue, countries, flashpoints, labels, years)
 
 
 def build_study_outcome_resolver(manifest: Manifest) -> OutcomeResolver:
@@ -36,7 +39,9 @@ def build_study_outcome_resolver(manifest: Manifest) -> OutcomeResolver:
     years = find_common_year_range(manifest)
     catalogue = build_outcome_catalogue([posture.name for posture in facts.postures], facts, years, law=manifest.law)
     flashpoints = {key: facts.flashpoints[key].name for key in sorted(facts.flashpoints)}
-    resolver = OutcomeResolver(catalogue, build_study_resolver(manifest), flashpoints, years)
+    countries = build_study_resolver(manifest)
+    labels = OutcomeLabelReader(catalogue, facts, countries, years)
+    resolver = OutcomeResolver(catalogue, countries, flashpoints, labels, years)
     if manifest.kind != "sweep":
         return resolver
 
@@ -45,5 +50,7 @@ def build_study_outcome_resolver(manifest: Manifest) -> OutcomeResolver:
     for name in options["outcomes"]:
         if name in catalogue and catalogue[name].table == "countries":
             measured += [f"{name}.{code}" for code in options["countries"]]
+    if period := options.get("years"):
+        labels = replace(labels, years=(period["start"], period["end"]))
     # A sweep can vary the horizon, so what it measured decides which years are valid.
-    return replace(resolver, years=None, measured=measured)
+    return replace(resolver, labels=labels, years=None, measured=measured)

@@ -38,7 +38,8 @@ def resolve_requested_outcomes(
     """
     resolver = build_scenario_outcome_resolver(*bases)
     if content.years is not None:
-        resolver = replace(resolver, years=(content.years.start, content.years.end))
+        years = (content.years.start, content.years.end)
+        resolver = replace(resolver, years=years, labels=replace(resolver.labels, years=years))
     listed = _resolve_names(resolver, _list_names(tree, "outcomes"), problems)
     names = [_strip_year(selected) for selected in listed]
 
@@ -55,12 +56,12 @@ def resolve_requested_outcomes(
     by_country = [selected for selected in requested if selected.kind == "country" and not selected.is_group]
     scoped = {item.key: item.members for item in requested if item.scope != ALL and item not in by_country}
     names += [selected.key for selected in listed if selected.key in scoped]
-    years = [selected.outcome.until for selected in requested if selected.outcome.until is not None]
+    dates = [selected.outcome.until for selected in requested if selected.outcome.until is not None]
     update = {
         "outcomes": list(dict.fromkeys(names)) or None,
         "show": list(dict.fromkeys(selected.key for selected in shown)),
         "countries": list(dict.fromkeys([*content.countries, *(selected.scope for selected in by_country)])),
-        "at": list(dict.fromkeys([*content.at, *years])),
+        "at": list(dict.fromkeys([*content.at, *dates])),
     }
     return content.model_copy(update=update), scoped
 

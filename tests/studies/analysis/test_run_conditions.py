@@ -11,7 +11,9 @@ from hypothesis import strategies as st
 
 from sim.common.parsing.country_resolver import CountryResolver
 from sim.common.schema.expressions import ComparisonWithConstant
+from sim.common.schema.metadata import StudyReferenceData
 from sim.common.schema.outcome_catalogue import build_outcome_catalogue
+from sim.common.schema.outcome_label_reader import OutcomeLabelReader
 from sim.common.schema.outcome_resolver import OutcomeResolver, ScopedOutcome
 from sim.errors import InputError, InputProblem
 from sim.studies.analysis.run_conditions import OutcomeThresholdTerm, parse_run_condition
@@ -23,7 +25,8 @@ OUTCOME_NAMES = (
 OUTCOMES = {name: build_outcome_catalogue()[name] for name in OUTCOME_NAMES}
 COUNTRIES = {"JPN": "Japan", "KOR": "South Korea"}
 MEASURED = [*OUTCOME_NAMES, *(f"{name}.{code}" for name in OUTCOME_NAMES for code in COUNTRIES)]
-RESOLVER = OutcomeResolver(build_outcome_catalogue(), CountryResolver(COUNTRIES), {}, measured=MEASURED)
+LABELS = OutcomeLabelReader(build_outcome_catalogue(), StudyReferenceData(), CountryResolver(COUNTRIES), None)
+RESOLVER = OutcomeResolver(LABELS.outcomes, LABELS.countries, {}, LABELS, measured=MEASURED)
 SCOPED_OUTCOMES = [(name, "") for name in OUTCOME_NAMES] + [
     ("trust.mean", "JPN"),
     ("side.end@2030", "KOR"),
