@@ -19,7 +19,10 @@ if TYPE_CHECKING:
     from sim.studies.analysis.in_memory import InMemoryOutcomes
 
 
-DeferredTables = Callable[[], Mapping[str, "TableData"]]
+StageCallback = Callable[[str, int, int], None]
+"""Receives a description of the current stage, the number of steps done and the total number of steps."""
+
+DeferredTables = Callable[[StageCallback], Mapping[str, "TableData"]]
 
 
 @dataclass(frozen=True)
@@ -93,7 +96,7 @@ class Answer:
         manifest: Manifest of a simulation or sweep. If given, the pipeline analyses the tables and writes the summary.
         repeated_study: The study that this one repeats, if any.
         results_dir: Folder to save the study in, if not the session's `output_dir`.
-        deferred_tables: Returns the slow tables. It is called after the first results are shown.
+        deferred_tables: Returns the slow tables and reports its progress. It is called after the figures are drawn.
         kept_worlds: The worlds of the yearly tables, which the analysis then need not read back from disk.
         input_notes: How input files were interpreted and what was skipped in them.
     """

@@ -101,9 +101,8 @@ def run_question_and_save(
                 reporter=reporter,
             )
 
-        return SavedQuestionRun(
-            answer, folder, _describe_interruption(answer, folder, figure_names, is_late=is_cut_short)
-        )
+        is_late = is_cut_short or reporter.was_interrupted()
+        return SavedQuestionRun(answer, folder, _describe_interruption(answer, folder, figure_names, is_late=is_late))
 
 
 def _describe_interruption(answer: Answer, folder: Path, figure_names: Sequence[str], *, is_late: bool) -> str:

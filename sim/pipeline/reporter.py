@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
-from contextlib import AbstractContextManager
+from contextlib import AbstractContextManager, nullcontext
 from typing import TYPE_CHECKING, Protocol
 
 if TYPE_CHECKING:
@@ -27,8 +27,8 @@ class ProgressReporter(Protocol):
     the order in which the pipeline calls them.
 
     Attributes:
-        shows_results: Whether the user sees results before the study is complete. If so, Ctrl-C after that point saves
-            the study without figures. Otherwise it discards the study.
+        shows_results: Whether the user sees results before the study is complete. If so, Ctrl-C after the runs saves
+            the study with what is ready. Otherwise it discards the study.
     """
 
     shows_results: bool = False
@@ -41,14 +41,22 @@ class ProgressReporter(Protocol):
         """Show warnings, one per line."""
         ...
 
-    def show_headline(self, results: StudyResults) -> None:
-        """Show the headline from in-memory results, before anything is saved. Not called for very large studies."""
+    def postpone_interrupt(self) -> None:
+        """Note that the runs have finished, so that Ctrl-C should wait for a point at which the study can be kept."""
         return
 
-    def on_analysis_saved(self) -> None:
-        """Note that enough has been written to keep the study. May raise a postponed `KeyboardInterrupt`."""
+    def allow_interrupt(self) -> AbstractContextManager[None]:
+        """Return a context for work that the study can do without. A postponed Ctrl-C is raised on entry."""
+        return nullcontext()
+
+    def show_headline(self, results: StudyResults) -> None:
+        """Show the headline from in-memory results, before anything is saved. Not called for very large studies."""
         return
 
     def show_results(self, results: StudyResults, *, is_complete: bool) -> None:
         """Show the results saved so far. Called only if `shows_results` is set."""
         return
+
+    def was_interrupted(self) -> bool:
+        """Return whether the user has pressed Ctrl-C since `postpone_interrupt`."""
+        return False

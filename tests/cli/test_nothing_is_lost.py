@@ -7,6 +7,7 @@ import shutil
 import subprocess
 import sys
 from collections.abc import Callable
+from contextlib import AbstractContextManager, nullcontext
 from pathlib import Path
 from typing import Any
 
@@ -23,7 +24,7 @@ Call = Callable[..., Any]
 RUN = ("run", "asian_nato", "--runs", "2", "--until", "2031", "--workers", "1")
 SWEEP = ("sweep", "status_quo", "--vary", "all.trust_in_us=0.1:0.9:0.02", "--runs", "1", "--until", "2027")
 SWEEP += ("--workers", "1", "--no-figures")
-SLOW_TABLES = "the tables flips, pact_changes, pact_effects, pact_paths and pact_reversals"
+SLOW_TABLES = "the tables flips and pact_changes"
 
 needs_unix = pytest.mark.skipif(sys.platform == "win32", reason="needs process groups and resource limits")
 
@@ -174,11 +175,13 @@ def test_interrupted_study_names_its_missing_tables_and_never_replaces_a_complet
     inside: Call, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     def run_until_analysed() -> Any:
-        def interrupt(reporter: IncrementalResultPrinter) -> None:
-            raise KeyboardInterrupt
+        def interrupt(reporter: IncrementalResultPrinter) -> AbstractContextManager[None]:
+            if reporter.results is not None:
+                raise KeyboardInterrupt
+            return nullcontext()
 
         with monkeypatch.context() as patch:
-            patch.setattr(IncrementalResultPrinter, "on_analysis_saved", interrupt)
+            patch.setattr(IncrementalResultPrinter, "allow_interrupt", interrupt)
             return inside(*RUN, "--no-figures")
 
     said = run_until_analysed()

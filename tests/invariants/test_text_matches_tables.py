@@ -65,7 +65,8 @@ def simulate(
         **build_yearly_tables(made.factory, made.output.merge_batches()),
         **build_draws_and_failures_tables(made.factory, made.output),
         **made.extra_tables,
-        **(made.deferred_tables() if all_terms and made.deferred_tables else {}),
+        **(made.tabulate_pact_effects() if all_terms else {}),
+        **(made.pact_reruns.tabulate_slow_tables() if all_terms and made.pact_reruns else {}),
     }
     return analyse_stored_worlds(open_study(write_study(folder, made.manifest.study, made.manifest, tables)))
 

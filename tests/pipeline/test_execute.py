@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 import errno
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
+from contextlib import contextmanager
 from pathlib import Path
 
 import pytest
@@ -34,10 +35,15 @@ class RecordingReporter(LoggingProgressReporter):
     def show_headline(self, results: StudyResults) -> None:
         self._record("headline")
 
-    def on_analysis_saved(self) -> None:
-        self._record("analysis saved")
+    def postpone_interrupt(self) -> None:
+        self._record("runs finished")
+
+    @contextmanager
+    def allow_interrupt(self) -> Iterator[None]:
+        self._record("optional work")
         if self._interrupt:
             raise KeyboardInterrupt
+        yield
 
     def show_results(self, results: StudyResults, *, is_complete: bool) -> None:
         self._record("complete" if is_complete else "first part")
@@ -57,7 +63,7 @@ def run_small_study(reporter: RecordingReporter, results_dir: Path) -> SavedQues
 def test_results_are_reported_before_the_study_appears(tmp_path: Path) -> None:
     reporter = RecordingReporter(tmp_path, shows_results=True)
     result = run_small_study(reporter, tmp_path)
-    assert reporter.calls == ["headline", "analysis saved", "complete"]
+    assert reporter.calls == ["runs finished", "headline", "complete", "optional work"]
     assert list(tmp_path.iterdir()) == [result.folder]
 
 
@@ -88,8 +94,8 @@ def test_interrupt_before_the_slow_tables_keeps_the_others(tmp_path: Path) -> No
         find_registered_question("compare"), session, scenarios, {"replicates": 4}, figures=False
     )
     manifest = read_manifest(result.folder)
-    assert manifest.missing_tables == ("flips", "pact_changes", "pact_effects", "pact_paths", "pact_reversals")
-    assert {"countries", "comparison"} <= set(manifest.tables)
+    assert manifest.missing_tables == ("flips", "pact_changes")
+    assert {"countries", "comparison", "pact_effects"} <= set(manifest.tables)
     assert "repeat the command" in result.interrupted
     assert reporter.lines
     assert (result.folder / "summary.md").is_file()

@@ -96,14 +96,23 @@ def tabulate_pact_flips(factory: ModelFactory, ids: WorldIds) -> TableData:
     return make_empty_table("flips") if offers and not flips else flips
 
 
+def list_first_offer_steps(factory: ModelFactory) -> dict[int, int]:
+    """Return the step of each pact's first offer that can be simulated again, by scenario index."""
+    steps = {}
+    for index, inputs in enumerate(factory.scenario_arrays):
+        if inputs.pact is not None and inputs.pact.first_step is not None and not factory.too_slow_to_rerun:
+            steps[index] = inputs.pact.first_step
+    return steps
+
+
 def _iter_first_offers(
     factory: ModelFactory, ids: WorldIds
 ) -> Iterator[tuple[dict[str, Any], ModelFactory, RunRequest, list[UtilityBreakdown]]]:
     """Simulate each scenario up to its pact's first offer, and yield the utilities of the countries that receive it."""
-    for index, (inputs, scenario) in enumerate(zip(factory.scenario_arrays, factory.scenarios, strict=True)):
-        offer_step = None if inputs.pact is None else inputs.pact.first_step
-        if offer_step is None or not len(ids) or factory.too_slow_to_rerun:
-            continue
+    if not len(ids):
+        return
+    for index, offer_step in list_first_offer_steps(factory).items():
+        inputs, scenario = factory.scenario_arrays[index], factory.scenarios[index]
         year = float(inputs.grid.starts[offer_step])
         labels = {"scenario": scenario.name, "year": year}
         rerun_factory = make_factory_for_same_worlds(factory.with_rule_of(index), [scenario], (inputs,))

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import signal
 import threading
+from collections.abc import Iterator
+from contextlib import contextmanager
 from types import FrameType
 from typing import Any, Self
 
@@ -42,6 +44,17 @@ class DeferredInterrupt:
         if self.requested and not self._deferring:
             raise KeyboardInterrupt
         self._deferring = True
+
+    @contextmanager
+    def stop_deferring(self) -> Iterator[None]:
+        """Let Ctrl-C end a block of optional work at once. If it was pressed earlier, the block is not entered."""
+        self._deferring = False
+        try:
+            if self.requested:
+                raise KeyboardInterrupt
+            yield
+        finally:
+            self._deferring = True
 
     def _handle_interrupt(self, signal_number: int, frame: FrameType | None) -> None:
         is_repeated = self.requested

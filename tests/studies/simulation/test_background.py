@@ -11,7 +11,7 @@ import pytest
 from sim.agents.country import Country
 from sim.cli import main
 from sim.common.utils import parallel
-from sim.pipeline import simulate
+from sim.pipeline import pact_reruns, simulate
 from sim.studies.simulation.workers import WorkerSetup
 
 pytestmark = pytest.mark.end_to_end
@@ -36,7 +36,7 @@ def test_tables_are_those_of_a_single_process(
     expected = compare_pacts(tmp_path / "alone", "--workers", "1")
     assert "flips.parquet" in expected
     other_children = set(active_children())
-    simulate_study, tabulate = simulate.simulate_study, simulate.tabulate_pact_flips
+    simulate_study, tabulate = simulate.simulate_study, pact_reruns.tabulate_pact_flips
     done_here = []
 
     def simulate_beside_worker(*args: object) -> object:
@@ -46,7 +46,7 @@ def test_tables_are_those_of_a_single_process(
         return simulate_study(*args)
 
     monkeypatch.setattr(simulate, "simulate_study", simulate_beside_worker)
-    monkeypatch.setattr(simulate, "tabulate_pact_flips", lambda *args: done_here.append(1) or tabulate(*args))
+    monkeypatch.setattr(pact_reruns, "tabulate_pact_flips", lambda *args: done_here.append(1) or tabulate(*args))
     if other_process == "is spawned":
         monkeypatch.setattr(parallel, "_is_safe_to_fork", lambda: False)
     if other_process == "finds other inputs":

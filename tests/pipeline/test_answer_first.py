@@ -1,0 +1,164 @@
+"""The answer is printed before the figures and the slow tables, and Ctrl-C after the runs keeps the study."""
+
+from __future__ import annotations
+
+import json
+import signal
+from collections.abc import Callable
+from importlib import import_module
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+import sim
+from sim.cli import main
+from sim.common.storage.studies import open_study
+from sim.pipeline import dispatch, save
+from sim.studies.simulation import runner
+from sim.studies.simulation.output import WorldFailure
+
+QUICK = ["--runs", "4", "--until", "2029", "--workers", "1"]
+COMPARE = ["compare", "status_quo", "asian_nato", *QUICK]
+LONG_LIST = ["status_quo", "asian_nato", "pact_with_korea", "us_retreat", "china_presses", "hub_exit", "tariffs_rise"]
+SLOW_TABLES = ("flips", "pact_changes")
+PACT_TABLES = (*SLOW_TABLES, "pact_effects", "pact_paths", "pact_reversals")
+
+
+@pytest.fixture(autouse=True)
+def _work_in_own_folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    """Also draw one empty file instead of the figures, which are slow."""
+
+    def draw(names: Any, results: Any, folder: Path, progress: Any) -> dict[str, list[Path]]:
+        folder.mkdir()
+        (folder / "overview.png").touch()
+        return {"overview": [folder / "overview.png"]}
+
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setattr(save, "render_figures", draw)
+
+
+def call_before(monkeypatch: pytest.MonkeyPatch, target: str, action: Callable[[], object]) -> None:
+    """Call `action` before each call of a function, which is named by its module and its name."""
+    module_name, _, name = target.rpartition(".")
+    module = import_module(module_name)
+    function = getattr(module, name)
+
+    def wrapper(*arguments: Any, **options: Any) -> Any:
+        action()
+        return function(*arguments, **options)
+
+    monkeypatch.setattr(module, name, wrapper)
+
+
+def press_ctrl_c() -> None:
+    signal.raise_signal(signal.SIGINT)
+
+
+def test_whole_screen_comes_before_the_figures_and_the_details_after_the_slow_tables(
+    monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+) -> None:
+    printed = []
+    for target in ("sim.pipeline.save.render_figures", "sim.pipeline.pact_reruns.tabulate_other_terms"):
+        call_before(monkeypatch, target, lambda: printed.append(capsys.readouterr().out))
+    assert main([*COMPARE, "--details"]) == 0
+    details = capsys.readouterr().out
+    screen, between = printed
+
+    assert "Vietnam" in screen
+    assert between == ""
+    assert "two are enough" in details
+    assert main(["results", "latest"]) == 0
+    assert capsys.readouterr().out.startswith(screen)
+
+
+def test_story_of_a_single_run_has_its_details(capsys: pytest.CaptureFixture[str]) -> None:
+    assert main(["run", "asian_nato", "--runs", "1", "--workers", "1", "--details"]) == 0
+    printed = capsys.readouterr().out.partition("results")[0]
+    assert main(["results", "latest", "--details"]) == 0
+    assert printed == capsys.readouterr().out.partition("results")[0]
+
+
+@pytest.mark.sample(3)
+@pytest.mark.parametrize(
+    ("stage", "missing", "has_figures"),
+    [
+        ("simulate.tabulate_pact_votes", PACT_TABLES, False),
+        ("pact_reruns.simulate_imposed_pacts", PACT_TABLES, False),
+        ("save.stage_study", SLOW_TABLES, False),
+        ("pact_reruns.tabulate_pact_flips", SLOW_TABLES, True),
+        ("save.analyse_new_worlds", SLOW_TABLES, False),
+        ("save.render_figures", SLOW_TABLES, False),
+        ("save._write_summary_markdown", (), True),
+        ("save.record_generated_files", (), True),
+    ],
+)
+def test_ctrl_c_after_the_runs_keeps_the_study_and_says_what_it_lacks(
+    stage: str,
+    missing: tuple[str, ...],
+    has_figures: bool,
+    monkeypatch: pytest.MonkeyPatch,
+    capsys: pytest.CaptureFixture[str],
+) -> None:
+    call_before(monkeypatch, f"sim.pipeline.{stage}", press_ctrl_c)
+    assert main([*COMPARE, "--details"]) == 130
+    printed = capsys.readouterr()
+    message = " ".join(printed.err.split())
+
+    (folder,) = Path("results").iterdir()
+    manifest = open_study(folder).manifest
+    assert "Vietnam" in printed.out
+    assert manifest.missing_tables == missing
+    assert set(PACT_TABLES[:4]) - set(manifest.tables) == set(missing[:4])  # four runs reverse nothing
+    assert [name for name in PACT_TABLES if name in message] == list(missing)
+    assert ((folder / "figures").exists(), "without figures" in message) == (has_figures, not has_figures)
+    assert ("the saved study is complete" in message) == (not missing)
+    assert (folder / "summary.md").is_file()
+    assert main(["results", "latest", "--details"]) == 0
+
+
+def test_second_ctrl_c_discards_the_study(monkeypatch: pytest.MonkeyPatch) -> None:
+    for stage in ("simulate.tabulate_pact_votes", "save.stage_study"):
+        call_before(monkeypatch, f"sim.pipeline.{stage}", press_ctrl_c)
+    assert main(COMPARE) == 130
+    assert not Path("results").exists()
+
+
+@pytest.mark.slow
+def test_json_is_printed_after_ctrl_c(monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]) -> None:
+    call_before(monkeypatch, "sim.pipeline.pact_reruns.tabulate_other_terms", press_ctrl_c)
+    assert main([*COMPARE, "--json"]) == 130
+    answer = json.loads(capsys.readouterr().out)
+    assert answer["comparison"]
+    assert open_study(Path(answer["path"])).manifest.missing_tables == SLOW_TABLES
+
+
+@pytest.mark.slow
+def test_interrupted_long_list_names_its_missing_tables(
+    monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+) -> None:
+    monkeypatch.setattr(dispatch, "_count_scenarios_that_fit_in_memory", lambda _: 4)
+    call_before(monkeypatch, "sim.pipeline.pact_reruns.tabulate_other_terms", press_ctrl_c)
+    assert main(["compare", *LONG_LIST, *QUICK]) == 130
+    printed = capsys.readouterr()
+    study = sim.open_study("latest")
+    assert printed.out.startswith("6 scenarios")
+    assert "flips and pact_changes" in " ".join(printed.err.split())
+    assert study.manifest.missing_tables == SLOW_TABLES
+    assert set(study.table("pact_effects")["scenario"]) == {"asian_nato", "pact_with_korea"}
+
+
+@pytest.mark.slow
+def test_slow_tables_of_a_long_list_leave_out_failed_runs(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(dispatch, "_count_scenarios_that_fit_in_memory", lambda _: 4)
+    simulate = runner.simulate_world_batch
+
+    def fail_first_run(factory: Any, ids: Any, **options: Any) -> Any:
+        return simulate(factory, ids[1:], **options)[0], [WorldFailure("status_quo", int(ids[0]), "broken", "")]
+
+    monkeypatch.setattr(runner, "simulate_world_batch", fail_first_run)
+    assert main(["compare", *LONG_LIST, *QUICK]) == 0
+    study = sim.open_study("latest")
+    assert study.manifest.missing_tables == ()
+    for name in ("pact_votes", "pact_effects", "pact_changes"):
+        assert set(study.table(name)["worlds"]) == {3}, name
