@@ -127,7 +127,7 @@ class ComparisonBrief:
 
     def html(self) -> str:
         """Return the brief as a self-contained HTML page."""
-        opening = render_opening(self.material, self.opening, self.opening.outcomes)
+        opening = render_opening(self.material, self.opening, [self.opening.outcomes])
         style = build_page_css("brief.css")
         return render_template(REPORT_PACKAGE, "brief.html.j2", brief=self, opening=opening, style=style)
 

@@ -79,15 +79,18 @@ class HtmlFigureRenderer:
         return figure_id
 
 
-def render_lead_figure(results: StudyResults, name: str, figure_id: str) -> Markup:
-    """Render the figure that opens a page. The page has its finding and its numbers, so it needs no title or table."""
+def render_lead_figure(results: StudyResults, name: str, figure_id: str, caption: str = "") -> Markup:
+    """Render the figure that opens a page. The page has its finding and its numbers, so it needs no title or table.
+
+    A `caption` replaces the figure's subtitle.
+    """
     with use_figure_style():
         figure = next(iter(draw_figure_by_name(name, results).values()), None)
         if figure is None:
             return Markup()
         captions = _lift_captions(figure)
         svg = _render_figure_as_svg(figure, figure_id, f"{captions[TITLE_ID]}. {captions[SUBTITLE_ID]}", ())
-    return _LEAD_HTML.format(subtitle=captions[SUBTITLE_ID], svg=svg, source=captions[SOURCE_ID])
+    return _LEAD_HTML.format(subtitle=caption or captions[SUBTITLE_ID], svg=svg, source=captions[SOURCE_ID])
 
 
 def _render_captioned_figure(results: StudyResults, name: str, figure: Figure, figure_id: str) -> Markup:

@@ -109,7 +109,7 @@ class ReportChapter:
         """Render the summary with its lead figure, if the study has one."""
         if self.opening is None:
             return Markup()
-        return render_opening(self.results, self.opening, self.opening.table, figure_id)
+        return render_opening(self.results, self.opening, [self.opening.countries, self.opening.outcomes], figure_id)
 
     def read_pages(self) -> dict[str, list[str]]:
         """Read the lines of each Markdown file in the study's folder, by file name."""

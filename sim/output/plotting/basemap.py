@@ -26,6 +26,9 @@ Array = NDArray[np.float64]
 MAP_WIDTH = 2000
 MAP_HEIGHT = 1720
 
+BORDERS_NOTE = "Borders (Natural Earth) take no position on any claim."
+"""Stands under every map, because several borders are disputed."""
+
 _MARGIN = 0.07
 """Fraction of the map left free on each side for markers and labels."""
 _MIN_EXTENT = 0.35

@@ -44,7 +44,7 @@ FIGURE_MARGIN = 0.3
 _PAGE_LUMINANCE = 0.95
 """Relative luminance of a light page, with a margin for backgrounds that are not pure white."""
 
-_CHAR_WIDTH = 0.0755
+CHAR_WIDTH = 0.0755
 """Average width of one character of body text, in inches."""
 
 EDITABLE_TEXT_PARAMS: Any = {"svg.fonttype": "none", "pdf.fonttype": 42}
@@ -193,7 +193,7 @@ def estimate_text_width(text: str, font_size: float) -> float:
     return ems * font_size / 72
 
 
-def wrap_to_width(text: str, inches: float, char_width: float = _CHAR_WIDTH) -> str:
+def wrap_to_width(text: str, inches: float, char_width: float = CHAR_WIDTH) -> str:
     """Wrap text to a width, without breaking words or starting a line with a per cent sign."""
     text = text.replace(" %", "\N{NO-BREAK SPACE}%")
     max_length = max(10, int(inches / char_width))

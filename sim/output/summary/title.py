@@ -10,6 +10,7 @@ from sim.common.utils.messages import Message, join_list, join_semicolons, join_
 from sim.output.summary.build import MIN_RELIABLE_RUNS
 from sim.output.summary.model import Change, ScenarioSummary
 from sim.output.summary.pact import describe_chance
+from sim.output.summary.policies import is_pact_the_only_change
 from sim.output.text.phrases import format_country_name, get_great_power_names
 from sim.studies.analysis.results import StudyResults
 
@@ -23,19 +24,19 @@ _MIN_SHARE_OF_CONQUEST = 0.4
 
 
 def describe_finding(results: StudyResults, summary: ScenarioSummary) -> str:
-    """Give the result of a scripted war, who moves, and the chance of an offered pact."""
+    """Describe the scenario as written: the result of its war, who moves, and the chance of an offered pact."""
     sentences = [describe_alignment(results, summary)]
     pact = summary.pact
     if pact and not pact.is_imposed:
         chance = describe_chance(results, str(pact.deadline), pact.chance_text, pact.change)
         # What follows the chance reads as the pact's effect, so the chance leads only if that is so.
-        is_cause = summary.baseline and summary.main_basis == IF_IMPOSED
+        is_cause = is_pact_the_only_change(results, summary.scenario)
         sentences = [chance, *sentences] if is_cause else [*sentences, chance]
     return join_sentences([*(war.sentences[0] for war in summary.wars[:1]), *sentences])
 
 
 def describe_alignment(results: StudyResults, summary: ScenarioSummary) -> str:
-    """Say who moves. Without a baseline, say only how many countries end on the hub's side."""
+    """Say who moves in the scenario as written. Without a baseline, count the countries on the hub's side."""
     powers = get_great_power_names(results)
     if summary.baseline is None:
         row = summary.find_row("hub_countries.end")
@@ -51,8 +52,8 @@ def describe_alignment(results: StudyResults, summary: ScenarioSummary) -> str:
     if summary.runs < MIN_RELIABLE_RUNS:
         return Message("Too few runs to tell who moves.")
 
-    moves = find_moves(summary, summary.main_basis)
-    conquests = find_conquests(results, summary, summary.main_basis)
+    moves = find_moves(summary)
+    conquests = find_conquests(results, summary)
     clauses: list[str] = [
         Message(
             "{country} is conquered more often" if moves[code].difference < 0 else "{country} is conquered less often",
@@ -67,9 +68,8 @@ def describe_alignment(results: StudyResults, summary: ScenarioSummary) -> str:
     if closer:
         direction = Message("closer to {hub}", **powers)
         countries = _name_group(results, list(closer), follows_others=bool(conquests))
-        is_membership = summary.pact and summary.main_basis == IF_IMPOSED and set(closer) == set(summary.pact.invited)
-        if is_membership and len(closer) > _MAX_NAMED_COUNTRIES:
-            countries = Message("its {count} members", count=len(closer))
+        if summary.pact and set(closer) == set(summary.pact.invited) and len(closer) > _MAX_NAMED_COUNTRIES:
+            countries = Message("the {count} invited countries", count=len(closer))
         clauses.append(_describe_group(countries, closer, direction))
     if away:
         direction = Message("away" if closer else "away from {hub}", **powers)
@@ -78,8 +78,6 @@ def describe_alignment(results: StudyResults, summary: ScenarioSummary) -> str:
     text = join_semicolons(clauses) or Message(
         "no other country moves clearly" if conquests else "no country moves clearly"
     )
-    if summary.main_basis == IF_IMPOSED:
-        text = Message("if it is imposed, {moves}", moves=text)
     return make_sentence(text)
 
 

@@ -121,6 +121,19 @@ def test_numbers_match_the_tables(before_after: sim.Comparison) -> None:
     assert [*map(float, numbers)] == pytest.approx([before, after - before], abs=0.051)
 
 
+def test_outcomes_of_the_region_do_not_stand_under_the_heading_of_alignment(before_after: sim.Comparison) -> None:
+    brief = build_brief(before_after.material)
+    assert "Alignment" not in " ".join(brief.opening.outcomes.headers)
+    assert "Crises by 2045" in [row[0] for row in brief.opening.outcomes.rows]
+    assert len(brief.opening.countries.rows) == len(before_after.material.countries)
+
+
+def test_brief_has_the_note_on_borders_and_states_its_change_once(before_after: sim.Comparison) -> None:
+    text = re.sub(r"<[^>]*>", " ", build_brief(before_after.material).html())
+    assert "take no position on any claim" in text
+    assert text.count("Changed: Japan") == 1
+
+
 def test_user_text_is_escaped(tmp_path: Path) -> None:
     (tmp_path / "own.yaml").write_text(
         'extends: hub_exit\ntitle: "</title><b>*x*"\nquestion: "Is <i>this</i> *so*?"\n', encoding="utf-8"

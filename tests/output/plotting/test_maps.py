@@ -11,6 +11,7 @@ import pandas as pd
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
+from matplotlib.colors import to_hex
 
 from sim.common.utils.formatting import MINUS
 from sim.output.plotting.figures.maps import (
@@ -133,6 +134,12 @@ def test_only_countries_that_move_get_a_number(results: StudyResults) -> None:
     assert "Thailand" not in title
     assert {"+25", f"{MINUS}50", "Australia", "Japan", "Thailand"} <= labels
     assert len([text for text in labels if text[1:].isdecimal()]) == 2
+
+
+def test_moves_have_the_colours_of_the_overview(results: StudyResults) -> None:
+    (figure,) = plot_alignment_map(results).values()
+    fills = {to_hex(land.get_facecolor()[0]) for land in figure.axes[0].collections[1:]}
+    assert fills == {"#123f78", "#8f3408", "#e2e0db"}  # far closer, far away, and no move
 
 
 def test_map_shows_postures_if_no_country_moves(results: StudyResults) -> None:

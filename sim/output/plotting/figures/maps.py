@@ -18,17 +18,11 @@ from numpy.typing import NDArray
 from sim.common.schema.metadata import MapLocation
 from sim.common.schema.tables import CONQUERED
 from sim.common.utils.formatting import MINUS, PERCENT, format_percent, format_percent_without_symbol, join_words
-from sim.output.plotting.basemap import Basemap, Point, build_basemap
+from sim.output.plotting.basemap import BORDERS_NOTE, Basemap, Point, build_basemap
 from sim.output.plotting.charts import add_text_annotation, create_subplot_grid, draw_labelled_circle
-from sim.output.plotting.colours import NO_MOVE_COLOUR, POSTURE_COLOURS
+from sim.output.plotting.colours import NO_MOVE_COLOUR, POSTURE_COLOURS, move_colour
 from sim.output.plotting.figures.comparison import get_study_posture_colour
-from sim.output.plotting.style import (
-    FIGURE_MARGIN,
-    FIGURE_WIDTH,
-    MUTED_COLOUR,
-    TEXT_COLOUR,
-    diverging_gain_loss_colour,
-)
+from sim.output.plotting.style import FIGURE_MARGIN, FIGURE_WIDTH, MUTED_COLOUR, TEXT_COLOUR
 from sim.output.plotting.tooltips import add_area_tooltip
 from sim.output.text.findings import describe_compared_scenarios
 from sim.output.text.phrases import (
@@ -61,6 +55,7 @@ _MARKER_RADIUS = 0.13
 _HALF_CHAR_WIDTH = 0.034
 _MARKER_GAP = 0.04
 _PANEL_GAP = 0.2
+_NOTE_HEIGHT = 0.25
 
 # Settings of `separate_overlapping_markers`.
 _MAX_ITERATIONS = 600
@@ -205,7 +200,7 @@ def _build_map_change_markers(
             markers[code] = _CountryMarker(colour, format_percent_without_symbol(abs(change)), tooltip)
         else:
             number = f"{_format_sign(change)}{share_to_whole_percent(abs(change))}"
-            markers[code] = _CountryMarker(_alignment_shift_colour(change), number, tooltip)
+            markers[code] = _CountryMarker(move_colour(change), number, tooltip)
     return markers
 
 
@@ -216,7 +211,7 @@ def _build_change_legend(results: StudyResults, moves: Changes, conquests: Chang
         largest = max((direction * move for move in _flatten_scenario_changes(moves)), default=0)
         if largest > 0:
             label = results.insert_power_names(f"closer to {power} ({_format_sign(direction)})")
-            legend[label] = _alignment_shift_colour(direction * largest)
+            legend[label] = move_colour(direction * largest)
     if any(change > 0 for change in _flatten_scenario_changes(conquests)):
         legend["conquered"] = _MORE_CONQUERED_COLOUR
     if any(change < 0 for change in _flatten_scenario_changes(conquests)):
@@ -262,11 +257,6 @@ def _describe_shifts_towards_power(results: StudyResults, power: str, sizes: Map
     largest = counts[others[0]]
     span = smallest if smallest == largest else f"{smallest} to {largest}"
     return f"{text}, {len(others)} others in {span}"
-
-
-def _alignment_shift_colour(move: float) -> str:
-    """Return the colour of a move. The square root keeps small moves distinguishable."""
-    return diverging_gain_loss_colour(math.copysign(math.sqrt(abs(move)), move))
 
 
 def _format_sign(move: float) -> str:
@@ -339,8 +329,9 @@ def _draw_maps(
         x, y = basemap.locate_country(code, capital)
         positions[code] = (x * scale, height - y * scale)
 
+    source = results.format_source_note()
     figure, panels = create_subplot_grid(
-        title, subtitle, results.format_source_note(), panel_titles, height, gap=_PANEL_GAP, legend=legend
+        title, subtitle, source, panel_titles, height, below=_NOTE_HEIGHT, gap=_PANEL_GAP, legend=legend
     )
     for axes, markers in zip(panels, markers_by_scenario.values(), strict=True):
         axes.set(xlim=(0, width), ylim=(0, height))
@@ -362,13 +353,18 @@ def _select_map_country_labels(results: StudyResults, codes: Collection[str]) ->
 
 
 def draw_land(axes: Axes, basemap: Basemap, fills: Mapping[str, str], transform: Transform) -> None:
-    """Fill and outline some countries, by code, above all other land. `transform` takes map units to the display."""
+    """Fill and outline some countries, by code, above all other land, and write the note on borders below the axes.
+
+    `transform` takes map units to the display.
+    """
     others = [ring for code, rings in basemap.outlines.items() if code not in fills for ring in rings]
     style: Any = {"transform": transform, "linewidths": 0.3}
     axes.add_collection(PolyCollection(others, facecolors=_OTHER_LAND_COLOUR, edgecolors="white", **style))
     for code, colour in fills.items():
         rings = basemap.outlines.get(code, ())
         axes.add_collection(PolyCollection(rings, facecolors=colour, edgecolors=_BORDER_COLOUR, **style))
+    note_style: Any = {"xycoords": "axes fraction", "va": "top", "size": 7.5, "color": MUTED_COLOUR}
+    add_text_annotation(axes, BORDERS_NOTE, (0, 0), (0, -2), **note_style)
 
 
 def _draw_country_map_markers(

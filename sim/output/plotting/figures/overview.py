@@ -1,4 +1,8 @@
-"""The `overview` figure, which renders a study's summary: four key numbers, a map, and each country's alignment."""
+"""The `overview` figure, which renders a study's summary: four key numbers, maps, and each country's alignment.
+
+It always draws the scenario as written. A scenario that offers a pact gets a second map, mark and number beside the
+first, for the case that all invited countries join.
+"""
 
 from __future__ import annotations
 
@@ -8,18 +12,32 @@ from typing import Any, NamedTuple
 import numpy as np
 from matplotlib.axes import Axes
 from matplotlib.figure import Figure
+from matplotlib.lines import Line2D
 
 from sim.common.schema.metadata import MapLocation
-from sim.common.schema.tables import CONQUERED, IF_IMPOSED
-from sim.common.utils.formatting import PERCENT, format_percent, join_words, truncate_text
-from sim.output.plotting.basemap import build_basemap
-from sim.output.plotting.charts import EDGE_COORDS, FigureLayout, add_text_annotation
+from sim.common.schema.tables import ALL_RUNS, CONQUERED, IF_IMPOSED
+from sim.common.utils.formatting import format_percent, join_words, truncate_text
+from sim.common.utils.messages import capitalize_first
+from sim.output.plotting.basemap import MAP_HEIGHT, MAP_WIDTH, build_basemap
+from sim.output.plotting.charts import (
+    EDGE_COORDS,
+    FigureLayout,
+    add_text_annotation,
+    format_value_axis,
+    label_and_shade_chart_rows,
+)
 from sim.output.plotting.colours import NO_MOVE_COLOUR, POSTURE_COLOURS, alignment_colour, move_colour
 from sim.output.plotting.differences import draw_move_key
+from sim.output.plotting.figures.key_numbers import (
+    BASIS_LABELS,
+    draw_key_numbers,
+    list_key_numbers,
+    measure_key_numbers,
+)
 from sim.output.plotting.figures.maps import draw_land
 from sim.output.plotting.map_labels import crop_margins, place_labels
 from sim.output.plotting.style import (
-    BAND_COLOUR,
+    CHAR_WIDTH,
     FIGURE_MARGIN,
     GAIN_COLOUR,
     GRID_COLOUR,
@@ -35,64 +53,66 @@ from sim.output.plotting.style import (
     wrap_to_width,
 )
 from sim.output.plotting.tooltips import add_point_tooltip
-from sim.output.summary.build import LAST_COLUMN_NOTE, build_summary, has_summary
-from sim.output.summary.model import UNCLEAR_MARK, Pact, ScenarioSummary, SummaryRow
-from sim.output.summary.rows import ECONOMIC_LOSS, TRADE_LOSS
-from sim.output.summary.shares import format_share
+from sim.output.summary.build import build_summary, has_summary
+from sim.output.summary.model import ScenarioSummary, SummaryRow
+from sim.output.summary.policies import is_pact_the_only_change
 from sim.output.summary.title import PACT_MOVES_NOTE, describe_finding, find_conquests, find_moves
-from sim.output.text.changes import describe_changes, is_before_after
+from sim.output.text.changes import is_before_after
+from sim.output.text.compact_layout import wrap_lines
+from sim.output.text.phrases import pact_effect_to_comparison_row
 from sim.studies.analysis.results import StudyResults
 
-_KEY_OUTCOMES = ("hub_countries.end", "crises.sum", "flashpoint_deterrence.mean", ECONOMIC_LOSS, TRADE_LOSS)
-_N_KEY_NUMBERS = 4
-
-_POSTURE_TICKS = {
-    "accommodate": "With\n{challenger}",
-    "hedge": "Typical\nhedger",
-    "ally": "Typical\nally",
-    "network": "Typical\npartner",
-}
-"""A later one is left out if there is no room for it."""
+_ALL_JOIN_NOTE = "If all join: the pact comes into force with every invited country, and nobody is asked to ratify."
+_OTHER_CHANGES_NOTE = "It includes what membership triggers, such as a boycott, but not the scenario's other changes."
 
 _ARROW = "\N{RIGHTWARDS ARROW}"
 _CONQUERED_COLOUR = POSTURE_COLOURS[CONQUERED]
+_MIN_CONQUERED_SHARE = 1 / 3
+"""Without a baseline, a country has the colour of conquest if it is conquered in this share of runs."""
 _MAX_NAME_LENGTH = 22
 _MAX_TITLE_LENGTH = 80
-_KEY_NUMBER_LENGTH = 30
-"""Characters in a line of a key number's label or remarks."""
+_HEADING_STYLE: Any = {"size": 10.5, "weight": "bold"}
 
-# Lengths in inches.
+_START_STYLE: Any = {"marker": "o", "linestyle": "", "markersize": 5, "color": "white", "mec": MUTED_COLOUR}
+_LEVEL_MARKERS = {ALL_RUNS: "o", IF_IMPOSED: "d"}
+_LINE_WIDTHS = {ALL_RUNS: 2.0, IF_IMPOSED: 1.0}
+_MARK_GAP = 0.42
+"""Distance between a country's two marks, as a fraction of its row."""
+
+# Lengths in inches. Mappings are by the number of maps.
 _WIDTH = 9.4
-_LINE_HEIGHT = 0.16
-_MAP_WIDTH = 4.4
-_MIN_PANEL_HEIGHT = 4.3
-_ROW_HEIGHT = 0.24
-_VALUE_WIDTH = 0.6
-_TICK_WIDTH = 0.46
+_TWO_BASES_WIDTH = 11.6
+_MAP_WIDTHS = {1: 4.4, 2: 3.4}
+_ROW_HEIGHTS = {1: 0.24, 2: 0.28}
+_MAP_GAP = 0.1
+_HEADING_HEIGHT = 0.6
+_KEY_HEIGHT = 0.8
+_AXIS_HEIGHT = 0.4
+_VALUE_WIDTH = 0.58
 _MIN_COUNTRY_SIZE = 0.07
 """A smaller country is drawn as a dot."""
 
 
-class KeyNumber(NamedTuple):
-    """A large number, with its label above it and its remarks below."""
-
-    label: str
-    value: str
-    remarks: Sequence[str]
-
-
 class CountryMark(NamedTuple):
-    """How a country is drawn on the map and in its row.
+    """How a country is drawn on one basis, on the map and in its row.
 
     Attributes:
-        row: Its alignment.
+        start: Its alignment without the change. None without a baseline.
+        end: Its alignment in the scenario.
+        text: The change, or the level if there is no baseline.
         fill: Its colour on the map.
         ink: The colour of its arrow and its number. `MUTED_COLOUR` if it does not clearly move.
     """
 
-    row: SummaryRow
+    start: float | None
+    end: float
+    text: str
     fill: str
     ink: str
+
+
+Marks = Mapping[str, CountryMark]
+"""The marks of one basis, by country code."""
 
 
 def has_overview(results: StudyResults) -> bool:
@@ -105,26 +125,28 @@ def plot_overview(results: StudyResults) -> dict[str, Figure]:
     if not has_overview(results):
         return {}
     summary = build_summary(results)
-    marks = _mark_countries(results, summary)
+    marks = _mark_countries_by_basis(results, summary)
     if not marks:
         return {}
+    rows = sorted(summary.alignment.countries, key=lambda row: -row.level)
     numbers = list_key_numbers(results, summary)
-    inner_width = _WIDTH - 2 * FIGURE_MARGIN
-    note = wrap_to_width(" ".join(_list_notes(results, summary)), inner_width, char_width=0.06)
+    n_maps = len(marks)
+    width = _TWO_BASES_WIDTH if _has_second_basis(summary) else _WIDTH
+    inner_width = width - 2 * FIGURE_MARGIN
+    map_width = _MAP_WIDTHS[n_maps]
+    map_height = map_width * MAP_HEIGHT / MAP_WIDTH
+    note = wrap_to_width(" ".join(_list_notes(results, summary, marks)), inner_width, char_width=0.06)
 
-    labels = [wrap_label(number.label, _KEY_NUMBER_LENGTH) for number in numbers]
-    remarks = ["\n".join(wrap_label(line, _KEY_NUMBER_LENGTH) for line in number.remarks) for number in numbers]
-    value_top = 0.08 + _LINE_HEIGHT * max(map(count_wrapped_text_lines, labels), default=0)
-    rule_top = value_top + 0.42 + _LINE_HEIGHT * max(map(count_wrapped_text_lines, remarks), default=0)
-    panel_top = rule_top + 0.42
-    panel_height = max(_MIN_PANEL_HEIGHT, _ROW_HEIGHT * len(marks) + 0.7)
+    rule_top = measure_key_numbers(numbers)
+    panel_top = rule_top + _HEADING_HEIGHT
+    panel_height = max(map_height + _KEY_HEIGHT, _ROW_HEIGHTS[n_maps] * len(rows) + _AXIS_HEIGHT)
     note_top = panel_top + panel_height + 0.15
     layout = FigureLayout(
         title=describe_finding(results, summary).removesuffix("."),
-        subtitle=_describe_comparison(results, summary),
+        subtitle=_describe_simulation(results, summary, inner_width),
         source=results.format_source_note(),
         height=note_top + 0.15 * count_wrapped_text_lines(note) - 0.05,
-        width=_WIDTH,
+        width=width,
     )
     layout.add_note(note, note_top)
 
@@ -132,33 +154,29 @@ def plot_overview(results: StudyResults) -> dict[str, Figure]:
     header = layout.add_axes(0, panel_top)
     header.set(xlim=(0, inner_width), ylim=(panel_top, 0))
     header.set_axis_off()
-    for index, number in enumerate(numbers):
-        x = index * inner_width / _N_KEY_NUMBERS
-        header.text(x, value_top, labels[index], size=9.5, va="bottom")
-        header.text(x, value_top + 0.25, number.value, size=14.5)
-        header.text(x, value_top + 0.34, remarks[index], size=8.5, color=MUTED_COLOUR, va="top", linespacing=1.3)
+    draw_key_numbers(header, numbers, inner_width)
     header.axhline(rule_top, color=GRID_COLOUR, linewidth=0.6)
-    basis = " with the pact imposed" if _shows_imposed_pact(summary) else ""
-    quantity, _, _ = summary.alignment.heading.partition(" (")
-    rows_left = _MAP_WIDTH + 0.2
-    heading_style: Any = {"size": 10.5, "weight": "bold"}
-    header.text(0, rule_top + 0.28, f"Who moves{basis}" if summary.baseline else "Who stands where", **heading_style)
-    header.text(rows_left, rule_top + 0.28, quantity, **heading_style)
-    if summary.baseline:
-        legend = f"\N{WHITE CIRCLE} {truncate_text(summary.level_heading, 28)}"
-        header.text(inner_width, rule_top + 0.28, legend, color=MUTED_COLOUR, ha="right")
 
-    _draw_map(layout.add_axes(panel_top, _MIN_PANEL_HEIGHT - 0.52, 0, _MAP_WIDTH), results, marks)
-    key = layout.add_axes(panel_top + _MIN_PANEL_HEIGHT - 0.28, 0.1, 0, 2.7)
+    for index, basis in enumerate(marks):
+        left = index * (map_width + _MAP_GAP)
+        heading, caption = _label_map(results, summary, basis)
+        header.text(left, rule_top + 0.28, heading, **_HEADING_STYLE)
+        header.text(left, rule_top + 0.47, caption, size=8.5, color=MUTED_COLOUR)
+        _draw_map(layout.add_axes(panel_top, map_height, left, map_width), results, marks[basis], map_width)
+    key = layout.add_axes(panel_top + map_height + _KEY_HEIGHT - 0.28, 0.1, 0, 2.7)
     if summary.baseline:
         draw_move_key(key, results.insert_power_names("away from {hub}"), "closer")
     else:
         _draw_level_key(key, results)
 
-    axes_left = rows_left + 0.1 + max(estimate_text_width(_shorten(mark.row.label), 9.5) for mark in marks)
-    axes = layout.add_axes(panel_top + 0.35, panel_height - 0.7, axes_left, inner_width - axes_left - _VALUE_WIDTH)
-    _draw_rows(axes, summary, marks)
-    _draw_posture_ticks(axes, results)
+    rows_left = n_maps * (map_width + _MAP_GAP) + 0.1
+    quantity, _, _ = summary.alignment.heading.partition(" (")
+    header.text(rows_left, rule_top + 0.28, quantity, **_HEADING_STYLE)
+    _draw_mark_legend(header, summary, list(marks), (rows_left, rule_top + 0.44))
+    axes_left = rows_left + 0.1 + max(estimate_text_width(_shorten(row.label), 9.5) for row in rows)
+    axes_width = inner_width - axes_left - n_maps * _VALUE_WIDTH
+    axes = layout.add_axes(panel_top, panel_height - _AXIS_HEIGHT, axes_left, axes_width)
+    _draw_rows(axes, rows, marks)
     axes.set_xlabel(results.insert_power_names("\N{MINUS SIGN}1: with {challenger}. +1: with {hub}"), size=8.5)
     return {"overview": layout.figure}
 
@@ -166,122 +184,125 @@ def plot_overview(results: StudyResults) -> dict[str, Figure]:
 # --- Content ---
 
 
-def _describe_comparison(results: StudyResults, summary: ScenarioSummary) -> str:
-    title = results.scenario_title(summary.scenario, _MAX_TITLE_LENGTH)
+def name_compared_scenarios(results: StudyResults) -> str:
+    """Name the scenario of an overview, and what it is compared with."""
+    first = results.scenario_title(results.scenarios[0], _MAX_TITLE_LENGTH)
+    if not results.is_comparison:
+        return f"“{first}”."
+    if is_before_after(results):
+        return f"“{first}”, before and after."
+    return f"“{results.scenario_title(results.scenarios[-1], _MAX_TITLE_LENGTH)}” compared with “{first}”."
+
+
+def _describe_simulation(results: StudyResults, summary: ScenarioSummary, width: float) -> str:
+    """Say what happens in the scenarios and, in a second paragraph, which values were changed."""
+    changes = [f"{change.removesuffix('.')}.".replace("->", _ARROW) for change in summary.changes]
+    lines = []
+    for sentences in ([name_compared_scenarios(results), *summary.simulated], changes):
+        # A user's own sentence may be in wide characters, without spaces.
+        lines += wrap_lines(" ".join(sentences), width=int(width / CHAR_WIDTH))
+    return "\n".join(lines)
+
+
+def _has_second_basis(summary: ScenarioSummary) -> bool:
+    return any(column.basis == IF_IMPOSED for column in summary.columns)
+
+
+def _label_map(results: StudyResults, summary: ScenarioSummary, basis: str) -> tuple[str, str]:
+    """Return the heading of a map, and a caption that says what its colours measure."""
+    heading = "Who moves" if summary.baseline else "Who stands where"
+    if _has_second_basis(summary):
+        heading += f": {BASIS_LABELS[basis]}"
     if summary.baseline is None:
-        return f"“{title}”"
-    baseline = results.scenario_title(summary.baseline, _MAX_TITLE_LENGTH)
-    if not is_before_after(results):
-        return f"“{title}” compared with “{baseline}”"
-    changes = "; ".join(describe_changes(results, with_ranges=False)).replace("->", _ARROW)
-    return f"“{baseline}”, before and after. {truncate_text(changes, 2 * _MAX_TITLE_LENGTH)}"
+        return heading, f"in {summary.last_year}"
+    if basis == IF_IMPOSED:
+        return heading, "against the same scenario without a pact"
+    if is_before_after(results):
+        return heading, "against the same scenario before the change"
+    return heading, f"against “{results.scenario_title(summary.baseline)}”"
 
 
-def _shows_imposed_pact(summary: ScenarioSummary) -> bool:
-    return summary.main_basis == IF_IMPOSED or (summary.pact is not None and summary.pact.is_imposed)
+def _list_notes(results: StudyResults, summary: ScenarioSummary, marks: Mapping[str, Marks]) -> list[str]:
+    notes = []
+    if _has_second_basis(summary):
+        notes.append(_ALL_JOIN_NOTE)
+        if summary.baseline and not is_pact_the_only_change(results, summary.scenario):
+            notes.append(_OTHER_CHANGES_NOTE)
+    pact = summary.pact
+    if summary.baseline and pact and pact.is_led and (pact.is_imposed or _has_second_basis(summary)):
+        notes.append(PACT_MOVES_NOTE)
+
+    codes = {code for by_code in marks.values() for code, mark in by_code.items() if mark.fill == _CONQUERED_COLOUR}
+    if conquered := sorted(map(results.manifest.country, codes)):
+        meaning = "moved by conquest, not by choice"
+        if summary.baseline is None:
+            meaning = f"conquered in at least {format_percent(_MIN_CONQUERED_SHARE)} of runs"
+        notes.append(f"{join_words(conquered)} (dark red): {meaning}.")
+    return [*notes, *summary.reactions, *summary.notes]
 
 
-def _list_notes(results: StudyResults, summary: ScenarioSummary) -> list[str]:
-    notes = list(summary.reactions)
-    if summary.baseline:
-        if summary.pact and summary.pact.is_led and _shows_imposed_pact(summary):
-            notes.append(PACT_MOVES_NOTE)
-        if conquests := [
-            results.manifest.country(code) for code in find_conquests(results, summary, summary.main_basis)
-        ]:
-            notes.append(f"{join_words(conquests)} (dark red): moved by conquest, not by choice.")
-    return [*notes, *(note for note in summary.notes if note != LAST_COLUMN_NOTE)]
+def _mark_countries_by_basis(results: StudyResults, summary: ScenarioSummary) -> dict[str, Marks]:
+    """Mark the countries as the scenario is written, and if all join. An older study has not measured the latter."""
+    mark_countries = _mark_moves if summary.baseline else _mark_levels
+    marks = {basis: mark_countries(results, summary, basis) for basis in BASIS_LABELS}
+    return {basis: by_code for basis, by_code in marks.items() if by_code}
 
 
-def list_key_numbers(results: StudyResults, summary: ScenarioSummary) -> list[KeyNumber]:
-    """List the chance of a pact on offer, and then the key outcomes that the study has."""
-    numbers = []
-    if summary.pact and not summary.pact.is_imposed:
-        numbers.append(_describe_chance(summary.pact, summary.runs))
-    for name in _KEY_OUTCOMES:
-        row = summary.find_row(name)
-        if row and (summary.baseline is None or summary.main_basis in row.changes):
-            numbers.append(_describe_outcome(results, summary, row))
-    return numbers[:_N_KEY_NUMBERS]
-
-
-def _describe_chance(pact: Pact, runs: int) -> KeyNumber:
-    value = pact.chance_text
-    remarks = [pact.quorum_text]
-    if pact.change:
-        value = f"{format_share(pact.change.before, runs)} {_ARROW} {format_share(pact.chance, runs)}"
-        if not pact.change.is_clear:
-            value += UNCLEAR_MARK
-    if pact.range:
-        remarks.append(
-            f"{format_percent(pact.range.low)} to {format_percent(pact.range.high)} as one assumption varies"
-        )
-    return KeyNumber(f"Pact by {pact.deadline}", value, ["; ".join(filter(None, remarks))])
-
-
-def _describe_outcome(results: StudyResults, summary: ScenarioSummary, row: SummaryRow) -> KeyNumber:
-    label, _, period = row.label.partition(", ")
-    unit = "" if row.unit == PERCENT else row.unit
-    if row.outcome.name == "hub_countries.end":
-        period = f"in {summary.last_year}"
-        label = label.removesuffix(f" {period}")
-        unit = f"of {len(results.countries)}"
-    sign = PERCENT if unit.startswith(PERCENT) else ""  # as in "% of GDP"
-    remarks = [unit.removeprefix(f"{PERCENT} "), period]
-    if summary.baseline is None:
-        return KeyNumber(label, row.format_level(row.level) + sign, [", ".join(filter(None, remarks))])
-
-    change = row.changes[summary.main_basis]
-    value = change.text.removesuffix(UNCLEAR_MARK) + sign
-    if row.level_text:
-        value = f"{row.format_level(change.before)} {_ARROW} {row.format_level(change.after)}"
-    if change.text.endswith(UNCLEAR_MARK):
-        value += UNCLEAR_MARK
-    if summary.main_basis == IF_IMPOSED:
-        remarks.append("if imposed")
-    remarks = [", ".join(filter(None, remarks))]
-    for reversal in summary.reversals:
-        end = "low" if reversal.side == "below" else "high"
-        if row.outcome.name in reversal.outcomes:
-            remarks += [f"reverses at {end} {reversal.assumption.name}"]
-    return KeyNumber(label, value, list(filter(None, remarks)))
-
-
-def _mark_countries(results: StudyResults, summary: ScenarioSummary) -> list[CountryMark]:
-    """Colour each country, and order them from the hub's side to the challenger's."""
-    rows = sorted(summary.alignment.countries, key=lambda row: -row.level)
-    if summary.baseline is None:
-        return [CountryMark(row, alignment_colour(row.level), TEXT_COLOUR) for row in rows]
-    moves = find_moves(summary, summary.main_basis)
-    conquests = find_conquests(results, summary, summary.main_basis)
-    marks = []
-    for row in rows:
+def _mark_moves(results: StudyResults, summary: ScenarioSummary, basis: str) -> Marks:
+    moves = find_moves(summary, basis)
+    conquests = find_conquests(results, summary, basis)
+    marks = {}
+    for row in summary.alignment.countries:
+        change = row.changes.get(basis)
+        if change is None:
+            continue
+        fill, ink = NO_MOVE_COLOUR, MUTED_COLOUR
         if row.scope in conquests:
-            marks.append(CountryMark(row, _CONQUERED_COLOUR, _CONQUERED_COLOUR))
-        elif move := moves.get(row.scope):
-            ink = GAIN_COLOUR if move.difference > 0 else darken_for_text(LOSS_COLOUR)
-            marks.append(CountryMark(row, move_colour(move.difference), ink))
-        else:
-            marks.append(CountryMark(row, NO_MOVE_COLOUR, MUTED_COLOUR))
+            fill = ink = _CONQUERED_COLOUR
+        elif row.scope in moves:
+            fill = move_colour(change.difference)
+            ink = GAIN_COLOUR if change.difference > 0 else darken_for_text(LOSS_COLOUR)
+        marks[row.scope] = CountryMark(change.before, change.after, change.text, fill, ink)
     return marks
+
+
+def _mark_levels(results: StudyResults, summary: ScenarioSummary, basis: str) -> Marks:
+    conquered = _read_conquered_shares(results, summary.scenario, basis)
+    marks = {}
+    for row in summary.alignment.countries:
+        if basis != ALL_RUNS and basis not in row.changes:
+            continue
+        level = row.level if basis == ALL_RUNS else row.changes[basis].after
+        is_conquered = conquered.get(row.scope, 0) >= _MIN_CONQUERED_SHARE
+        fill = _CONQUERED_COLOUR if is_conquered else alignment_colour(level)
+        marks[row.scope] = CountryMark(None, level, row.format_level(level), fill, TEXT_COLOUR)
+    return marks
+
+
+def _read_conquered_shares(results: StudyResults, scenario: str, basis: str) -> dict[str, float]:
+    """Return the share of runs in which each country ends conquered, by code."""
+    if basis == ALL_RUNS:
+        return {code: row["mean"] for code, row in results.level_rows(scenario, "conquered.end", "country").items()}
+    effects = map(pact_effect_to_comparison_row, results.scenario_rows("pact_effects", scenario))
+    return {row["scope"]: row["level_b"] for row in effects if row["outcome"] == "conquered.end"}
 
 
 def _shorten(name: str) -> str:
     return truncate_text(name, _MAX_NAME_LENGTH)
 
 
-def _choose_name_colour(mark: CountryMark) -> str:
-    return MUTED_COLOUR if mark.ink == MUTED_COLOUR else TEXT_COLOUR
+def _choose_name_colour(*marks: CountryMark) -> str:
+    return MUTED_COLOUR if all(mark.ink == MUTED_COLOUR for mark in marks) else TEXT_COLOUR
 
 
 # --- The map ---
 
 
-def _draw_map(axes: Axes, results: StudyResults, marks: Sequence[CountryMark]) -> None:
+def _draw_map(axes: Axes, results: StudyResults, marks: Marks, width: float) -> None:
     """Colour and name the countries that the study can locate. Data coordinates are map units."""
     facts = results.manifest.facts
     basemap = build_basemap(facts)
-    located = {mark.row.scope: mark for mark in marks if mark.row.scope in facts.countries}
+    located = {code: mark for code, mark in marks.items() if code in facts.countries}
     left, top = crop_margins(basemap)
     axes.set(xlim=(left, basemap.width - left), ylim=(basemap.height - top, top), aspect="equal")
     axes.set_axis_off()
@@ -291,13 +312,14 @@ def _draw_map(axes: Axes, results: StudyResults, marks: Sequence[CountryMark]) -
     draw_land(axes, basemap, fills, axes.transData)
 
     places: dict[str, MapLocation] = {code: facts.countries[code] for code in located}
-    names = {code: _shorten(mark.row.label) for code, mark in located.items()}
+    names = {code: _shorten(results.manifest.country(code)) for code in located}
     if facts.challenger:
         places[facts.challenger.code] = facts.challenger
         names[facts.challenger.code] = _shorten(facts.challenger.name).upper()
-    units_per_inch = (basemap.width - 2 * left) / _MAP_WIDTH
+    units_per_inch = (basemap.width - 2 * left) / width
+    font_size = 8.5 if width == _MAP_WIDTHS[1] else 7.5
     sizes = {
-        code: (units_per_inch * (estimate_text_width(name, 8.5) + 0.04), units_per_inch * 0.14)
+        code: (units_per_inch * (estimate_text_width(name, font_size) + 0.04), units_per_inch * font_size / 60)
         for code, name in names.items()
     }
 
@@ -310,7 +332,7 @@ def _draw_map(axes: Axes, results: StudyResults, marks: Sequence[CountryMark]) -
                 axes.plot(*label.line[1], "o", markersize=6, color=fills[code], mec=MUTED_COLOUR, mew=0.5, zorder=3)
         elif code in fills and fills[code] != NO_MOVE_COLOUR:
             colour = pick_contrasting_text_colour(fills[code])
-        axes.text(*label.centre, names[code], size=8.5, color=colour, ha="center", va="center_baseline", zorder=4)
+        axes.text(*label.centre, names[code], size=font_size, color=colour, ha="center", va="center_baseline", zorder=4)
 
 
 def _draw_level_key(axes: Axes, results: StudyResults) -> None:
@@ -328,47 +350,67 @@ def _draw_level_key(axes: Axes, results: StudyResults) -> None:
 # --- The rows ---
 
 
-def _draw_rows(axes: Axes, summary: ScenarioSummary, marks: Sequence[CountryMark]) -> None:
-    """Draw each country's level, with an arrow from the baseline's if it moves."""
-    levels = [0.0]
-    for y, mark in enumerate(marks):
-        row = mark.row
-        change = row.changes.get(summary.main_basis) if summary.baseline else None
-        axes.axhline(y, color=BAND_COLOUR, linewidth=0.8, zorder=0)
-        if change is None:
-            axes.plot(row.level, y, "o", markersize=7, color=mark.fill, clip_on=False)
-            levels.append(row.level)
-            value = description = row.level_text
-        else:
-            colour = GRID_COLOUR if mark.ink == MUTED_COLOUR else mark.ink
-            axes.plot([change.before, change.after], [y, y], color=colour, linewidth=2, solid_capstyle="butt")
-            axes.plot(change.before, y, "o", markersize=5, color="white", mec=MUTED_COLOUR, clip_on=False)
-            if mark.ink != MUTED_COLOUR:
-                head = ">" if change.difference > 0 else "<"
-                axes.plot(change.after, y, head, markersize=5.5, color=mark.ink, clip_on=False)
-            levels += [change.before, change.after]
-            value = change.text
-            description = f"{row.format_level(change.before)} {_ARROW} {row.format_level(change.after)} ({value})"
-        style: Any = {"xycoords": EDGE_COORDS, "size": 9.5}
-        add_text_annotation(
-            axes, _shorten(row.label), (0, y), (-5, 0), ha="right", color=_choose_name_colour(mark), **style
-        )
-        add_text_annotation(axes, value, (1, y), (8, 0), color=mark.ink, **style)
-        add_point_tooltip(axes, levels[-1], y, f"{row.label}: {description}")
-    axes.set(xlim=(min(levels) - 0.1, 1.02), ylim=(len(marks) - 0.5, -0.5), yticks=[])
+def _draw_rows(axes: Axes, rows: Sequence[SummaryRow], marks: Mapping[str, Marks]) -> None:
+    """Draw a row for each country, with a mark and a column of numbers for each basis."""
+    label_and_shade_chart_rows(axes, [""] * len(rows))
+    label_style: Any = {"xycoords": EDGE_COORDS, "size": 9.5, "ha": "right"}
+    for position, row in enumerate(rows):
+        middle = position + 0.5
+        own = {basis: by_code[row.scope] for basis, by_code in marks.items()}
+        name_colour = _choose_name_colour(*own.values())
+        add_text_annotation(axes, _shorten(row.label), (0, middle), (-5, 0), color=name_colour, **label_style)
+        for index, (basis, mark) in enumerate(own.items()):
+            y = middle + _MARK_GAP * (index - (len(marks) - 1) / 2)
+            _draw_mark(axes, mark, y, basis)
+            offset = (72 * _VALUE_WIDTH * (index + 1), 0)
+            add_text_annotation(axes, mark.text, (1, middle), offset, color=mark.ink, **label_style)
+            description = mark.text
+            if mark.start is not None:
+                description = f"{row.format_level(mark.start)} {_ARROW} {row.format_level(mark.end)} ({mark.text})"
+            name = f"{row.label}, {BASIS_LABELS[basis]}" if len(marks) > 1 else row.label
+            add_point_tooltip(axes, mark.end, y, f"{name}: {description}")
+
+    if len(marks) > 1:
+        for index, basis in enumerate(marks, start=1):
+            heading = capitalize_first(wrap_label(BASIS_LABELS[basis], 7))
+            offset = (72 * _VALUE_WIDTH * index, 2)
+            add_text_annotation(axes, heading, (1, 0), offset, **(label_style | {"size": 8.5, "va": "bottom"}))
+    drawn = [mark for by_code in marks.values() for mark in by_code.values()]
+    lowest = min(min(mark.end, mark.start or 0.0, 0.0) for mark in drawn)
+    axes.set_xlim(lowest - 0.1, 1.04)
+    format_value_axis(axes, "x", ticks=4)
 
 
-def _draw_posture_ticks(axes: Axes, results: StudyResults) -> None:
-    """Mark the typical alignment of the built-in postures."""
-    sides: Mapping[str, float] = {posture.name: posture.side for posture in results.manifest.facts.postures}
-    left, right = axes.get_xlim()
-    min_gap = _TICK_WIDTH * (right - left) / (axes.get_position().width * _WIDTH)
-    ticks: dict[float, str] = {}
-    for name, label in _POSTURE_TICKS.items():
-        if name in sides and sides[name] >= left and all(abs(sides[name] - side) >= min_gap for side in ticks):
-            ticks[sides[name]] = label
-    axes.set_xticks(list(ticks), [format_tick(side) for side in ticks])
-    for side, label in ticks.items():
-        axes.axvline(side, color=GRID_COLOUR, linewidth=0.6, zorder=0)
-        label = results.insert_power_names(label)
-        add_text_annotation(axes, label, (side, -0.5), (0, 2), size=8, color=MUTED_COLOUR, ha="center", va="bottom")
+def _draw_mark(axes: Axes, mark: CountryMark, y: float, basis: str) -> None:
+    """Draw a level as a dot, and a change as a line from a circle, with an arrowhead if the country moves."""
+    if mark.start is None:
+        axes.plot(mark.end, y, _LEVEL_MARKERS[basis], markersize=6, color=mark.fill, clip_on=False)
+        return
+    is_move = mark.ink != MUTED_COLOUR
+    colour = mark.ink if is_move else GRID_COLOUR
+    axes.plot([mark.start, mark.end], [y, y], color=colour, linewidth=_LINE_WIDTHS[basis], solid_capstyle="butt")
+    axes.plot(mark.start, y, **_START_STYLE)
+    if is_move:
+        head = ">" if mark.end > mark.start else "<"
+        axes.plot(mark.end, y, head, clip_on=False, **_style_arrowhead(colour, basis))
+
+
+def _style_arrowhead(colour: str, basis: str) -> dict[str, Any]:
+    return {"markersize": 5.5, "color": colour, "markerfacecolor": colour if basis == ALL_RUNS else "white"}
+
+
+def _draw_mark_legend(axes: Axes, summary: ScenarioSummary, bases: Sequence[str], left: tuple[float, float]) -> None:
+    """Explain the marks of the rows, in a line that starts at a point of the axes."""
+    handles = []
+    if summary.baseline:
+        handles.append(Line2D([], [], label="baseline", **_START_STYLE))
+    for basis in bases:
+        label = BASIS_LABELS[basis] if len(bases) > 1 else "scenario"
+        if summary.baseline:
+            handles.append(Line2D([], [], ls="", marker=">", label=label, **_style_arrowhead(MUTED_COLOUR, basis)))
+        elif len(bases) > 1:
+            handles.append(Line2D([], [], ls="", marker=_LEVEL_MARKERS[basis], color=MUTED_COLOUR, label=label))
+    if handles:
+        style: Any = {"fontsize": 8.5, "labelcolor": MUTED_COLOUR, "handlelength": 0.8, "handletextpad": 0.4}
+        anchor: Any = {"loc": "center left", "bbox_to_anchor": left, "bbox_transform": axes.transData}
+        axes.legend(handles=handles, ncols=len(handles), columnspacing=0.9, **anchor, **style)
