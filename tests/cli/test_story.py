@@ -34,7 +34,7 @@ def test_the_typical_run_is_closest_to_the_medians() -> None:
             "utility",
             0.5,
             -0.2,
-            "For: security +0.50. Against: baseline residual -0.20. Net gain +0.30, probability 4%.",
+            "For: security +0.50. Against: not explained by the model -0.20. Net gain +0.30, probability 4%.",
         ),
         ("chance", 0.5, -0.6, "A chance move, not favoured by utility: net gain -0.10, probability 4%."),
         ("script", 0.5, 0, "The scenario sets this."),

@@ -25,6 +25,7 @@ from sim.common.utils.page import Block
 from sim.common.utils.text_table import TextTable
 from sim.errors import SourceLocation
 from sim.output.summary.assumptions import label_assumption
+from sim.output.summary.pact import stands_out
 from sim.output.summary.policies import get_pact_formation_outcome
 from sim.output.summary.rows import ALIGNMENT, list_fixed_outcomes, list_side_outcomes
 from sim.output.text.main_outcomes import list_stored_main_outcomes
@@ -39,6 +40,8 @@ ENDS = ("low", "high")
 
 
 ENDS_NOTE = "Low and high are the fifth of runs with the lowest and the highest values; all other assumptions vary."
+
+UNCLEAR_NOTE = "Those shown barely differ from noise, so their ranges are probably too wide; use more runs."
 
 
 _COUNTRY_EVENTS = {"conquered.end": "is conquered", "nuclear.end": "has nuclear weapons"}
@@ -103,6 +106,11 @@ class KeyAssumptions:
         return [row for row in self.rows if row["significant"]]
 
     @property
+    def is_clear(self) -> bool:
+        """Whether the first assumption stands out from noise. If not, its place and much of its effect may be luck."""
+        return stands_out(self.rows)
+
+    @property
     def is_level(self) -> bool:
         """Whether the result is a level, such as the chance of a pact, and not a difference from the baseline."""
         return bool(self.rows[0]["measure"] == "level")
@@ -157,6 +165,8 @@ class KeyAssumptions:
         count = len(self.significant)
         sampled = format_count(first["candidates"], "sampled assumption")
         runs = format_count(first["worlds"], "run")
+        if count and not self.is_clear:
+            return f"{self.overall}: {runs} cannot tell which of {sampled} matters most. {UNCLEAR_NOTE}"
         if count == MAX_ASSUMPTIONS:
             return f"{self.overall} depends most on these {count} of {sampled}."
         if count:

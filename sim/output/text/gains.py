@@ -40,7 +40,7 @@ HUB_LABELS = dict(zip(HUB_OUTCOMES, ("wars joined", "allied forces", "bases"), s
 HUB_UNITS = dict(zip(HUB_OUTCOMES, ("expected total", "$bn a year", "% of base year usable"), strict=True))
 
 _HUB_OUTCOMES = {outcome.name: outcome for outcome in BUILTIN_OUTCOMES if outcome.name in HUB_OUTCOMES}
-IMPOSED_NOTE = "If imposed: all invited countries are members, against the same scenario without a pact."
+IMPOSED_NOTE = "If all join: all invited countries are members, against the same scenario without a pact."
 _MAX_NAMED_COUNTRIES = 2
 _MAX_TERM_COLUMNS = 4
 
@@ -73,7 +73,7 @@ class ScenarioGains:
 
     @cached_property
     def imposed(self) -> dict[str, Row]:
-        """The totals and the changes for the hub if the scenario's pact is imposed, by country or by outcome."""
+        """The totals and the changes for the hub if all join the scenario's pact, by country or by outcome."""
         custom = {outcome["name"] for outcome in self.results.manifest.facts.outcomes}
         effects = self.results.scenario_rows("pact_effects", self.scenario)
         imposed: dict[str, Row] = {}
@@ -83,6 +83,11 @@ class ScenarioGains:
             elif row["outcome"] in self.hub_rows and row["outcome"] not in custom:
                 imposed[row["outcome"]] = {**row, "term": row["outcome"]}
         return imposed
+
+    @cached_property
+    def comparable_imposed(self) -> dict[str, Row]:
+        """The same, but empty unless the pact is the only change. Otherwise `totals` are the effect of more than it."""
+        return self.imposed if is_pact_the_only_change(self.results, self.scenario) else {}
 
     @cached_property
     def terms(self) -> list[str]:
@@ -227,7 +232,7 @@ def _tabulate_hub(gains: ScenarioGains) -> TextTable:
 
 
 def _tabulate_imposed_pact(gains: ScenarioGains) -> Iterator[TextTable]:
-    """Yield a table of the totals if the scenario's pact is imposed, if it has one."""
+    """Yield a table of the totals if all join the scenario's pact, if it has one."""
     results = gains.results
     if not gains.imposed:
         return
@@ -241,7 +246,7 @@ def _tabulate_imposed_pact(gains: ScenarioGains) -> Iterator[TextTable]:
         row = gains.imposed.get(name)
         cell = _format_outcome_change(_HUB_OUTCOMES[name], row) if row else MISSING_VALUE
         rows.append([f"{results.insert_power_names('{hubs}')} {HUB_LABELS[name]}", cell])
-    title = "The effect of the pact alone, if it is imposed"
-    if is_pact_the_only_change(results, gains.scenario):
-        title = "The same changes if the pact is imposed"
-    yield TextTable(["Total change", "If imposed (90% CI)"], rows, title=title, note=IMPOSED_NOTE)
+    title = "A different comparison: the pact against no pact, if all join"
+    if gains.comparable_imposed:
+        title = "The same changes if all join"
+    yield TextTable(["Total change", "If all join (90% CI)"], rows, title=title, note=IMPOSED_NOTE)

@@ -106,7 +106,7 @@ _TERM_NAMES = translatable(
         "demands": "defence costs",
         "home": "domestic politics",
         "custom": "custom rule",
-        "unexplained": "baseline residual",
+        "unexplained": "not explained by the model",
     }
 )
 

@@ -93,6 +93,28 @@ def test_choice_is_compared_with_the_best_alternative_and_the_pact(worlds, tmp_p
     assert {"security", "all together"} <= {*get_row_labels(figures[last])}
 
 
+def test_choice_has_the_posture_closer_to_the_hub_on_the_right(worlds, tmp_path) -> None:
+    """Against being an ally, the pact gains 0.2 in security and costs 0.5; being a partner loses 1.2 and saves 0.3."""
+    figures = draw_figure_by_name("choice", load_and_analyse_study(worlds.write_explanation_study(tmp_path).path))
+    for other, security, total in (("pact", 0.2, -0.3), ("network", 1.2, 0.8)):
+        figure = figures[f"choice-JPN-2030-ally-{other}"]
+        bars = [bar.get_width() for bar in figure.axes[0].patches if bar.get_height() == pytest.approx(0.17)]
+        sizes = dict(zip(get_row_labels(figure), bars, strict=False))  # those of the first scenario
+        assert (sizes["security"], sizes["all together"]) == pytest.approx((security, total), abs=0.12)
+
+
+@pytest.mark.parametrize(
+    ("largest", "reason"), [("demands", "is defence costs"), ("unexplained", "is not explained by the model")]
+)
+def test_choice_title_names_the_largest_term_of_a_small_preference(worlds, tmp_path, largest, reason) -> None:
+    results = load_and_analyse_study(worlds.write_explanation_study(tmp_path).path)
+    gaps = results.tables["choice_gaps"]
+    gaps["mean"] /= 5  # the pact is then worth 0.06 less
+    gaps["term"] = gaps["term"].astype(str).replace("demands", largest)
+    title = draw_figure_by_name("choice", results)["choice-JPN-2030-ally-pact"].texts[0].get_text()
+    assert title.replace("\n", " ").endswith(f"its main reason against being a pact member {reason}")
+
+
 def test_choice_omits_rarely_available_alternatives(worlds, tmp_path) -> None:
     results = load_and_analyse_study(worlds.write_explanation_study(tmp_path).path)
     gaps = results.tables["choice_gaps"]

@@ -129,6 +129,13 @@ def test_colour_changes_only_with_a_large_shift(conquered: float, drawn: str) ->
     assert after.choose_drawn_posture("TWN", before) == drawn
 
 
+def test_near_tie_does_not_hide_a_conquest() -> None:
+    before, after = (
+        NetworkPanel("war", {"TWN": {"conquered": share, "network": 1 - share}}, {}, {}, {}) for share in (0.05, 0.525)
+    )
+    assert after.choose_drawn_posture("TWN", before) == "conquered"
+
+
 def test_subtitle_names_only_the_colours_that_are_drawn(deepened) -> None:
     figure = deepened.figure("network")
     subtitle = figure.texts[1].get_text().lower()

@@ -8,6 +8,7 @@ from dataclasses import replace
 import numpy as np
 import pytest
 from legible import RenderedFigure
+from matplotlib.collections import PolyCollection
 from matplotlib.colors import to_hex
 from matplotlib.text import Text
 
@@ -26,6 +27,14 @@ EASY_PACT = {
     "extends": "asian_nato",
     "policies": [{"id": "pact", "quorum": 2}],
 }
+TARIFF = {"type": "tariff", "start": 2027, "change": 25}
+BOYCOTT = {"type": "embargo", "share": 0.3, "when": "member", "duration": 3}
+SIZE = {"replicates": 80, "until": 2031, "workers": 1}
+
+# The widths of the lines of the two bases.
+AS_OFFERED = 2
+IF_ALL_JOIN = 1
+
 ADDED_COUNTRIES = {
     "name": "added",
     "extends": "whole_theatre",
@@ -45,7 +54,7 @@ ADDED_COUNTRIES = {
 
 @pytest.fixture(scope="module")
 def pact() -> sim.Comparison:
-    return sim.compare("status_quo", EASY_PACT, replicates=80, until=2031, workers=1)
+    return sim.compare("status_quo", EASY_PACT, **SIZE)
 
 
 @pytest.fixture(scope="module")
@@ -67,12 +76,34 @@ def list_texts(figure) -> list[str]:
     return [text.get_text().replace("\n", " ") for text in figure.findobj(Text)]
 
 
-def read_arrows(figure) -> dict[str, tuple[float, float]]:
-    """Return where each country's line starts and ends, by name."""
+def read_marks(figure, linewidth: float) -> dict[str, tuple[float, float]]:
+    """Return where each country's line of one width starts and ends, by name."""
     axes = figure.axes[-1]
-    names = {text.xy[1]: text.get_text() for text in axes.texts if text.get_ha() == "right"}
-    lines = [line for line in axes.lines if line.get_linewidth() == 2]
-    return {names[line.get_ydata()[0]]: tuple(line.get_xdata()) for line in lines}
+    names = {int(text.xy[1]): text.get_text() for text in axes.texts if text.xy[0] == 0}
+    lines = [line for line in axes.lines if line.get_linewidth() == linewidth and len(line.get_xdata()) == 2]
+    return {names[int(line.get_ydata()[0])]: tuple(line.get_xdata()) for line in lines}
+
+
+def read_row(figure, name: str) -> list[float]:
+    """Return the numbers beside a country's row."""
+    texts = figure.axes[-1].texts
+    (y,) = [text.xy[1] for text in texts if text.get_text() == name]
+    cells = [text.get_text() for text in texts if text.xy == (1, y)]
+    return [float(cell.replace("\N{MINUS SIGN}", "-").removesuffix("?")) for cell in cells]
+
+
+def read_key_number(figure, label: str, n_lines: int) -> list[str]:
+    texts = [text.get_text().replace("\n", " ") for text in figure.axes[0].texts]
+    return texts[texts.index(label) + 1 :][:n_lines]
+
+
+def list_maps(figure) -> list:
+    return [axes for axes in figure.axes if any(isinstance(land, PolyCollection) for land in axes.collections)]
+
+
+def count_crises(study, scenario: str) -> float:
+    rows = study.table("flashpoints").query(f"scenario == '{scenario}'")
+    return (rows["severity"] > 0).sum() / rows["replicate"].nunique()
 
 
 def read_final_alignment(study, scenario: str, code: str) -> float:
@@ -87,6 +118,7 @@ def set_moves(results, moves: dict[str, tuple[float, float]]):
     for code, (move, error) in moves.items():
         rows = (table["outcome"] == "alignment.end") & (table["scope"] == code)
         table.loc[rows, ["difference", "ci_low", "ci_high"]] = (move, move - error, move + error)
+        table.loc[rows, "level_b"] = table.loc[rows, "level_a"] + move
     return replace(results, tables={**results.tables, "comparison": table})
 
 
@@ -95,36 +127,99 @@ def draw_overview(results):
         return draw_figure_by_name("overview", results)["overview"]
 
 
-def test_offered_pact_shows_its_chance_and_its_effects_if_imposed(pact) -> None:
-    figure = pact.figure("overview")
-    formed = pact.table("theatre").query("scenario == 'easy_pact'").groupby("replicate")["pact_in_force"].any()
-    assert read_title(figure).startswith(
-        f"The pact forms by 2031 in {format_percent(formed.mean())} of runs. "
-        "If it is imposed, Australia, Japan and the Philippines move closer to the US"
-    )
-    in_force = {**EASY_PACT, "policies": [{"id": "pact", "quorum": 2, "in_force": True}]}
-    imposed = sim.run(in_force, replicates=80, until=2031, workers=1)
-    expected = (read_final_alignment(pact, "status_quo", "JPN"), read_final_alignment(imposed, "easy_pact", "JPN"))
-    assert read_arrows(figure)["Japan"] == pytest.approx(expected, abs=1e-5)
+@pytest.mark.parametrize("others", [[], pytest.param([TARIFF, BOYCOTT], marks=pytest.mark.slow)], ids=["alone", "more"])
+def test_offered_pact_is_drawn_on_both_bases(pact, others: list[dict]) -> None:
+    """The second basis is recomputed from separate runs with the pact in force and without it."""
+    study = pact
+    if others:
+        study = sim.compare("status_quo", {**EASY_PACT, "policies": [*EASY_PACT["policies"], *others]}, **SIZE)
+    in_force = sim.run({**EASY_PACT, "policies": [{"id": "pact", "quorum": 2, "in_force": True}, *others]}, **SIZE)
+    without = sim.run({"name": "without", "extends": "status_quo", "policies": others}, **SIZE)
+    bases = [((study, "status_quo"), (study, "easy_pact")), ((without, "without"), (in_force, "easy_pact"))]
+
+    figure = study.figure("overview")
+    lands = [axes.collections[1:] for axes in list_maps(figure)]
+    assert len(lands) == 2
+    crises = []
+    for index, (runs, linewidth) in enumerate(zip(bases, (AS_OFFERED, IF_ALL_JOIN), strict=True)):
+        for code in study.material.countries:
+            name = study.manifest.country(code)
+            before, after = (read_final_alignment(*run, code) for run in runs)
+            assert read_marks(figure, linewidth)[name] == pytest.approx((before, after), abs=1e-5)
+            assert read_row(figure, name)[index] == pytest.approx(after - before, abs=0.0051)
+        crises.append("{:.1f} \N{RIGHTWARDS ARROW} {:.1f}".format(*(count_crises(*run) for run in runs)))
+    stated = [text.removesuffix("?") for text in read_key_number(figure, "Crises by 2031", 4)]
+    assert stated == [crises[0], "as offered", crises[1], "if all join"]
+
+    # Australia is first on each map. It gains 0.1 to 0.2 if all join, and less as offered.
+    offered, all_join = (to_hex(land[0].get_facecolor()[0]) for land in lands)
+    assert all_join in ("#2f7ab8", "#123f78")
+    assert offered != all_join
     text = " ".join(list_texts(figure))
-    for phrase in ("needs 2 of 3", "members move by definition", "outsiders is assumed (pact_alienation)"):
+    assert ("what membership triggers" in text) == bool(others)
+    for phrase in ("needs 2 of 3", "nobody is asked to ratify", "against the same scenario without a pact"):
         assert phrase in text
+    assert "Typical" not in text
     assert_is_legible(figure)
 
 
-def test_older_study_without_imposed_alignment_shows_the_pact_as_offered(pact) -> None:
+def test_title_describes_the_pact_as_offered(pact) -> None:
+    formed = pact.table("theatre").query("scenario == 'easy_pact'").groupby("replicate")["pact_in_force"].any()
+    figure = draw_overview(set_moves(pact.material, {"VNM": (-0.3, 0.01)}))
+    chance = f"The pact forms by 2031 in {format_percent(formed.mean())} of runs."
+    assert read_title(figure) == f"{chance} Vietnam moves away from the US"
+
+
+@pytest.mark.slow
+def test_run_of_an_offered_pact_shows_both_levels() -> None:
+    size = {**SIZE, "replicates": 10}
+    offered = sim.run(EASY_PACT, **size)
+    in_force = sim.run({**EASY_PACT, "policies": [{"id": "pact", "quorum": 2, "in_force": True}]}, **size)
+    figure = offered.figure("overview")
+    levels = [read_final_alignment(study, "easy_pact", "AUS") for study in (offered, in_force)]
+    assert read_row(figure, "Australia") == pytest.approx(levels, abs=0.0051)
+    assert len(list_maps(figure)) == 2
+    assert_is_legible(figure)
+
+
+def test_older_study_without_alignment_if_all_join_has_one_map(pact) -> None:
     tables = {**pact.material.tables, "pact_effects": pact.table("pact_effects").query("outcome == 'crises.sum'")}
     figure = draw_overview(replace(pact.material, tables=tables))
-    assert "imposed" not in " ".join(list_texts(figure))
-    assert read_arrows(figure)["Japan"][1] == pytest.approx(read_final_alignment(pact, "easy_pact", "JPN"), abs=1e-5)
+    assert len(list_maps(figure)) == 1
+    assert read_marks(figure, IF_ALL_JOIN) == {}
+    japan = read_final_alignment(pact, "easy_pact", "JPN")
+    assert read_marks(figure, AS_OFFERED)["Japan"][1] == pytest.approx(japan, abs=1e-5)
+    assert read_key_number(figure, "Crises by 2031", 4)[1::2] == ["as offered", "if all join"]
 
 
-def test_reversal_is_named_below_its_number(pact) -> None:
+def test_reversal_is_named_with_its_basis(pact) -> None:
     reversal = {"verdict": "reverses", "parameter": "parameters.provocation", "side": "below", "turning_point": 0.5}
     table = pact.table("pact_reversals").query("outcome == 'crises.sum' and scope == 'all'")
     tables = {**pact.material.tables, "pact_reversals": table.assign(**reversal, sign=1, candidates=9)}
-    texts = list_texts(draw_overview(replace(pact.material, tables=tables)))
-    assert texts[texts.index("Crises by 2031") + 2] == "if imposed reverses at low provocation"
+    figure = draw_overview(replace(pact.material, tables=tables))
+    assert read_key_number(figure, "Crises by 2031", 5)[-1] == "if all join, reverses at low provocation"
+
+
+def test_subtitle_states_the_scenario_and_the_overrides() -> None:
+    sentence = "\N{HIRAGANA LETTER A}" * 90
+    mine = {"name": "mine", "extends": "status_quo", "sentence": sentence}
+    study = sim.compare("status_quo", mine, sets=["Japan.trust_in_us=0.3"], replicates=2, until=2028, workers=1)
+    lines = study.figure("overview").texts[1].get_text().splitlines()
+    assert sentence in "".join(lines)
+    assert max(line.count(sentence[0]) for line in lines) <= 8.8 * 72 / 9.5  # each is as wide as it is high
+    assert any("Japan trust_in_us: 0.48 \N{RIGHTWARDS ARROW} 0.30" in line for line in lines)
+
+
+@pytest.mark.parametrize(("name", "n_maps"), [("overview", 2), ("map", 1)])
+def test_every_map_has_the_note_on_borders(pact, name: str, n_maps: int) -> None:
+    notes = [text for axes in list_maps(pact.figure(name)) for text in axes.texts if "no position" in text.get_text()]
+    assert len(notes) == n_maps
+
+
+def test_flashpoints_name_their_basis_and_agree_with_the_overview(pact) -> None:
+    crises = f"{count_crises(pact, 'easy_pact'):.1f}"
+    assert f"{crises} crises by 2031 with the pact as offered" in read_title(pact.figure("flashpoints"))
+    assert read_key_number(pact.figure("overview"), "Crises by 2031", 1)[0].removesuffix("?").endswith(crises)
 
 
 def test_unclear_and_tiny_moves_have_no_colour(war) -> None:
@@ -174,10 +269,11 @@ def test_every_country_is_named_on_the_map_and_in_a_row(scenario) -> None:
     assert_is_legible(figure)
 
 
-def test_votes_name_the_hub_if_it_refuses(pact) -> None:
+def test_votes_call_the_step_of_the_hub_ratification(pact) -> None:
     tables = {**pact.material.tables, "pact_votes": pact.table("pact_votes").assign(signs=1.0, hub_consents=0.25)}
     (figure,) = draw_figure_by_name("votes", replace(pact.material, tables=tables)).values()
-    assert read_title(figure) == "Easy pact: the US refuses the first offer in 75% of runs"
+    assert read_title(figure).endswith("willing to sign in over 90% of runs; ratification fails in the US in 75%")
+    assert "The US must ratify too, and at first fails to in 75% of runs" in list_texts(figure)
 
 
 @pytest.mark.slow
@@ -196,6 +292,23 @@ def test_conquest_is_not_called_a_move(war) -> None:
     assert "Taiwan moves" not in read_title(figure)
     assert [to_hex(land.get_facecolor()[0]) for land in figure.axes[1].collections].count("#8f1f33") == 1
     assert "conquest, not by choice" in " ".join(list_texts(figure))
+
+
+@pytest.mark.slow
+def test_single_scenario_shows_conquest() -> None:
+    study = sim.run("taiwan_attacked", replicates=40, until=2030, workers=1)
+    assert study.table("countries").query("country == 'TWN' and year == 2030")["fallen"].mean() >= 1 / 3
+    figure = study.figure("overview")
+    assert [to_hex(land.get_facecolor()[0]) for land in figure.axes[1].collections].count("#8f1f33") == 1
+    assert "Taiwan (dark red): conquered in at least 33% of runs" in " ".join(list_texts(figure))
+
+
+def test_network_title_states_a_conquest(war) -> None:
+    taiwan = war.table("countries").query("country == 'TWN' and year == 2030")
+    shares = taiwan.groupby("scenario", observed=True)["fallen"].mean().map(format_percent)
+    title = read_title(war.figure("network"))
+    assert f"Taiwan is conquered in {shares['taiwan_attacked']} of runs, instead of {shares['status_quo']}" in title
+    assert "Taiwan cooperates" not in title
 
 
 def test_flashpoints_are_drawn_at_their_differences(war) -> None:

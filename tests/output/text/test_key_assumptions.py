@@ -35,10 +35,11 @@ def withdrawal() -> sim.Comparison:
     return sim.compare("status_quo", "us_retreat", "hub_exit", replicates=30, workers=1)
 
 
-def keep_significant(results: StudyResults, count: int) -> StudyResults:
-    """Return results in which exactly the first `count` assumptions are significant."""
-    table = results.frame("assumptions")
-    return replace(results, tables={**results.tables, "assumptions": table.assign(significant=table["rank"] <= count)})
+def keep_significant(results: StudyResults, count: int, lead: float = 0.2) -> StudyResults:
+    """Return results in which exactly the first `count` assumptions are significant, and stronger by `lead`."""
+    is_significant = results.frame("assumptions")["rank"] <= count
+    table = results.frame("assumptions").assign(significant=is_significant, correlation=0.15 + lead * is_significant)
+    return replace(results, tables={**results.tables, "assumptions": table})
 
 
 def test_ends_match_the_stored_draws_and_runs(pact: sim.Comparison) -> None:
@@ -75,6 +76,21 @@ def test_only_significant_assumptions_are_named(pact: sim.Comparison, count: int
     assert phrase in finding
     assert len(details) == count
     assert bool(plot_key_assumptions(results)) == bool(count)
+
+
+@pytest.mark.parametrize(("lead", "stands_out"), [(0.2, True), (0.02, False)])
+def test_range_is_a_finding_only_if_it_stands_out(pact: sim.Comparison, lead: float, stands_out: bool) -> None:
+    """In 600 runs, two correlations differ by chance by up to 1.65 * sqrt(2 / 599) = 0.095."""
+    results = keep_significant(pact.material, 1, lead)
+    first = pact.table("assumptions").query("rank == 1").iloc[0]
+    low, high = (f"{share:.0%}" for share in sorted(first[["low_result", "high_result"]]))
+    figure = plot_key_assumptions(results)["assumptions"]
+    title = figure.texts[0].get_text().replace("\n", " ")
+    labels = {text.get_text() for text in figure.axes[0].texts}
+    assert title.endswith(f"one assumption alone moves the chance of a pact by 2035 from {low} to {high}") == stands_out
+    assert ({f"{low}?", f"{high}?"} <= labels) != stands_out
+    for text in (title, describe_key_assumptions(results, "asian_nato")[0]):
+        assert ("cannot tell which" in text) != stands_out
 
 
 def test_study_without_the_table_has_no_section_or_chart(pact: sim.Comparison) -> None:

@@ -130,7 +130,7 @@ def test_output_gives_all_runs_and_the_imposed_pact(study) -> None:
         "Philippines",
         f"+{study.gains().loc['PHL', 'total']:.{len(by_term.rows[0][1]) - 3}f}",
     ]
-    assert totals.headers[1:] == ["If imposed (90% CI)"]
+    assert totals.headers[1:] == ["If all join (90% CI)"]
     imposed = study.table("pact_effects").query("outcome == 'utility.mean' and scope == 'PHL'")["difference"].item()
     assert float(totals.rows[0][1].split()[0]) == pytest.approx(imposed, abs=0.005)
     assert len(totals.rows) == len(study.gains()) + len(HUB_OUTCOMES)
@@ -232,4 +232,7 @@ def test_own_outcome_keeps_its_stem(study) -> None:
 def test_effect_of_an_imposed_pact_is_not_titled_as_that_of_a_changed_value() -> None:
     study = sim.compare("asian_nato", sets={"ageing": 0}, replicates=4, until=2028, workers=1)
     table = build_gains_blocks(study.material, study.scenarios[1])[-1]
-    assert table.title == "The effect of the pact alone, if it is imposed"
+    assert table.title == "A different comparison: the pact against no pact, if all join"
+    countries, *_ = study.figure("gains").axes
+    totals = [float(text.get_text().replace("\N{MINUS SIGN}", "-")) for text in countries.texts]
+    assert totals == pytest.approx(study.gains()["total"].to_list(), abs=0.0051)

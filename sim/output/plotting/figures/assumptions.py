@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 
 from matplotlib.axes import Axes
 from matplotlib.figure import Figure
@@ -21,9 +21,11 @@ from sim.output.plotting.charts import (
 )
 from sim.output.plotting.style import MUTED_COLOUR, TEXT_COLOUR, wrap_label
 from sim.output.summary.assumptions import MAX_LABEL_LENGTH
+from sim.output.summary.model import UNCLEAR_MARK
 from sim.output.text.assumptions import (
     ENDS,
     ENDS_NOTE,
+    UNCLEAR_NOTE,
     KeyAssumptions,
     find_key_assumptions,
     format_assumption_values,
@@ -32,7 +34,10 @@ from sim.studies.analysis.assumptions import MAX_ASSUMPTIONS
 from sim.studies.analysis.caveats import list_study_caveats
 from sim.studies.analysis.results import Row, StudyResults
 
+_READING_NOTE = "Each range is for that assumption alone, not the whole uncertainty. Thin lines are 90% intervals."
+
 _END_COLOURS = {"low": "#56b4e9", "high": "#e69f00"}
+_UNCLEAR_END_COLOURS = {"low": "#d5d8dc", "high": "#9aa0a6"}
 _END_POSITIONS = {"low": 0.31, "high": 0.69}
 """Centre of each bar, as a fraction of its row from the top."""
 
@@ -72,18 +77,23 @@ def _draw_tornado_chart(assumptions: KeyAssumptions, scenario: str, caveats: Seq
     """Draw one row per assumption, with bars from the overall result to the result at each end."""
     results = assumptions.results
     rows = assumptions.significant
-    widest = sorted(rows[0][f"{end}_result"] for end in ENDS)
-    span = f"{assumptions.format_result(widest[0], with_unit=False)} to {assumptions.format_result(widest[1])}"
-    title = f"{results.scenario_title(scenario)}: one assumption moves {assumptions.subject} from {span}"
     sampled = format_count(rows[0]["candidates"], "sampled assumption")
-    selection = f"The {len(rows)} most influential of {sampled}."
-    if len(rows) < MAX_ASSUMPTIONS:
-        verb = "has" if len(rows) == 1 else "have"
-        selection = f"Only {len(rows)} of {sampled} {verb} a statistically significant effect."
-    subtitle = " ".join([selection, ENDS_NOTE, "Thin lines are 90% intervals.", *caveats])
+    if assumptions.is_clear:
+        low, high = sorted(rows[0][f"{end}_result"] for end in ENDS)
+        span = f"{assumptions.format_result(low, with_unit=False)} to {assumptions.format_result(high)}"
+        finding = f"one assumption alone moves {assumptions.subject} from {span}"
+        selection = f"The {len(rows)} most influential of {sampled}."
+        if len(rows) < MAX_ASSUMPTIONS:
+            verb = "has" if len(rows) == 1 else "have"
+            selection = f"Only {len(rows)} of {sampled} {verb} a statistically significant effect."
+    else:
+        finding = f"these runs cannot tell which assumption moves {assumptions.subject} most"
+        selection = f"Of {sampled}, none stands out. {UNCLEAR_NOTE}"
+    title = f"{results.scenario_title(scenario)}: {finding}"
+    subtitle = " ".join([selection, ENDS_NOTE, _READING_NOTE, *caveats])
 
     height = _ROW_HEIGHT * len(rows)
-    legend = {f"Assumption is {end}": colour for end, colour in _END_COLOURS.items()}
+    legend = {f"Assumption is {end}": colour for end, colour in _choose_end_colours(assumptions).items()}
     layout = FigureLayout(title, subtitle, results.format_source_note(), _ABOVE + height + _BELOW, legend)
     axes = layout.add_axes(_ABOVE, height, _LABEL_WIDTH)
     label_and_shade_chart_rows(axes, [""] * len(rows))
@@ -102,6 +112,10 @@ def _draw_tornado_chart(assumptions: KeyAssumptions, scenario: str, caveats: Seq
     return layout.figure
 
 
+def _choose_end_colours(assumptions: KeyAssumptions) -> Mapping[str, str]:
+    return _END_COLOURS if assumptions.is_clear else _UNCLEAR_END_COLOURS
+
+
 def _label_row(axes: Axes, assumptions: KeyAssumptions, row: Row, index: int) -> None:
     """Write an assumption's description and its name for `--set` to the left of its row."""
     left = -72 * _LABEL_WIDTH  # in points
@@ -118,9 +132,11 @@ def _draw_end(axes: Axes, assumptions: KeyAssumptions, row: Row, end: str, y: fl
     size = scale * row[f"{end}_result"] - start
     interval = (scale * row[f"{end}_ci_low"], scale * row[f"{end}_ci_high"])
     result = assumptions.format_result(row[f"{end}_result"], with_unit=False)
+    if not assumptions.is_clear:
+        result += UNCLEAR_MARK
     values = format_assumption_values(row, end)
     tooltip = f"{assumptions.label(row)}, {values}: {result} ({assumptions.format_interval(row, end)})"
-    draw_horizontal_bar(axes, y, start, size, _END_COLOURS[end], tooltip, 0.3, interval)
+    draw_horizontal_bar(axes, y, start, size, _choose_end_colours(assumptions)[end], tooltip, 0.3, interval)
 
     if size >= 0:
         add_text_annotation(axes, result, (interval[1], y), (4, 0), ha="left", weight="bold")

@@ -19,7 +19,6 @@ from sim.common.utils.formatting import (
 )
 from sim.output.plotting.charts import add_text_annotation, create_grouped_bar_axes, draw_horizontal_bar
 from sim.output.plotting.style import GAIN_COLOUR, LOSS_COLOUR, MUTED_COLOUR, choose_font_weight
-from sim.output.text.pacts import SMALL_GAIN
 from sim.output.text.phrases import format_country_name, format_posture_as_verb_phrase, format_run_share
 from sim.studies.analysis.choice_tables import TOTAL_TERM
 from sim.studies.analysis.results import StudyResults, dataframe_to_dicts
@@ -111,7 +110,10 @@ def _select_posture_pairs(
 
 
 def _draw_posture_pair_bars(results: StudyResults, pair: _ModalAndAlternativePosture, gaps: _GapsByScenario) -> Figure:
-    """Draw one band per term with one bar per scenario. Bars to the right favour the leading posture."""
+    """Draw one band per term with one bar per scenario. Bars to the right favour the posture closer to the hub.
+
+    The `votes` figure has the same direction, and blue is the hub's side in every figure.
+    """
     first_gaps = next(iter(gaps.values()))
     longest_bars = {}
     for term in first_gaps:
@@ -123,11 +125,11 @@ def _draw_posture_pair_bars(results: StudyResults, pair: _ModalAndAlternativePos
     labels = {term: results.term_label(term) for term in terms}
     labels[TOTAL_TERM] = "all together"
 
-    leading = results.posture_label(pair.leading)
-    other = results.posture_label(pair.other)
+    left, right = sorted((pair.leading, pair.other), key=results.postures.index)
+    directions = f"“{results.posture_label(right)}” (right) and “{results.posture_label(left)}” (left)"
     figure, axes, positions = create_grouped_bar_axes(
         title=_format_choice_figure_title(results, pair, next(iter(gaps)), first_gaps),
-        subtitle=f"Utility terms that favour “{leading}” (right) and “{other}” (left), as means over runs.",
+        subtitle=f"Utility terms that favour {directions}, as means over runs.",
         xlabel="Difference in utility (% of GDP a year)",
         source=results.format_source_note(),
         bands=list(labels.values()),
@@ -139,7 +141,10 @@ def _draw_posture_pair_bars(results: StudyResults, pair: _ModalAndAlternativePos
     for ys, (scenario, by_term) in zip(positions, gaps.items(), strict=True):
         for y, (term, label) in zip(ys, labels.items(), strict=True):
             name = f"{results.scenario_title(scenario)}, {label}"
-            _draw_utility_gap_bar(axes, y, by_term.get(term, _UtilityGap()), name, is_total=term == TOTAL_TERM)
+            gap = by_term.get(term, _UtilityGap())
+            if right != pair.leading:
+                gap = gap.negate()
+            _draw_utility_gap_bar(axes, y, gap, name, is_total=term == TOTAL_TERM)
     return figure
 
 
@@ -171,14 +176,15 @@ def _format_choice_figure_title(
     condition = ", if others signed" if pair.other == "pact" else ""
 
     total = gaps[TOTAL_TERM].mean
-    if abs(total) < SMALL_GAIN:
+    if abs(total) < NEGLIGIBLE_UTILITY:
         return f"{choice}; {alternative} would be worth about as much to it{condition}"
     if total < 0:
         amount = format_fixed_decimals(-total)
-        return f"{choice}, though {alternative} would be worth {amount}% of GDP a year more to it{condition}"
-    reasons = [term for term in gaps if term not in (TOTAL_TERM, UNEXPLAINED)]
-    strongest = max(reasons, key=lambda term: gaps[term].mean)
-    return f"{choice}; it prefers this to {alternative} mostly because of {results.term_label(strongest)}"
+        return f"{choice}, though {alternative} would be worth {amount}% of GDP a year more on average{condition}"
+    strongest = max((term for term in gaps if term != TOTAL_TERM), key=lambda term: gaps[term].mean)
+    if strongest == UNEXPLAINED:
+        return f"{choice}; its main reason against {alternative} is not explained by the model"
+    return f"{choice}; its main reason against {alternative} is {results.term_label(strongest)}"
 
 
 def _to_gerund(phrase: str) -> str:

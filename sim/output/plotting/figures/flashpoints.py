@@ -27,6 +27,7 @@ from sim.output.plotting.differences import (
     format_difference_axis,
 )
 from sim.output.plotting.style import SEVERITY_COLOURS, TEXT_COLOUR, scenario_style, wrap_label
+from sim.output.summary.policies import offers_pact
 from sim.output.text.findings import compare_with_baseline, describe_compared_scenarios, name_baseline, name_cause
 from sim.output.text.phrases import is_significant_row
 from sim.studies.analysis.caveats import ENDED_CRISES, list_imposed_conquests
@@ -72,6 +73,12 @@ def plot_crises_by_flashpoint(results: StudyResults) -> dict[str, Figure]:
 
 def _format_period(results: StudyResults) -> str:
     return f"{format_year(results.years[0])}\N{EN DASH}{results.last_year}"
+
+
+def _name_crises(results: StudyResults, scenario: str) -> str:
+    """Say what a title counts. The overview has a second count for a pact on offer, so name the basis."""
+    basis = " with the pact as offered" if offers_pact(results, scenario) else ""
+    return f"crises by {results.last_year}{basis}"
 
 
 # --- Several scenarios ---
@@ -145,7 +152,7 @@ def _format_differences_title(results: StudyResults) -> str:
     scenario = results.scenarios[1]
     row = results.comparison_rows(_CRISES, scenario)[ALL]
     count = format_fixed_decimals(row["level_b"], 1)
-    return f"{name_cause(results, scenario)}: {count} crises by {results.last_year}, {compare_with_baseline(row)}"
+    return f"{name_cause(results, scenario)}: {count} {_name_crises(results, scenario)}, {compare_with_baseline(row)}"
 
 
 # --- A single scenario ---
@@ -183,7 +190,7 @@ def _describe_busiest_flashpoint(results: StudyResults, flashpoints: Sequence[st
     """State the number of crises, and how many of them occur at the first of the flashpoints."""
     scenario = results.scenarios[0]
     total = format_fixed_decimals(results.level_rows(scenario, _CRISES)[ALL]["mean"], 1)
-    title = f"{results.scenario_title(scenario)}: {total} crises by {results.last_year}"
+    title = f"{results.scenario_title(scenario)}: {total} {_name_crises(results, scenario)}"
     count = results.level_rows(scenario, _CRISES, "flashpoint")[flashpoints[0]]["mean"]
     if count == 0 or len(flashpoints) == 1:
         return title

@@ -90,7 +90,7 @@ def _draw_gains(gains: ScenarioGains, countries: Sequence[str]) -> Figure:
     cause = name_cause(results, gains.scenario)
     sentences = [caveat, _DOTS_NOTE]
     bars_width = _BARS_WIDTH
-    if gains.imposed:
+    if gains.comparable_imposed:
         cause += ", as offered"
         sentences.append(f"Over all runs, whether or not the pact forms. {IMPOSED_NOTE}")
         bars_width -= _COLUMN_WIDTH
@@ -139,10 +139,10 @@ def _draw_countries(axes: Axes, gains: ScenarioGains, codes: Sequence[str]) -> N
         draw_difference(axes, row + 0.5, total["difference"], interval, colour, f"{name}: {text}{UTILITY_UNIT}")
         axes.lines[-1].set(markeredgecolor="white", markersize=7)  # to stand out on the bars
         _write_total(axes, gains, total, row + 0.5, column=1)
-        if code in gains.imposed:
-            _write_total(axes, gains, gains.imposed[code], row + 0.5, column=2)
-    if gains.imposed:
-        for column, heading in enumerate(("Offered", "If\nimposed"), start=1):
+        if code in gains.comparable_imposed:
+            _write_total(axes, gains, gains.comparable_imposed[code], row + 0.5, column=2)
+    if gains.comparable_imposed:
+        for column, heading in enumerate(("As\noffered", "If all\njoin"), start=1):
             offset = (72 * _COLUMN_WIDTH * column, 3)
             add_text_annotation(axes, heading, (1, 0), offset, xycoords=EDGE_COORDS, ha="right", va="bottom", size=8.5)
 
@@ -185,8 +185,8 @@ def _draw_hub(axes: Axes, gains: ScenarioGains) -> None:
         style = {"xycoords": EDGE_COORDS, "bbox": background}
         add_text_annotation(axes, label, position, (0, 26), weight=choose_font_weight(is_clear), size=8.5, **style)
         add_text_annotation(axes, levels, position, (0, 13), color=MUTED_COLOUR, size=8, **style)
-        if name in gains.imposed:
-            imposed = f"If imposed: {_describe_hub_change(gains, gains.imposed[name])}"
+        if name in gains.comparable_imposed:
+            imposed = f"If all join: {_describe_hub_change(gains, gains.comparable_imposed[name])}"
             add_text_annotation(axes, imposed, position, (0, -13), size=8, **style)
         if name in percentages:
             change, low, high = percentages[name]

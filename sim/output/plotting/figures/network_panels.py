@@ -7,9 +7,10 @@ from dataclasses import dataclass
 from typing import NamedTuple
 
 from sim.common.schema.outcomes import ALL
-from sim.common.utils.formatting import format_count, join_words
+from sim.common.schema.tables import CONQUERED
+from sim.common.utils.formatting import format_count, format_percent, join_words
 from sim.output.text.findings import describe_compared_scenarios, is_finding, name_cause
-from sim.output.text.phrases import format_country_name, format_run_share
+from sim.output.text.phrases import MIN_HEADLINE_EFFECT, format_country_name, format_run_share
 from sim.studies.analysis.results import Row, StudyResults, dataframe_to_dicts
 
 Pair = tuple[str, str]
@@ -29,6 +30,7 @@ _MIN_VISIBLE_SHIFT = 0.1
 """Smallest change in a country's mean side that makes two panels differ."""
 
 _MAX_NAMED_COUNTRIES = 3
+_MAX_TITLE_CLAUSES = 2
 
 
 class LinkDepth(NamedTuple):
@@ -67,10 +69,15 @@ class NetworkPanel:
         return max(shares, key=lambda posture: shares[posture])
 
     def choose_drawn_posture(self, code: str, baseline: NetworkPanel) -> str:
-        """Return the most common posture, or the baseline's if it is nearly as common, so that a near tie stays put."""
+        """Return the most common posture, or the baseline's if it is nearly as common, so that a near tie stays put.
+
+        Membership and conquest are what a scenario is about, so they are never hidden.
+        """
         modal, usual = self.find_modal_posture(code), baseline.find_modal_posture(code)
+        if modal in (PACT, CONQUERED):
+            return modal
         shares = self.postures[code]
-        return usual if modal != PACT and shares[modal] - shares.get(usual, 0.0) < MAX_NEAR_TIE else modal
+        return usual if shares[modal] - shares.get(usual, 0.0) < MAX_NEAR_TIE else modal
 
 
 def list_network_panels(results: StudyResults) -> list[NetworkPanel]:
@@ -131,8 +138,11 @@ def format_network_title(results: StudyResults, panels: Sequence[NetworkPanel], 
         (panel,) = others
         pact = _describe_pact(results, panel, codes)
         ties = _describe_tie_changes(results, panel, codes)
-        clauses = [pact, ties] if pact else [ties, _describe_cooperation_changes(results, panel, codes)]
-        if stated := list(filter(None, clauses)):
+        conquests = _describe_conquests(results, panel, codes)
+        # A conquered country stops cooperating, which is no choice.
+        cooperation = _describe_cooperation_changes(results, panel, [code for code in codes if code not in conquests])
+        clauses = [*conquests.values(), *([pact, ties] if pact else [ties, cooperation])]
+        if stated := list(filter(None, clauses))[:_MAX_TITLE_CLAUSES]:
             return f"{name_cause(results, panel.scenario)}: {'; '.join(stated)}"
     return f"The alliance network in {results.last_year}: {describe_compared_scenarios(results)}"
 
@@ -146,6 +156,8 @@ def _count_postures(results: StudyResults, panel: NetworkPanel, codes: Sequence[
     partners = sum(posture.side > 0 for posture in held) - members - allies
     counts = [format_count(allies, "ally", "allies"), format_count(partners, "partner")]
     clause = results.insert_power_names("{hub} has ") + join_words(counts)
+    if conquered := [code for code in codes if panel.find_modal_posture(code) == CONQUERED]:
+        clause += f"; {_name_countries(results, conquered)} {'is' if len(conquered) == 1 else 'are'} conquered"
     return f"the pact has {format_count(members, 'member')}; besides, {clause}" if members else clause
 
 
@@ -158,6 +170,17 @@ def _name_countries(results: StudyResults, codes: Sequence[str]) -> str:
     if len(codes) > _MAX_NAMED_COUNTRIES:
         return f"{len(codes)} countries"
     return join_words([format_country_name(results, code) for code in codes])
+
+
+def _describe_conquests(results: StudyResults, panel: NetworkPanel, codes: Sequence[str]) -> dict[str, str]:
+    """Return a clause for each country that is conquered clearly more or less often than in the baseline, by code."""
+    rows = results.comparison_rows("conquered.end", panel.scenario, "country")
+    clauses = {}
+    for code, row in rows.items():
+        if code in codes and abs(row["difference"]) >= MIN_HEADLINE_EFFECT and is_finding(row, len(rows)):
+            frequency = f"{format_run_share(row['level_b'])}, instead of {format_percent(row['level_a'])}"
+            clauses[code] = f"{format_country_name(results, code)} is conquered in {frequency}"
+    return clauses
 
 
 def _describe_pact(results: StudyResults, panel: NetworkPanel, codes: Sequence[str]) -> str:

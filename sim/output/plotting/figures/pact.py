@@ -167,13 +167,13 @@ def _draw_vote(axes: Axes, results: StudyResults, votes: Sequence[Row], vote: Ro
 
 
 def _describe_hub_consent(results: StudyResults, scenarios: Sequence[str]) -> list[str]:
-    """Say for each scenario how often the hub refuses the first offer, unless it never does. It has no utility."""
+    """Say for each scenario how often the hub fails to ratify, unless it never does. It has no utility."""
     refusals = {name: complement_share(read_hub_share(results, name, "hub_consents")) for name in scenarios}
     if not any(share > 0 for share in refusals.values()):
         return []
     hub = results.insert_power_names("{hub}")
     notes = {
-        name: f"{hub} must consent too, and refuses the first offer in {format_run_share(share)}"
+        name: f"{hub} must ratify too, and at first fails to in {format_run_share(share)}"
         for name, share in refusals.items()
     }
     if len(set(notes.values())) == 1:
@@ -206,7 +206,8 @@ def _describe_change_of_votes(results: StudyResults, votes_by_scenario: Mapping[
         lows, highs = wilson_interval(n_worlds * np.array([before[name], after[name]]), n_worlds)
         if lows.max() > highs.min():
             frequency = f"{format_run_share(after[name])}, instead of {format_percent(before[name])}"
-            return f"{cause}: {name} is willing to sign in {frequency}"
+            step = "ratify" if name == results.insert_power_names("{hub}") else "sign"
+            return f"{cause}: {name} is willing to {step} in {frequency}"
     return f"{cause}: no clear change in who is willing to sign"
 
 
@@ -257,8 +258,10 @@ def describe_country_signing_frequency(results: StudyResults, vote: Row) -> str:
 
 
 def format_pact_votes_title(results: StudyResults, scenario: str, votes: Sequence[Row]) -> str:
-    """State who refuses the first offer most often, of the invited countries and the hub."""
+    """State which invited countries refuse the first offer most often, and how often the hub fails to ratify."""
+    hub = results.insert_power_names("{hub}")
     willing = _read_shares_willing(results, scenario, votes)
+    hub_fails = complement_share(willing.pop(hub, 1.0))
     refusals = {name: complement_share(share) for name, share in willing.items()}
     ranked = sorted((name for name in willing if 1 - willing[name] >= _MIN_NAMED_REFUSAL), key=willing.__getitem__)
     clauses: list[str] = []
@@ -269,7 +272,10 @@ def format_pact_votes_title(results: StudyResults, scenario: str, votes: Sequenc
             clauses.append(f"{name} refuses the first offer in {format_run_share(refusals[name])}")
     if not clauses:
         clauses.append(f"every invited country is willing to sign in over {format_run_share(1 - _MIN_NAMED_REFUSAL)}")
-    return f"{results.scenario_title(scenario)}: {join_words(clauses)}"
+    title = f"{results.scenario_title(scenario)}: {join_words(clauses)}"
+    if hub_fails >= _MIN_NAMED_REFUSAL:
+        title += f"; ratification fails in {hub} in {format_percent(hub_fails)}"
+    return title
 
 
 # --- Pact in force over time ---
@@ -320,7 +326,7 @@ def plot_pact_probability_over_time(results: StudyResults) -> dict[str, Figure]:
 
 
 def is_pact_in_question(results: StudyResults) -> bool:
-    """Return whether the figure shows a result. A pact that is imposed and lasts is only the scenario's premise."""
+    """Return whether the figure shows a result. A lasting pact without a vote is only the scenario's premise."""
     if "paths" not in results.tables:
         return False
     for scenario in results.scenarios:
