@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from dataclasses import replace
+from unittest.mock import Mock
 
 import pytest
 import yaml
@@ -16,6 +17,7 @@ from sim.common.schema.outcome_labels import CONQUEST_LABEL, PACT_CHANCE_LABEL, 
 from sim.common.schema.outcome_resolver import ScopedOutcome
 from sim.errors import InputError, SourceLocation
 from sim.evidence.loader import load_evidence
+from sim.extras.analyses.advice.objectives import parse_goals_and_costs
 from sim.output.text.main_outcomes import list_stored_main_outcomes
 from sim.output.text.ranking_matrix import RankingMatrix
 from sim.policy.builtin import registry
@@ -74,7 +76,8 @@ def test_a_label_of_the_catalogue_means_its_outcome(resolver, name):
     for key in keys:
         if key in ("alignment.mean", "alignment.mean.JPN"):
             continue  # `Alignment` has always been a name of the final alignment
-        printed = SweptOutcome.from_scoped(resolver.resolve(key, HERE))
+        selected = resolver.resolve(key, HERE)
+        printed = SweptOutcome(selected.outcome, selected.scope, selected.scope_name)
         for text in (printed.label, printed.label_with_unit, f"{printed.label}, {printed.outcome.unit}"):
             assert read(resolver, text) == key, text
 
@@ -153,6 +156,16 @@ def test_the_columns_of_the_matrix_and_the_stored_labels_are_accepted(study):
 def test_python_results_take_labels(study):
     by_label = study.difference("Countries with the US in 2029", scenario="war")
     assert str(by_label) == str(study.difference("hub_countries.end", scenario="war"))
+
+
+def test_goals_take_labels(resolver):
+    goals = ["higher Defenders win a clash, %", "lower Crises by 2030"]
+    objectives = parse_goals_and_costs(goals, ["lower Economic loss by 2045 (Japan)"], resolver, Mock(levers=()))
+    assert [(item.outcome.name, item.scopes) for item in objectives] == [
+        ("flashpoint_deterrence.mean", ()),
+        ("crises.sum@2030", ()),
+        ("economic_loss.sum", ("JPN",)),
+    ]
 
 
 def test_conditions_take_labels(resolver):
