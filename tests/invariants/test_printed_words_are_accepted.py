@@ -25,7 +25,7 @@ from sim.scenario.description import build_great_power_metadata
 from sim.scenario.loader import load_scenario
 from sim.scenario.models import ScenarioFileSchema
 from sim.studies.analysis.conditions import parse_outcome_condition
-from sim.studies.analysis.outcome_resolvers import build_scenario_outcome_resolver
+from sim.studies.analysis.outcome_resolvers import build_scenario_outcome_resolver, build_study_outcome_resolver
 from sim.studies.analysis.run_conditions import parse_run_condition
 from sim.studies.sweeps.outcomes import SweptOutcome
 
@@ -102,6 +102,8 @@ def test_a_label_of_the_catalogue_means_its_outcome(resolver, name):
         ("Alignment, end (mean of the allies)", "alignment.end.allies"),
         ("Mean of unconquered countries", "alignment.end"),
         ("Crises by 2045 (Korea)", "crises.sum.korea"),
+        ("Crises by the last year", "crises.sum"),
+        ("Pact forms by the tenth year", "pact_in_force.ten_years"),
         ("US partner", "posture.network.end"),
         ("posture.US ally.Japan", "posture.ally.end.JPN"),
         ("Posture: US ally", "posture.ally.mean"),
@@ -156,6 +158,20 @@ def test_the_columns_of_the_matrix_and_the_stored_labels_are_accepted(study):
 def test_python_results_take_labels(study):
     by_label = study.difference("Countries with the US in 2029", scenario="war")
     assert str(by_label) == str(study.difference("hub_countries.end", scenario="war"))
+
+
+def test_a_comma_separates_outcomes_unless_it_is_part_of_a_label(resolver):
+    assert resolver.split_list("Pact forms by 2035, %", HERE) == ["Pact forms by 2035, %"]
+    assert resolver.split_list("Expected wars, wars", HERE) == ["Expected wars", "wars"]
+
+
+def test_the_last_year_of_a_sweep_is_the_last_that_it_measures(study):
+    options = {"outcomes": ["crises.sum"], "countries": [], "dimensions": [], "years": [2026, 2028]}
+    manifest = study.manifest.model_copy(update={"kind": "sweep", "options": options})
+    resolver = build_study_outcome_resolver(manifest)
+    assert read(resolver, "Crises by 2028") == "crises.sum"
+    with pytest.raises(InputError, match=r"did not measure crises\.sum@2029"):
+        read(resolver, "Crises by 2029")
 
 
 def test_goals_take_labels(resolver):

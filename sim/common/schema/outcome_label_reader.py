@@ -44,7 +44,12 @@ _TEMPLATES = (
 )
 """The labels that are printed in place of the catalogue's, each after the name of its outcome."""
 
-_PERIOD = re.compile(r"\b(?:(?:(?P<word>in|by|mean to|to) )?(?P<year>\d{4})|(?:at )?(?P<undated>end|mean|total))\b")
+_LAST_YEAR, _TENTH_YEAR = "last year", "tenth year"
+"""What a sweep prints for a year that differs between its points."""
+
+_PERIOD = re.compile(
+    r"\b(?:(?:(?P<word>in|by|mean to|to) )?(?P<year>\d{4}|last year|tenth year)|(?:at )?(?P<undated>end|mean|total))\b"
+)
 
 _AGGREGATIONS = {
     "in": ("end",),
@@ -187,7 +192,7 @@ class OutcomeLabelReader:
         word = period["word"] or period["undated"] or "in"
         year = period["year"]
         first, last = self.years or (0, 0)
-        is_deadline = year == str(min(last, first + FIRST_YEARS - 1))
+        is_deadline = year in (str(min(last, first + FIRST_YEARS - 1)), _TENTH_YEAR)
 
         versions = [outcome]
         if outcome.name in self._builtin:
@@ -201,9 +206,9 @@ class OutcomeLabelReader:
                     if is_deadline:
                         return version.name, None
                 elif version.when == aggregation:
-                    return version.name, None if year == str(last) else year
+                    return version.name, None if year in (str(last), _LAST_YEAR) else year
 
         message = f"{outcome.name} is not measured '{period[0]}'"
-        takes_year = year and outcome.when != "first_ten_years"
+        takes_year = year and year.isdecimal() and outcome.when != "first_ten_years"
         suggestion = f"{outcome.name}@{year}" if takes_year else outcome.name
         raise InputError([InputProblem(location, "", message, suggestion)])

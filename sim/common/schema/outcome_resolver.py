@@ -150,6 +150,13 @@ class OutcomeResolver:
             return labelled.name, labelled.scope, labelled.year if year is None else year
         return name, scope, year
 
+    def split_list(self, text: str, location: SourceLocation) -> list[str]:
+        """Split a list of outcomes at its commas. A single label such as `Defenders win a clash, %` stays whole."""
+        names = [name.strip() for name in text.split(",") if name.strip()]
+        if ", " in text and names and not self.match(names[-1]) and self.labels.read(text, location):
+            return [text]
+        return names
+
     def _is_scope(self, text: str) -> bool:
         return bool(find_flashpoint(text, self.flashpoints) or self.countries.find_members(text))
 

@@ -51,6 +51,8 @@ def build_study_outcome_resolver(manifest: Manifest) -> OutcomeResolver:
         if name in catalogue and catalogue[name].table == "countries":
             measured += [f"{name}.{code}" for code in options["countries"]]
     if period := options.get("years"):
-        labels = replace(labels, years=(period["start"], period["end"]))
+        labels = replace(labels, years=(period[0], period[1]))
+    elif any(path.partition(".")[0] == "horizon" for path in options["dimensions"]):
+        labels = replace(labels, years=None)
     # A sweep can vary the horizon, so what it measured decides which years are valid.
     return replace(resolver, labels=labels, years=None, measured=measured)

@@ -141,7 +141,7 @@ CALIBRATION_TABLES = (
     ),
     define_table(
         "constants",
-        "the baseline residual of a country and posture in the base year",
+        "the utility of a country's posture in the base year that is not explained by the model",
         "country posture",
         define_text_column("country", "code"),
         define_text_column("posture", "name"),
