@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 
 from markupsafe import Markup
 
@@ -13,9 +13,8 @@ from sim.extras.reports.inline_figures import render_lead_figure
 from sim.extras.reports.markup import render_html_table
 from sim.extras.reports.templating import REPORT_PACKAGE, read_template_asset, render_template
 from sim.output.plotting.figures.overview import has_overview, name_compared_scenarios
-from sim.output.summary.blocks import tabulate_summary
+from sim.output.summary.blocks import tabulate_countries, tabulate_region
 from sim.output.summary.build import build_summary, warn_of_few_runs
-from sim.output.summary.model import ScenarioSummary
 from sim.output.summary.reactions import describe_all_reactions
 from sim.output.summary.simulated import describe_scenarios, describe_study_size, list_change_notes
 from sim.output.summary.title import describe_finding
@@ -36,7 +35,7 @@ class Opening:
         answer: The finding, and then the wars and the pact. With several scenarios, the finding of each.
         figure: The name of the lead figure, which shows each country's alignment.
         outcomes: The outcomes of the region. Empty with several scenarios, because the figure has them.
-        countries: Each country's alignment, for a page that has room for it.
+        countries: A row for each country, for a page that has room for them.
         reversal: What would reverse the result. Empty if that is not known.
         notes: How to read the numbers.
     """
@@ -66,25 +65,11 @@ def build_opening(results: StudyResults) -> Opening:
         happens=[*summary.simulated, *summary.changes, *summary.reactions],
         answer=list(filter(None, answer)),
         figure="overview",
-        outcomes=_tabulate_regional_outcomes(summary),
-        countries=_tabulate_countries(summary),
+        outcomes=tabulate_region(summary),
+        countries=tabulate_countries(summary),
         reversal=summary.reversal_sentence,
         notes=summary.notes,
     )
-
-
-def _tabulate_countries(summary: ScenarioSummary) -> TextTable:
-    """Tabulate the part of the summary that is about each country's alignment."""
-    return tabulate_summary(replace(summary, alignment=replace(summary.alignment, mean=None), sides=(), outcomes=()))
-
-
-def _tabulate_regional_outcomes(summary: ScenarioSummary) -> TextTable:
-    """Tabulate the summary without the countries, and therefore without their heading."""
-    mean = summary.alignment.mean
-    if mean is not None:
-        mean = replace(mean, label=f"{summary.alignment.heading}, mean")
-    regional = replace(summary.alignment, heading="Whole region", countries=(), mean=mean)
-    return tabulate_summary(replace(summary, alignment=regional))
 
 
 def _open_several_scenarios(results: StudyResults) -> Opening:

@@ -117,8 +117,8 @@ def test_japans_trust_is_mentioned_only_for_a_present_day_pact(baseline: str, sc
 def test_numbers_match_the_tables(before_after: sim.Comparison) -> None:
     before, after = before_after.levels("crises.sum")["mean"][list(before_after.scenarios)]
     text = build_brief(before_after.material).markdown().replace("\N{MINUS SIGN}", "-")
-    (numbers,) = re.findall(r"Crises by 2045 \| ([\d.]+) \| ([-+\d.]+)", text)
-    assert [*map(float, numbers)] == pytest.approx([before, after - before], abs=0.051)
+    (numbers,) = re.findall(r"Crises by 2045 \| ([\d.]+) \| ([\d.]+) \| ([-+\d.]+)", text)
+    assert [*map(float, numbers)] == pytest.approx([before, after, after - before], abs=0.051)
 
 
 def test_outcomes_of_the_region_do_not_stand_under_the_heading_of_alignment(before_after: sim.Comparison) -> None:

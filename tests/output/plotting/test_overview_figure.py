@@ -201,13 +201,19 @@ def test_reversal_is_named_with_its_basis(pact) -> None:
 
 
 def test_subtitle_states_the_scenario_and_the_overrides() -> None:
+    study = sim.compare("status_quo", EASY_PACT, sets=["Japan.trust_in_us=0.3"], replicates=2, until=2028, workers=1)
+    subtitle = study.figure("overview").texts[1].get_text().replace("\n", " ")
+    assert "2027 the United States offers Australia, Japan and the Philippines a pact" in subtitle
+    assert "Japan trust_in_us: 0.48 \N{RIGHTWARDS ARROW} 0.30" in subtitle
+
+
+def test_sentence_in_wide_characters_is_wrapped(war) -> None:
     sentence = "\N{HIRAGANA LETTER A}" * 90
-    mine = {"name": "mine", "extends": "status_quo", "sentence": sentence}
-    study = sim.compare("status_quo", mine, sets=["Japan.trust_in_us=0.3"], replicates=2, until=2028, workers=1)
-    lines = study.figure("overview").texts[1].get_text().splitlines()
+    scenarios = {name: {**scenario, "sentence": sentence} for name, scenario in war.manifest.scenarios.items()}
+    results = replace(war.material, manifest=war.manifest.model_copy(update={"scenarios": scenarios}))
+    lines = draw_overview(results).texts[1].get_text().splitlines()
     assert sentence in "".join(lines)
     assert max(line.count(sentence[0]) for line in lines) <= 8.8 * 72 / 9.5  # each is as wide as it is high
-    assert any("Japan trust_in_us: 0.48 \N{RIGHTWARDS ARROW} 0.30" in line for line in lines)
 
 
 @pytest.mark.parametrize(("name", "n_maps"), [("overview", 2), ("map", 1)])

@@ -16,7 +16,7 @@ from matplotlib.lines import Line2D
 
 from sim.common.schema.metadata import MapLocation
 from sim.common.schema.tables import ALL_RUNS, CONQUERED, IF_IMPOSED
-from sim.common.utils.formatting import format_percent, join_words, truncate_text
+from sim.common.utils.formatting import MINUS, format_percent, join_words, truncate_text
 from sim.common.utils.messages import capitalize_first
 from sim.output.plotting.basemap import MAP_HEIGHT, MAP_WIDTH, build_basemap
 from sim.output.plotting.charts import (
@@ -54,7 +54,7 @@ from sim.output.plotting.style import (
 )
 from sim.output.plotting.tooltips import add_point_tooltip
 from sim.output.summary.build import build_summary, has_summary
-from sim.output.summary.model import ScenarioSummary, SummaryRow
+from sim.output.summary.model import UNCLEAR_MARK, ScenarioSummary, SummaryRow
 from sim.output.summary.policies import is_pact_the_only_change
 from sim.output.summary.title import PACT_MOVES_NOTE, describe_finding, find_conquests, find_moves
 from sim.output.text.changes import is_before_after
@@ -177,7 +177,7 @@ def plot_overview(results: StudyResults) -> dict[str, Figure]:
     axes_width = inner_width - axes_left - n_maps * _VALUE_WIDTH
     axes = layout.add_axes(panel_top, panel_height - _AXIS_HEIGHT, axes_left, axes_width)
     _draw_rows(axes, rows, marks)
-    axes.set_xlabel(results.insert_power_names("\N{MINUS SIGN}1: with {challenger}. +1: with {hub}"), size=8.5)
+    axes.set_xlabel(results.insert_power_names(f"{MINUS}1: {{challenger}}, or conquered. +1: {{hub}}"), size=8.5)
     return {"overview": layout.figure}
 
 
@@ -196,7 +196,7 @@ def name_compared_scenarios(results: StudyResults) -> str:
 
 def _describe_simulation(results: StudyResults, summary: ScenarioSummary, width: float) -> str:
     """Say what happens in the scenarios and, in a second paragraph, which values were changed."""
-    changes = [f"{change.removesuffix('.')}.".replace("->", _ARROW) for change in summary.changes]
+    changes = [f"{change.removesuffix('.')}.".replace("->", _ARROW) for change in summary.brief_changes]
     lines = []
     for sentences in ([name_compared_scenarios(results), *summary.simulated], changes):
         # A user's own sentence may be in wide characters, without spaces.
@@ -238,7 +238,10 @@ def _list_notes(results: StudyResults, summary: ScenarioSummary, marks: Mapping[
         if summary.baseline is None:
             meaning = f"conquered in at least {format_percent(_MIN_CONQUERED_SHARE)} of runs"
         notes.append(f"{join_words(conquered)} (dark red): {meaning}.")
-    return [*notes, *summary.reactions, *summary.notes]
+    notes += [*summary.reactions, *summary.caveats, "Means of all runs, not a forecast."]
+    if summary.baseline:
+        notes.append(f"{UNCLEAR_MARK} marks a change that may be noise.")
+    return notes
 
 
 def _mark_countries_by_basis(results: StudyResults, summary: ScenarioSummary) -> dict[str, Marks]:
