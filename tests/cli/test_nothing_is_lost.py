@@ -108,6 +108,26 @@ def test_repeated_sweep_keeps_what_was_added(inside: Call, tmp_path: Path) -> No
 
 
 @pytest.mark.slow
+def test_sweep_with_another_outcome_loses_no_file(inside: Call, tmp_path: Path) -> None:
+    sweep = ("sweep", "status_quo", "--vary", "tariff=0,50", "--runs", "2", "--until", "2027", "--workers", "1")
+    inside(*sweep, "--outcome", "trust")
+    folder = find_study(tmp_path)
+    before = read_files(folder)
+    del before["manifest.json"]
+
+    said = inside(*sweep, "--outcome", "crises")
+    after = read_files(find_study(tmp_path))
+    assert "response_old1.png" in said.err
+    assert after["figures/response_old1.png"] == before["figures/response.png"] != after["figures/response.png"]
+    assert set(before.values()) <= set(after.values())
+
+    assert "kept" not in inside(*sweep, "--outcome", "crises").err
+    assert inside("plot", "--outcome", "trust").code == 0
+    assert inside("plot").code == 0
+    assert set(before.values()) <= set(read_files(folder).values())
+
+
+@pytest.mark.slow
 def test_repeated_study_keeps_its_figures(inside: Call, tmp_path: Path) -> None:
     inside(*RUN)
     folder = find_study(tmp_path)

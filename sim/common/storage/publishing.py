@@ -32,6 +32,7 @@ from sim.common.storage.staging import (
 from sim.common.storage.studies import (
     StoredStudy,
     commit_files_to_study,
+    have_same_description,
     is_unfinished_sweep,
     move_pending_files_into_place,
     open_study,
@@ -136,9 +137,8 @@ def _is_existing_study_preferred(existing: StoredStudy, study: StoredStudy, *, k
         return True
     if new.format != old.format:
         return False
-    has_same_description = (new.scenarios, new.overrides, new.options) == (old.scenarios, old.overrides, old.options)
     omits_figures = _has_figures(existing) and not _has_figures(study)
-    return keep_existing or (has_same_description and omits_figures)
+    return keep_existing or (have_same_description(old, new) and omits_figures)
 
 
 def _has_figures(study: StoredStudy) -> bool:
@@ -157,7 +157,7 @@ def _add_missing_files(existing: StoredStudy, study: StoredStudy) -> None:
 
 
 def _update_study(existing: StoredStudy, study: StoredStudy) -> None:
-    """Replace the files of an existing study with the new ones. Its other tables and files stay."""
+    """Put the new files into an existing study, keeping copies of those that would be lost. Its other files stay."""
     old, new = existing.manifest, study.manifest
     tables = old.tables | new.tables
     merged = {

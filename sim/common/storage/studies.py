@@ -83,7 +83,7 @@ def commit_files_to_study(staging_dir: Path, folder: Path, outdated_files: Itera
         folder: The study's folder.
         outdated_files: Relative paths of files to keep under other names even if they are unedited.
     """
-    kept_files = {*outdated_files, *_find_edited_targets(staging_dir, folder)}
+    kept_files = {*outdated_files, *_find_targets_to_keep(staging_dir, folder)}
     keep_copies(folder / file for file in kept_files)
     # After this rename the change is committed: if the process is killed, the next reader completes it.
     rename_folder(staging_dir, folder / _PENDING_FOLDER)
@@ -93,7 +93,7 @@ def commit_files_to_study(staging_dir: Path, folder: Path, outdated_files: Itera
 def move_pending_files_into_place(folder: Path) -> None:
     """Complete a change to a study that a killed process has begun. The caller holds the study's lock."""
     if (folder / _PENDING_FOLDER).is_dir():
-        keep_copies(folder / file for file in _find_edited_targets(folder / _PENDING_FOLDER, folder))
+        keep_copies(folder / file for file in _find_targets_to_keep(folder / _PENDING_FOLDER, folder))
         _empty_pending_folder(folder)
 
 
@@ -108,27 +108,39 @@ def _empty_pending_folder(folder: Path) -> None:
     shutil.rmtree(pending_dir, ignore_errors=True)
 
 
-def _find_edited_targets(source_dir: Path, folder: Path) -> list[str]:
-    """Return the files of a study that those in `source_dir` would change, unless its manifest shows them unedited."""
+def have_same_description(first: Manifest, second: Manifest) -> bool:
+    """Return whether two studies with equal tables also present them alike, with the same titles and outcomes."""
+    return (first.scenarios, first.overrides, first.options) == (second.scenarios, second.overrides, second.options)
+
+
+def _find_targets_to_keep(source_dir: Path, folder: Path) -> list[str]:
+    """Return the files of a study that would be lost if those in `source_dir` took their place.
+
+    Nothing is lost with an unedited manifest or table, or with an unedited page that is written again for the same
+    request, as when an interrupted study is completed. A figure that differs is always kept.
+    """
     from sim.common.storage.tables import matches_checksum
 
     files = [file for file in list_files(source_dir) if (folder / file).is_file()]
     files = [file for file in files if not have_same_content(source_dir / file, folder / file)]
     try:
         manifest = _parse_manifest(folder)
+        is_same_request = have_same_description(manifest, _parse_manifest(source_dir))
     except InputError:
         return files
     records = {record.file: record for record in manifest.tables.values()}
 
-    def is_edited(file: str) -> bool:
+    def would_be_lost(file: str) -> bool:
         path = folder / file
         if file == MANIFEST_FILE:
             return is_manifest_edited(path.read_text(encoding="utf-8"))
         if file in records:
             return not matches_checksum(path, records[file])
-        return hash_file_content(path.read_bytes()) != manifest.generated_files.get(file)
+        is_page = path.parent == folder
+        is_edited = hash_file_content(path.read_bytes()) != manifest.generated_files.get(file)
+        return is_edited or not (is_page and is_same_request)
 
-    return list(filter(is_edited, files))
+    return list(filter(would_be_lost, files))
 
 
 # --- Reading ----------------------------------------------------------------------------------------------------------

@@ -125,6 +125,25 @@ def test_edited_file_of_a_study_is_kept(save, file, caplog) -> None:
     assert copy.name in caplog.text
 
 
+def test_unedited_figure_that_differs_is_kept_and_a_page_if_the_request_differs(small, tmp_path, caplog) -> None:
+    def save_figure(figure: str, summary: str, shown: str) -> dict[str, bytes]:
+        tables = small.to_arrow_tables({"draws": small.make_draws_table({"law.a": [1.0]})})
+        manifest = small.make_manifest().model_copy(update={"options": {"show": [shown]}})
+        with stage_study(tmp_path, "s", manifest, tables, texts={"summary.md": summary}) as folder:
+            (folder / "figures").mkdir()
+            (folder / "figures" / "a.png").write_text(figure)
+            record_generated_files(folder)
+            files = read_files(publish_study(folder))
+        return {name: content for name, content in files.items() if "_old" in name}
+
+    assert save_figure("first", "one", "crises") == {}
+    assert save_figure("first", "two", "crises") == {}
+    assert save_figure("second", "two", "crises") == {"figures/a_old1.png": b"first"}
+    assert caplog.messages[-1].endswith("a.png is kept as a_old1.png")
+    copies = {"figures/a_old1.png": b"first", "figures/a_old2.png": b"second", "summary_old2.md": b"two"}
+    assert save_figure("third", "three", "wars") == copies
+
+
 def test_study_without_a_record_of_its_files_keeps_those_that_differ(save) -> None:
     folder = save(1.0, recorded=False)
     save(1.0, summary="a later text")
