@@ -34,7 +34,7 @@ class PostureNames(NamedTuple):
         """Return whether each index has a name or a label, with a warning if no posture has it."""
         known = {**self.labels, CONQUERED: CONQUERED}
         name = find_by_label(text, known)
-        if name in self.labels:
+        if name is not None and name in self.labels:
             return (indices == list(known).index(name)) & np.logical_not(self.is_conquered)
         if name is None:
             suggestion = suggest_similar_name(text, known)

@@ -34,6 +34,6 @@ def replace_posture_labels(node: YamlNode, labels: Mapping[str, str], path: KeyP
             key = find_by_label(written, labels) or written
         entry = replace_posture_labels(child, labels, (*path, key))
         if key in children and entry.is_mapping:  # a parent has named the posture in another way
-            entry = replace(entry, children={**children[key].get_mapping(), **entry.get_mapping()})
+            entry = replace(entry, children={**(children[key].children or {}), **(entry.children or {})})
         children[key] = entry
     return replace(node, children=children)

@@ -230,6 +230,13 @@ def test_the_label_of_a_posture_is_as_good_as_its_name(name):
     assert [load_or_refuse(*use) for use in list_uses_of_posture(POSTURES[name])] == expected
 
 
+def test_a_label_adds_to_what_a_parent_sets_under_the_name(tmp_path):
+    parent = tmp_path / "parent.yaml"
+    parent.write_text("postures: {network: {promise: 0.1, duty: 0.1}}", encoding="utf-8")
+    scenario = load_scenario({"extends": str(parent), "postures": {"US partner": {"duty": 0.2}}})
+    assert scenario.postures == {"network": {"promise": 0.1, "duty": 0.2}}
+
+
 def test_a_new_posture_keeps_a_name_that_is_also_a_label():
     own = {"hedging": {"after": "hedge", "meaning": "Something else"}}
     decision = {"type": "decision", "country": "IDN", "posture": "hedging"}
