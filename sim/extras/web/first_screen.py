@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from typing import Any
 
+from sim.common.schema.outcomes import ALL
 from sim.common.schema.tables import CONQUERED
 from sim.common.utils.formatting import MISSING_VALUE
 from sim.common.utils.messages import Message, capitalize_first, join_commas, join_sentences
@@ -20,6 +21,9 @@ from sim.studies.analysis.results import StudyResults
 
 MAP_COLOURS = (*MOVE_COLOURS, POSTURE_COLOURS[CONQUERED])
 """The colours of moves, and last that of a country that moves because it is conquered."""
+
+COMPARED_OUTCOMES = ("pact_in_force.ten_years", "pact_in_force.ever", "flashpoint_deterrence.mean")
+"""Outcomes whose level and value in each run are returned, so that the page can compare one answer with another."""
 
 
 def serialize_overview(summary: ScenarioSummary) -> dict[str, Any]:
@@ -55,10 +59,16 @@ def serialize_results(
         texts[row.outcome.name, row.scope] = [row.level_text, *changes]
     missing = [MISSING_VALUE] * (1 + len(bases))
     cells = [texts.get((row.outcome.name, row.scope), missing) for row in _list_rows(whole or summary)]
-    # An older study has not measured the countries under an imposed pact, and gets no map of that.
+    # An older study has not measured the countries if all join, and gets no map of that.
     mapped = [basis for basis in bases if any(basis in row.changes for row in summary.alignment.countries)]
     colours = [_list_colour_indices(results, summary, basis) for basis in mapped]
-    return {"lines": lines, "number": number, "cells": cells, "colours": colours}
+    return {
+        "lines": lines,
+        "number": number,
+        "cells": cells,
+        "colours": colours,
+        "shares": _read_shares(results, summary),
+    }
 
 
 def compose_headline(results: StudyResults, summary: ScenarioSummary) -> tuple[str, tuple[int, int]]:
@@ -94,6 +104,15 @@ def describe_hub_consent(results: StudyResults, scenario: str) -> str:
         runs = format_share_of_runs(blocks, results.world_count)
         sentences.append(Message("Only the refusal of {hub} prevents the pact in {runs}.", runs=runs, **powers))
     return join_sentences([capitalize_first(sentence) for sentence in sentences])
+
+
+def _read_shares(results: StudyResults, summary: ScenarioSummary) -> dict[str, float]:
+    """Return the scenario's level in those of `COMPARED_OUTCOMES` that the study has."""
+    shares = {}
+    for name in COMPARED_OUTCOMES:
+        if row := results.level_rows(summary.scenario, name).get(ALL):
+            shares[name] = round(float(row["mean"]), 3)
+    return shares
 
 
 def _list_rows(summary: ScenarioSummary) -> list[SummaryRow]:

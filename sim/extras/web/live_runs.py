@@ -44,14 +44,12 @@ def simulate_against_baseline(
     Returns:
         The results of the baseline and of the scenario.
     """
-    is_small = len(ids) <= MAX_SMALL_BATCH_WORLDS
-    cache = _small_batches if is_small else None
-    baseline_factory = ModelFactory(baseline.evidence, (baseline,), cache=cache)
-    factory = ModelFactory(scenario.evidence, (scenario,), cache=cache)
+    baseline_factory = _build_factory(baseline, ids)
+    factory = _build_factory(scenario, ids)
     baseline_key = _build_cache_key(baseline, ids, explain=explain)
     baseline_run = _find_cached_baseline(baseline_key)
 
-    if baseline_run is None and is_small and not explain:
+    if baseline_run is None and len(ids) <= MAX_SMALL_BATCH_WORLDS and not explain:
         paired_runs = yield from iter_paired_simulation_steps(factory, baseline_factory, ids)
         if paired_runs is not None:
             scenario_run, baseline_run = paired_runs
@@ -68,19 +66,27 @@ def simulate_against_baseline(
     return baseline_run, scenario_run
 
 
-def simulate_imposed_pact(scenario: Scenario, ids: WorldIds) -> Generator[None, None, OutcomePairs]:
-    """Measure the outcomes without a scenario's pact and with it in force, yielding wherever the work can be paused."""
+def simulate_imposed_pact(scenario: Scenario, ids: WorldIds, *, explain: bool) -> Generator[None, None, OutcomePairs]:
+    """Measure the outcomes without a scenario's pact and with it in force, yielding wherever the work can be paused.
+
+    `explain` is that of the request, whose baseline may be reused.
+    """
     catalogue = build_outcome_catalogue(scenario.evidence.postures)
     outcomes = [catalogue[name] for name in PACT_EFFECT_OUTCOMES]
     measured = []
     for variant in (remove_pact(scenario), impose_pact(scenario)):
         # Without its pact, the scenario is often the baseline.
-        run = _find_cached_baseline(_build_cache_key(variant, ids, explain=True))
+        run = _find_cached_baseline(_build_cache_key(variant, ids, explain=explain))
         if run is None:
-            run = yield from iter_simulation_steps(ModelFactory(variant.evidence, (variant,)), ids, explain=False)
+            run = yield from iter_simulation_steps(_build_factory(variant, ids), ids, explain=False)
         measured.append(dict(iter_outcome_values(outcomes, run.tables)))
     without, in_force = measured
     return {key: (without[key], in_force[key]) for key in without}
+
+
+def _build_factory(scenario: Scenario, ids: WorldIds) -> ModelFactory:
+    cache = _small_batches if len(ids) <= MAX_SMALL_BATCH_WORLDS else None
+    return ModelFactory(scenario.evidence, (scenario,), cache=cache)
 
 
 def _build_cache_key(scenario: Scenario, ids: WorldIds, *, explain: bool) -> Hashable:

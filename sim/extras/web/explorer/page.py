@@ -35,7 +35,7 @@ from sim.extras.web.explorer.theme import build_theme_css, posture_theme_colours
 from sim.extras.web.explorer.translations import load_translations
 from sim.extras.web.first_screen import describe_hub_consent
 from sim.extras.web.javascript import bundle_javascript_file
-from sim.output.plotting.basemap import build_basemap
+from sim.output.plotting.basemap import BORDERS_NOTE, build_basemap
 from sim.output.text.phrases import (
     format_country_name,
     format_posture_as_verb_phrase,
@@ -150,6 +150,7 @@ def render_explorer_page(
         translatable=_build_translation_attribute,
         # The map.
         basemap=build_basemap(results.manifest.facts),
+        borders_note=BORDERS_NOTE,
         country_codes=set(results.countries),
         power_codes={power["code"] for power in powers},
         powers=powers,

@@ -1,7 +1,7 @@
 /** The scenario's question and its answer, at the top of the page. */
 
 import { describeComparison } from "./comparison.js";
-import { data } from "./data.js";
+import { BASELINE, data } from "./data.js";
 import { byId, element, setText } from "./dom.js";
 import { joinSentences, message } from "./messages.js";
 import { findView, state } from "./state.js";
@@ -19,6 +19,7 @@ const TOO_FEW_WORLDS = {
   number: [0, 0],
   cells: [],
   colours: [],
+  shares: {},
 };
 
 /** Return the current scenario's results under the reader's beliefs. */
@@ -61,7 +62,7 @@ function renderRunsAndComparison() {
   byId("worlds").replaceChildren(runsNote(simulated));
 
   // A comparison takes the place of the note on runs.
-  const comparison = describeComparison();
+  const comparison = describeComparison(currentSummary());
   const runs = runsNote(message("Monte Carlo runs: {number}.", { number }));
   byId("comparison").replaceChildren(...(comparison ? [element("span", {}, comparison), " ", runs] : []));
 }
@@ -80,6 +81,7 @@ export function renderAnswer() {
   document.title = translate(question);
   setText(byId("question"), question);
   setText(byId("with"), label);
+  setText(byId("without"), data.scenarios[BASELINE].label);
   renderHeadline(currentSummary());
   renderRunsAndComparison();
   renderBelievedRuns();

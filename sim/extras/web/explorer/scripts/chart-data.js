@@ -78,7 +78,8 @@ export function chartContent() {
 
 /** Return the names of the scenario's line and the baseline's. */
 export function nameScenarios() {
-  const [baseline, scenario] = [BASELINE, state.scenario].map((index) => data.scenarios[index].label);
+  const baseline = (data.preview?.baseline ?? data.scenarios[BASELINE]).label;
+  const scenario = (data.preview?.after.scenarios[1] ?? data.scenarios[state.scenario]).label;
   return translate(baseline) === translate(scenario)
     ? { baseline: "Before", scenario: "After" }
     : { baseline, scenario };

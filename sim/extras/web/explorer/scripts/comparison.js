@@ -2,9 +2,10 @@
 
 import { data } from "./data.js";
 import { message } from "./messages.js";
+import { formatSigned } from "./moves.js";
 import { measureChange } from "./preview.js";
 
-/** @import { ModelResponse, Phrase, Preview } from "./types.js" */
+/** @import { ModelResponse, Phrase, Preview, Summary } from "./types.js" */
 
 /**
  * Return the main outcome of some answers and its title: whether the pact forms or, without one, whether defenders win.
@@ -20,23 +21,24 @@ function chooseMainOutcome(answers) {
 /**
  * Describe how far a preview moves the main outcome. Its level in so few runs would mislead.
  * @param {Preview} preview
+ * @param {Summary} shown
  */
-function describePreview({ before, after }) {
+function describePreview({ before, after }, shown) {
   const { outcome, title } = chooseMainOutcome([after, before]);
-  const [change, low, high] = measureChange(before, after, outcome).map((share) => {
-    const points = Number((100 * share).toFixed(1));
-    return (points > 0 ? "+" : "") + points.toFixed(1).replace("-", "−");
-  });
+  const [change, low, high] = measureChange(before, after, outcome, shown.shares[outcome]).map((share) =>
+    formatSigned(100 * share, 1),
+  );
   const values = { outcome: title, change, low, high };
   return message("{outcome}: {change} points (90% CI {low} to {high}) compared with the dimmed result.", values);
 }
 
 /**
  * Describe the main outcome now, with the previous setting and without the reader's changes.
+ * @param {Summary} shown The summary on display.
  * @returns {Phrase} Empty if there is nothing to compare with.
  */
-export function describeComparison() {
-  if (data.preview) return describePreview(data.preview);
+export function describeComparison(shown) {
+  if (data.preview) return describePreview(data.preview, shown);
   const { current, previous, unchanged } = data.live ?? {};
   if (!current || !unchanged) return "";
 

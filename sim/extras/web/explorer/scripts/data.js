@@ -69,12 +69,13 @@ function decodeReason([posture, alternative, ...hundredths]) {
  * @param {number} viewIndex
  * @returns {Summary}
  */
-function decodeSummary({ lines, number, cells, colours }, viewIndex) {
+function decodeSummary({ lines, number, cells, colours, shares }, viewIndex) {
   return {
     lines: lines[viewIndex],
     number: number[viewIndex],
     cells: cells.map((row) => getRow(row, viewIndex).filter((text) => text !== null)),
     colours: colours[viewIndex],
+    shares: shares[viewIndex],
   };
 }
 

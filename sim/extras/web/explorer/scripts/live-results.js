@@ -1,13 +1,14 @@
 /**
  * Run the reader's scenario, and show its results in place of the stored ones.
  *
- * A preview from the first runs moves the charts quickly (preview.js). Everything else stays, dimmed, until all runs
- * are simulated. The previous setting and the unchanged scenario are compared on the same runs.
+ * A preview from the first runs moves the maps and charts quickly (preview.js). Everything else stays, dimmed, until
+ * all runs are simulated. The previous setting and the unchanged scenario are compared on the same runs.
  */
 
 import { getAssumedValues, listChangedParameters, startingScenario } from "./assumptions.js";
 import { renderAnswer } from "./answer.js";
 import { renderChangeList } from "./change-list.js";
+import { isEdited } from "./changes.js";
 import { renderCharts } from "./charts.js";
 import { renderCountryPanel } from "./country-panel.js";
 import { BASELINE, data, MIN_RUNS_FOR_SHARE } from "./data.js";
@@ -16,7 +17,9 @@ import { describeError } from "./engine.js";
 import { joinSentences, message, withFullStop } from "./messages.js";
 import { isModelAvailable, runModel, showStatus } from "./model.js";
 import { endPrefetch, fetchAnswer, findCachedAnswer, prefetchAnswers } from "./model-requests.js";
-import { PREVIEW_WORLDS, shiftSeries } from "./preview.js";
+import { listSummaryMoves, renderMoveMaps } from "./move-maps.js";
+import { getScenarioAlignments, isLikeWithLike, measureMoves } from "./moves.js";
+import { PREVIEW_WORLDS, previewEffect, shiftMaps, shiftSeries } from "./preview.js";
 import { renderResults } from "./render.js";
 import { canRepeatRuns, renderStory } from "./run-story.js";
 import { createDraft, getCustomTitle } from "./scenario.js";
@@ -25,8 +28,8 @@ import { resetBeliefs, state } from "./state.js";
 import { pushUrl, scheduleUrlUpdate } from "./url.js";
 import { listBelievedWorlds } from "./worlds.js";
 
-/** @import { Edits, LiveResults, ModelRequest, ModelResponse, PageData, Phrase, Preview } from "./types.js" */
-/** @import { Scenario, ScenarioDraft, ScenarioSource } from "./types.js" */
+/** @import { Edits, Effect, LiveResults, ModelRequest, ModelResponse, PageData, Phrase } from "./types.js" */
+/** @import { Preview, RunPair, Scenario, ScenarioDraft, ScenarioSource, ScenarioTexts } from "./types.js" */
 
 /** The dashboard refines its opening results after this pause. */
 const REFINEMENT_DELAY_MS = 700;
@@ -154,7 +157,7 @@ function listStages() {
  * @returns {ModelRequest}
  */
 function buildRequest(setting, { worlds, isPreview }) {
-  return { ...setting, worlds: worlds.map((world) => world + 1), explain: !isPreview };
+  return { ...setting, worlds: worlds.map((world) => world + 1), explain: !isPreview, impose: true };
 }
 
 /**
@@ -194,6 +197,29 @@ function displayedSetting() {
 }
 
 /**
+ * Return the runs of a setting's scenario without and with the reader's changes.
+ *
+ * The answer for the unchanged scenario serves, unless a change fixes a value that it draws. The model must then
+ * hold that value in both, as `pactsim compare` does.
+ * @param {ModelRequest} setting
+ * @param {ModelResponse} answer The answer for the setting at this stage.
+ * @param {Stage} stage
+ * @param {() => boolean} isObsolete
+ * @returns {Promise<RunPair | undefined>} Undefined if the scenario is unchanged, or the two cannot be compared.
+ */
+async function fetchEffectRuns(setting, answer, stage, isObsolete) {
+  if (!isEdited(setting.scenario)) return undefined;
+  const { tQuantile } = answer.paired;
+  const unchanged = await fetchAnswer(buildRequest(unchangedSetting(), stage), isObsolete);
+  if (!unchanged || unchanged.problems) return undefined;
+  if (isLikeWithLike(unchanged, answer)) return { finals: [unchanged, answer].map(getScenarioAlignments), tQuantile };
+
+  const pair = { scenario: setting.scenario, against: startingScenario(), assume: {} };
+  const direct = await fetchAnswer({ ...buildRequest(pair, stage), explain: false, impose: false }, isObsolete);
+  return !direct || direct.problems ? undefined : { finals: direct.paired.maps[0], tQuantile };
+}
+
+/**
  * Compute and show the preview of a setting, and return whether its refinement should follow.
  * @param {ModelRequest} setting
  * @param {Stage} stage
@@ -207,11 +233,22 @@ async function previewSetting(setting, stage, isObsolete) {
   if (typeof state.customScenario === "string") adoptLoadedScenario(after.file);
   const before = await fetchAnswer(buildRequest(displayed, stage), isObsolete);
   if (!before) return false;
+  const runsAfter = await fetchEffectRuns(setting, after, stage, isObsolete);
+  const runsBefore = await fetchEffectRuns(displayed, before, stage, isObsolete);
+  if (isObsolete()) return false;
 
   const shown = { ...data.series, scenarios: [BASELINE, state.scenario].map((one) => data.series.scenarios[one]) };
   const isComparable = [before, after].every(({ series }) => String(series?.years) === String(shown.years));
   if (isComparable) {
-    showPreview({ before, after, shown, series: shiftSeries(shown, before.series, after.series) });
+    showPreview({
+      before,
+      after,
+      shown,
+      series: shiftSeries(shown, before.series, after.series),
+      maps: shiftMaps(listSummaryMoves(), before, after),
+      effect: runsAfter && previewEffect(runsAfter, runsBefore),
+      baseline: describeBaseline(setting, after),
+    });
     setActivity("refining");
   }
   return true;
@@ -233,23 +270,29 @@ async function showStages(isObsolete) {
   // The dashboard opens with a preview of the unchanged scenario. This smaller one is for the reader's first change.
   if (!isChanged) await fetchAnswer(buildRequest(setting, stages[0]), isObsolete);
   const needsPreview = isChanged && stages.length > 1 && !findCachedAnswer(buildRequest(setting, full));
+  const earlierPreview = data.preview;
   if (needsPreview && !(await previewSetting(setting, stages[0], isObsolete))) return;
+  const estimatedEffect = data.preview === earlierPreview ? undefined : data.preview?.effect;
 
   const current = await fetchValidAnswer(buildRequest(setting, full), isObsolete);
   if (!current) return;
   const requests = references.map((reference) => buildRequest(reference, full));
-  const show = () => {
+  /** @param {Effect | undefined} effect */
+  const show = (effect) => {
     const [unchanged, previous] = requests.map(findCachedAnswer).map((one) => (one?.problems ? undefined : one));
     shownSettings = isChanged ? { current: setting, previous: previousSetting } : {};
-    showAnswer({ setting, current, previous, unchanged, worlds: full.worlds, isUpToDate: () => !isObsolete() }, full);
+    const isUpToDate = () => !isObsolete();
+    showAnswer({ setting, current, previous, unchanged, effect, worlds: full.worlds, isUpToDate }, full);
     setActivity("refining");
   };
-  // The answer does not wait for the answers that it is compared with.
-  if (!requests.every(findCachedAnswer)) show();
+  // The answer does not wait for the answers that it is compared with, unless its first map would be missing.
+  const hasAllMaps = estimatedEffect || !isEdited(setting.scenario);
+  if (hasAllMaps && !requests.every(findCachedAnswer)) show(estimatedEffect);
   for (const request of requests) {
     if (!(await fetchAnswer(request, isObsolete))) return;
   }
-  show();
+  const effectRuns = await fetchEffectRuns(setting, current, full, isObsolete);
+  if (!isObsolete()) show(effectRuns && { moves: measureMoves(effectRuns) });
 }
 
 /** Run the current setting and show its results. Unfinished work for an earlier setting is abandoned. */
@@ -396,15 +439,30 @@ function adoptLoadedScenario(scenario) {
 }
 
 /**
- * Show a preview in the charts and below the headline, or remove it.
+ * Show a preview in the maps and charts and below the headline, or remove it.
  * @param {Preview | undefined} preview
  */
 function showPreview(preview) {
   data.preview = preview;
   renderAnswer();
   renderChangeList();
+  renderMoveMaps();
   renderCharts();
   scheduleUrlUpdate();
+}
+
+/**
+ * Return the texts of a setting's baseline. With the reader's values, it is no longer the scenario of its own name.
+ * @param {ModelRequest | undefined} setting
+ * @param {ModelResponse} answer
+ * @returns {ScenarioTexts}
+ */
+function describeBaseline(setting, { scenarios: [baseline] }) {
+  const texts = state.customBaseline
+    ? { ...baseline, without: message("under {scenario}", { scenario: baseline.label }) }
+    : (storedData ?? data).scenarios[BASELINE];
+  if (!Object.keys(setting?.assume ?? getAssumedValues()).length) return texts;
+  return { ...texts, label: "Your baseline", without: "in your baseline", hasAssumptions: true };
 }
 
 /**
@@ -420,17 +478,13 @@ function showAnswer(live, { worlds, matchesBeliefs }) {
   storedData ??= { ...data, live: undefined, previousSeries: undefined, preview: undefined };
   state.startingScenario ??= state.scenario;
   const [baseline, scenario] = current.scenarios;
-  // Assumptions do not rename the page's own baseline.
-  const baselineTexts = state.customBaseline
-    ? { ...baseline, without: message("under {scenario}", { scenario: baseline.label }) }
-    : storedData.scenarios[BASELINE];
   const start = state.startingScenario;
 
   data.live = live;
   data.isPreview = false;
   data.preview = undefined;
   data.worlds = worlds[worlds.length - 1] + 1;
-  data.scenarios = [baselineTexts, scenario];
+  data.scenarios = [describeBaseline(live.setting, current), scenario];
   data.views = matchesBeliefs ? { "": { say: [null, current.say], cells: [], why: current.why } } : {};
   data.order = [[], storedData.order[start]];
   data.signs = [{}, Object.fromEntries(current.votes.map(({ country, signs }) => [country, signs]))];

@@ -1,16 +1,19 @@
-/** The maps of the first screen: each country's change in alignment, on each basis of the summary. */
+/** The maps of the first screen: each country's change in alignment. */
 
 import { currentSummary } from "./answer.js";
+import { nameScenarios } from "./chart-data.js";
 import { drawText, estimateTextWidth } from "./chart-drawing.js";
-import { data, findCountry } from "./data.js";
+import { BASELINE, data } from "./data.js";
 import { byId, element, setText, svgElement } from "./dom.js";
 import { map } from "./map.js";
 import { joinClauses, joinSentences, message } from "./messages.js";
 import { state } from "./state.js";
 import { translate } from "./translation.js";
 
+/** @import { CaptionedMoves, Moves } from "./types.js" */
+
 /**
- * @typedef {object} Move A country's change in alignment.
+ * @typedef {object} MoveLabel A country's change in alignment, as it is drawn.
  * @property {string} code
  * @property {string} name
  * @property {string} text
@@ -31,7 +34,7 @@ function isDark(colour) {
 
 /**
  * Draw a country's name and its change, with a line to its land.
- * @param {Move} move
+ * @param {MoveLabel} move
  */
 function drawLabel({ code, name, text, colour }) {
   const { box, unit, labels } = data.moveMap;
@@ -52,11 +55,14 @@ function drawLabel({ code, name, text, colour }) {
 }
 
 /**
- * Draw the map of one column of changes.
- * @param {Move[]} moves
+ * Draw one map.
+ * @param {Moves} byCountry
  */
-function drawMap(moves) {
-  const { box, unit, labels, challenger } = data.moveMap;
+function drawMap(byCountry) {
+  const { box, unit, labels, challenger, colours } = data.moveMap;
+  const moves = data.countries
+    .filter(({ code }) => code in byCountry)
+    .map(({ code, name }) => ({ code, name, text: byCountry[code].text, colour: colours[byCountry[code].colour] }));
   const nodes = [...map.querySelectorAll("path[data-code]")].map((path) => {
     const copy = /** @type {SVGElement} */ (path.cloneNode());
     copy.style.fill = moves.find(({ code }) => code === copy.dataset.code)?.colour ?? "";
@@ -94,23 +100,57 @@ function drawKey() {
   );
 }
 
-/** Show a map for each basis. An offered pact always has both, so that no slider changes what a map stands for. */
-export function renderMoveMaps() {
-  const { heading, countries, columns, pactNote } = data.overviews[state.scenario];
+/**
+ * Return the maps of the summary on display, by column.
+ * @returns {Moves[]}
+ */
+export function listSummaryMoves() {
+  const { countries } = data.overviews[state.scenario];
   const { cells, colours } = currentSummary();
-  const figures = colours.map((indices, column) => {
-    const moves = countries.map((code, row) => ({
-      code,
-      name: data.countries[findCountry(code)].name,
-      text: cells[row][column + 1],
-      colour: data.moveMap.colours[indices[row]],
-    }));
-    const caption = columns.length > 1 ? columns[column] : "Who moves";
-    return element("figure", {}, element("figcaption", {}, caption), drawMap(moves));
+  return colours.map((indices, column) =>
+    Object.fromEntries(countries.map((code, row) => [code, { text: cells[row][column + 1], colour: indices[row] }])),
+  );
+}
+
+/**
+ * List the maps on display: the effect of the reader's changes, if any, and then one for each basis of the summary.
+ * @returns {CaptionedMoves[]}
+ */
+export function listMoveMaps() {
+  const { preview, live } = data;
+  const { columns } = preview?.after.overview ?? data.overviews[state.scenario];
+  const { effect } = preview ?? live ?? {};
+  const { hasAssumptions } = preview?.baseline ?? data.scenarios[BASELINE];
+  const againstBaseline = hasAssumptions
+    ? "Against the baseline, with your values in both"
+    : message("“{scenario}” against “{baseline}”", nameScenarios());
+
+  const maps = (preview?.maps ?? listSummaryMoves()).map((moves, column) => ({
+    title: columns.length > 1 || effect ? columns[column] : "Who moves",
+    compares: column ? "The pact in force, against no pact" : againstBaseline,
+    moves,
+  }));
+  if (!effect) return maps;
+  const title = effect.previewRuns ? "Effect of your changes (preview)" : "Effect of your changes";
+  return [{ title, compares: "The same scenario with and without them", moves: effect.moves }, ...maps];
+}
+
+/** Show the maps with their captions, their key and their notes. */
+export function renderMoveMaps() {
+  const { heading, pactNote } = data.preview?.after.overview ?? data.overviews[state.scenario];
+  const maps = listMoveMaps();
+  const figures = maps.map(({ title, compares, moves }) => {
+    const caption = element("figcaption", {}, element("b", {}, title), element("small", {}, compares));
+    return element("figure", {}, caption, drawMap(moves));
   });
-  byId("move-maps").replaceChildren(...figures);
+  const strip = byId("move-maps");
+  // On a phone the maps scroll sideways. A new first map must come into view.
+  if (figures.length > strip.childElementCount) strip.scrollLeft = 0;
+  strip.replaceChildren(...figures);
   byId("move-key").replaceChildren(drawKey());
-  const hasConquest = colours.flat().includes(data.moveMap.colours.length - 1);
+
+  const colours = maps.flatMap(({ moves }) => Object.values(moves).map(({ colour }) => colour));
+  const hasConquest = colours.includes(data.moveMap.colours.length - 1);
   const conquest = hasConquest ? "Crimson: a change in how often it is conquered." : "";
   const scale = message("{alignment}; ? may be noise.", { alignment: heading });
   setText(byId("move-note"), joinSentences(scale, conquest, pactNote));

@@ -25,7 +25,7 @@ function textSection(heading, sentences) {
  */
 function summaryTable({ heading, labels, columns, countries }, { cells }) {
   if (!cells.length) return [];
-  // A subset of the runs lacks the imposed pact if the study cannot be repeated.
+  // A subset of the runs lacks the column "if all join" if the study cannot be repeated.
   const headings = [heading, data.scenarios[0].label, ...columns.slice(0, cells[0].length - 1)];
   const rows = cells.map((texts, row) =>
     element(

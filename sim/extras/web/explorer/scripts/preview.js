@@ -5,15 +5,14 @@
  * between the new setting and the one on display, and adds it to the results on display.
  */
 
-import { BASELINE } from "./data.js";
+import { BASELINE, data } from "./data.js";
+import { computeMean, computeVariance, measureMoves, shiftMoves } from "./moves.js";
+import { worlds } from "./worlds.js";
 
-/** @import { ModelResponse, Series } from "./types.js" */
+/** @import { Effect, ModelResponse, Moves, RunPair, Series } from "./types.js" */
 
 /** The number of runs in a preview. More would delay it noticeably in Pyodide; see results/benchmarks.md. */
 export const PREVIEW_WORLDS = 50;
-
-/** The 95th percentile of Student's t distribution with `PREVIEW_WORLDS` - 1 degrees of freedom. */
-const T_QUANTILE = 1.6766;
 
 /**
  * Return the range of values that a series can take.
@@ -55,15 +54,50 @@ export function shiftSeries(shown, before, after) {
 }
 
 /**
- * Return the mean paired difference in an outcome between two previews, and its 90% confidence interval.
+ * Return the mean paired difference in a share between two previews, and its 90% confidence interval.
+ *
+ * All three are limited to what the share on display can gain or lose.
  * @param {ModelResponse} before
  * @param {ModelResponse} after
  * @param {string} outcome
+ * @param {number | undefined} level The share on display, if it is known.
  */
-export function measureChange(before, after, outcome) {
+export function measureChange(before, after, outcome, level) {
   const differences = after.values[outcome].map((value, run) => value - before.values[outcome][run]);
-  const mean = differences.reduce((sum, value) => sum + value, 0) / differences.length;
-  const variance = differences.reduce((sum, value) => sum + (value - mean) ** 2, 0) / (differences.length - 1);
-  const margin = T_QUANTILE * Math.sqrt(variance / differences.length);
-  return [mean, mean - margin, mean + margin];
+  const mean = computeMean(differences);
+  const margin = (after.paired.tQuantile ?? NaN) * Math.sqrt(computeVariance(differences) / differences.length);
+  const [largestLoss, largestGain] = level === undefined ? [1, 1] : [level, 1 - level];
+  return [mean, mean - margin, mean + margin].map((change) => Math.max(-largestLoss, Math.min(largestGain, change)));
+}
+
+/**
+ * Estimate the maps of a new setting.
+ * @param {Moves[]} shown The maps on display, by column.
+ * @param {ModelResponse} before The preview of the same setting.
+ * @param {ModelResponse} after The preview of the new setting.
+ */
+export function shiftMaps(shown, before, after) {
+  /** @type {(answer: ModelResponse, column: number) => RunPair} */
+  const getPair = ({ paired }, column) => ({ finals: paired.maps[column], tQuantile: paired.tQuantile });
+  return after.paired.maps.map((_, column) => {
+    if (!shown[column] || !before.paired.maps[column]) return measureMoves(getPair(after, column));
+    return shiftMoves(
+      { moves: shown[column], runs: worlds.matching.length },
+      getPair(before, column),
+      getPair(after, column),
+    );
+  });
+}
+
+/**
+ * Estimate the effect of the reader's changes from the first runs.
+ * @param {RunPair} after The runs for the new setting.
+ * @param {RunPair | undefined} before Those for the setting on display, if it has changes too.
+ * @returns {Effect}
+ */
+export function previewEffect(after, before) {
+  const shown = data.live?.effect;
+  const previewRuns = Object.values(after.finals[0])[0].length;
+  if (!before || !shown || shown.previewRuns) return { moves: measureMoves(after), previewRuns };
+  return { moves: shiftMoves({ moves: shown.moves, runs: worlds.matching.length }, before, after), previewRuns };
 }

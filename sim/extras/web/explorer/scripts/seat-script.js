@@ -162,7 +162,7 @@ export function findObstacle(base, country) {
   }
   const pact = findPolicy(base, "formal_pact");
   if (pact?.in_force && pact.invited.includes(country)) {
-    return "This scenario imposes the pact on you; to play, choose one in which it is offered.";
+    return "In this scenario your country joins without being asked; to play, choose one in which the pact is offered.";
   }
   if (base.policies?.some(findCondition)) return "The game cannot play a scenario whose policies have conditions.";
   return "";
@@ -213,7 +213,7 @@ export function describePactOffer(base, country) {
   if (!basePact) terms.push("The scenario has no pact, so the game adds this one.");
   if (pact.start > DECISIONS[0].year) terms.push(message("The offer opens in {year}.", { year: pact.start }));
   if (pact.in_force) {
-    terms.push(message("The scenario imposes it on {countries}.", { countries }));
+    terms.push(message("In this scenario it binds {countries} without a vote.", { countries }));
   } else if (quorum === invited.length) {
     terms.push(message("It comes into force only if {countries} all ratify it.", { countries }));
   } else {

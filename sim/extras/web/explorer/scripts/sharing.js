@@ -71,6 +71,11 @@ function copyEmbedCode() {
   copyToClipboard(html, joinSentences("Embed code copied.", serverUrl() ? DASHBOARD_LINK_NOTE : ""));
 }
 
+/** Return whether the map of the reader's changes is a preview that is about to be replaced. */
+function isEffectRefining() {
+  return Boolean(data.live?.effect?.previewRuns) && document.documentElement.classList.contains("refining");
+}
+
 /**
  * Wait until the model has answered the reader's latest change, or has failed to.
  * @returns {Promise<void>}
@@ -80,7 +85,7 @@ function waitForAnswer() {
   return new Promise((resolve) => {
     const observer = new MutationObserver(check);
     function check() {
-      if (root.classList.contains("asking") || data.preview) return;
+      if (root.classList.contains("asking") || data.preview || isEffectRefining()) return;
       observer.disconnect();
       resolve();
     }

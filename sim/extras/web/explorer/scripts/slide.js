@@ -13,10 +13,12 @@ import { translate, translateHeadline } from "./translation.js";
 // The layout, in pixels. The slide grows taller if the changes need more room.
 const WIDTH = 1920;
 const MIN_HEIGHT = 1080;
-const TEXT_COLUMN = { left: 70, right: 1110 };
-const MAP_COLUMN = { left: 1160, right: 1870 };
-const CHARTS_LEFT = 630;
-const MOVES_SIZE = { width: 520, height: 430 };
+const TEXT_COLUMN = { left: 70, right: 1310 };
+const MAP_COLUMN = { left: 1350, right: 1870 };
+const MOVES_COLUMN = { left: 70, right: 870 };
+const CHARTS_LEFT = 890;
+const MOVES_HEIGHT = 380;
+const KEY_SIZE = { width: 358, height: 54 };
 const MAP_TOP = 130;
 const MAX_MAP_HEIGHT = 720;
 const MIN_CHARTS_HEIGHT = 545;
@@ -204,24 +206,34 @@ function drawLegend(context, top) {
 }
 
 /**
- * Draw the map of changes in alignment that the headline is about, with its heading and key.
+ * Draw the page's first and last map of changes in alignment, with their captions, key and notes.
  * @param {CanvasRenderingContext2D} context
  * @param {number} top
  */
 async function drawMoves(context, top) {
-  const { columns } = data.overviews[state.scenario];
-  const column = Math.min(0, currentSummary().colours.length - 1);
-  if (column < 0) return;
-  const heading = translate(message("{first}: {second}", { first: "Alignment", second: columns[column] }));
-  drawParagraph(context, { text: heading }, { ...NOTE, colour: "--ink", top, size: 19 });
-  const note = { ...NOTE, column: { left: TEXT_COLUMN.left, right: CHARTS_LEFT - 20 }, size: 15 };
-  drawParagraph(context, { text: byId("move-note").textContent ?? "" }, { ...note, top: top + MOVES_SIZE.height + 88 });
-  const [moves, key] = await Promise.all([
-    copyToImage(query(`#move-maps figure:nth-child(${column + 1}) svg`, SVGSVGElement), MOVES_SIZE),
-    copyToImage(query("#move-key svg", SVGSVGElement), { width: MOVES_SIZE.width, height: 54 }),
-  ]);
-  context.drawImage(moves, TEXT_COLUMN.left, top + 32);
-  context.drawImage(key, TEXT_COLUMN.left, top + 34 + MOVES_SIZE.height);
+  const figures = [...byId("move-maps").children];
+  if (!figures.length) return;
+  const shown = [...new Set([figures[0], figures[figures.length - 1]])];
+  const size = { width: (MOVES_COLUMN.right - MOVES_COLUMN.left) / shown.length, height: MOVES_HEIGHT };
+  const mapTop = top + 52;
+  const keyTop = mapTop + size.height + 2;
+
+  /** @type {(svg: Element | null, imageSize: typeof size, x: number, y: number) => Promise<void>} */
+  const drawSvg = async (svg, imageSize, x, y) => {
+    if (svg instanceof SVGSVGElement) context.drawImage(await copyToImage(svg, imageSize), x, y);
+  };
+  const drawings = shown.map((figure, index) => {
+    const left = MOVES_COLUMN.left + index * size.width;
+    const column = { left, right: left + size.width };
+    const [title, compares] = [...figure.querySelectorAll("figcaption > *")].map((node) => node.textContent ?? "");
+    drawParagraph(context, { text: title }, { ...NOTE, colour: "--ink", column, top, size: 20 });
+    drawParagraph(context, { text: compares }, { ...NOTE, column, top: top + 26, size: 15 });
+    return drawSvg(figure.querySelector("svg"), size, left, mapTop);
+  });
+  drawings.push(drawSvg(query("#move-key svg", SVGSVGElement), KEY_SIZE, MOVES_COLUMN.left, keyTop));
+  const notes = `${byId("move-note").textContent} ${byId("borders").textContent}`;
+  drawParagraph(context, { text: notes }, { ...NOTE, column: MOVES_COLUMN, top: keyTop + KEY_SIZE.height, size: 15 });
+  await Promise.all(drawings);
 }
 
 /**
@@ -241,7 +253,8 @@ export async function renderSlide() {
   const footerTop = canvas.height - FOOTER_HEIGHT;
   drawText(context);
   drawParagraph(context, { text: translate(describeMap()) }, { ...BODY, column: MAP_COLUMN, top: 50, size: 30 });
-  drawLegend(context, MAP_TOP + measureMap().height + 16);
+  const bordersStyle = { ...NOTE, column: MAP_COLUMN, top: MAP_TOP + measureMap().height, size: 15 };
+  drawLegend(context, drawParagraph(context, { text: byId("borders").textContent ?? "" }, bordersStyle) + 16);
   drawParagraph(context, { text: translate(describeStamp()) }, { ...NOTE, top: footerTop + 30, size: 17 });
   const [mapImage, chartsImage] = await Promise.all([
     copyToImage(map, measureMap()),

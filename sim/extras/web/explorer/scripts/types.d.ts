@@ -65,6 +65,8 @@ export interface ScenarioTexts {
   events: [year: number, text: Phrase][];
   /** How the scenario is named as a baseline, such as "if nothing changes". */
   without: Phrase;
+  /** Whether this is a baseline with the reader's values of some parameters. */
+  hasAssumptions?: boolean;
 }
 
 /** A disputed parameter. The reader can restrict the worlds to its low, middle or high third. */
@@ -92,6 +94,52 @@ export interface Summary {
   cells: string[][];
   /** By column that has a map, and by `Overview.countries`: an index into `MoveMap.colours`. */
   colours: number[][];
+  /** The scenario's level in the outcomes of `ModelResponse.values`. An older study lacks some. */
+  shares: Record<string, number | undefined>;
+}
+
+/** A country's change in alignment on a map. `colour` is an index into `MoveMap.colours`. */
+export interface Move {
+  text: string;
+  colour: number;
+}
+
+/** By country code. */
+export type Moves = Record<string, Move>;
+
+/** A map of changes in alignment, with its heading and what it compares. */
+export interface CaptionedMoves {
+  title: Phrase;
+  compares: Phrase;
+  moves: Moves;
+}
+
+/** By country code: the final alignment in each run, or null if the country ends conquered. */
+export type FinalAlignments = Record<string, (number | null)[]>;
+
+/** The same runs without and with something, and the factor that turns a standard error into a 90% margin. */
+export interface RunPair {
+  finals: FinalAlignments[];
+  tQuantile: number | null;
+}
+
+/** What is needed to compare two answers run by run. See `sim/extras/web/paired_runs.py`. */
+export interface PairedRuns {
+  /** By `Overview.columns`: the two sets of runs that it compares. */
+  maps: FinalAlignments[][];
+  /** Null for a single run. */
+  tQuantile: number | null;
+  /** The seed, years and countries, and the parameters that are fixed instead of drawn. */
+  draws: string;
+  /** The terms of a pact that are fixed instead of drawn. */
+  pactTerms: string;
+}
+
+/** The effect of the reader's changes: the scenario with them against the same scenario without them. */
+export interface Effect {
+  moves: Moves;
+  /** The number of runs, if the moves are a preview. */
+  previewRuns?: number;
 }
 
 /** Why a country prefers its posture to the next best. Values are per utility term, in % of GDP a year. */
@@ -114,6 +162,7 @@ export interface SummaryColumns {
   number: Summary["number"][];
   cells: (string | null)[][][];
   colours: Summary["colours"][];
+  shares: Summary["shares"][];
 }
 
 /** All views as they are stored in the page. See `_transpose_views_to_columns` in `page.py`. */
@@ -175,6 +224,12 @@ export interface Preview {
   /** The baseline and the scenario on display, and the same with the paired difference added. */
   shown: Series;
   series: Series;
+  /** The estimated maps, by `Overview.columns` of `after`. */
+  maps: Moves[];
+  /** Undefined if the reader's changes leave the scenario as it was. */
+  effect?: Effect;
+  /** The baseline's texts with the new setting. */
+  baseline: ScenarioTexts;
 }
 
 /** Answers of the live model that all come from the same runs. */
@@ -185,6 +240,7 @@ export interface LiveResults {
   /** For the setting before the last change, and for the scenario that the reader started from. */
   previous?: ModelResponse;
   unchanged?: ModelResponse;
+  effect?: Effect;
   /** Indices of the runs. */
   worlds: number[];
   /** Whether the reader has changed nothing since. */
@@ -383,7 +439,7 @@ export interface ModelRequest {
   /** A number of worlds, or their one-based numbers. */
   worlds?: number | number[];
   explain?: boolean;
-  /** Whether an offered pact is also simulated as imposed. By default it is, with `explain`. */
+  /** Whether an offered pact is also simulated "if all join". By default it is, with `explain`. */
   impose?: boolean;
   /** If given, a later request makes the response `pending`. Repeating the request continues the work. */
   client?: string;
@@ -417,6 +473,7 @@ export interface ModelResponse {
   levels: Record<string, string>;
   /** The same outcomes in each run. */
   values: Record<string, number[]>;
+  paired: PairedRuns;
   mark: HeadlineMark | null;
   overview: Overview;
   consent: Phrase;
