@@ -40,8 +40,7 @@ def decode_base85_block(html: str, element_id: str) -> bytes:
 
 def decode_script(html: str) -> str:
     """Decompress the script of a page."""
-    (text,) = re.findall(r'<script type="text/plain" id="script">([^<]*)</script>', html)
-    return zlib.decompress(base64.b64decode(text)).decode()
+    return zlib.decompress(decode_base85_block(html, "script")).decode()
 
 
 def _render_message(value: dict[str, Any]) -> Any:

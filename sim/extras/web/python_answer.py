@@ -51,7 +51,7 @@ def answer(request: AnswerRequest, seeds: Path | None = None) -> dict[str, Any]:
             quo. `assume`: values or ranges of parameters by path, which apply to both scenarios as with `--set`.
             `worlds`: the number of worlds, or a list of their numbers, starting at 1. `world`: one such number, to get
             its `story` too. `explain`: false to leave out the reasons for postures and the domestic obstacles.
-            `impose`: whether to simulate an offered pact "if all join" too; by default as `explain`, but not for `world`.
+            `impose`: whether to simulate a pact "if all join" too; by default as `explain`, except for `world`.
         seeds: Folder of the evidence; by default the bundled one.
 
     Returns:

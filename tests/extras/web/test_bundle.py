@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import ast
 import csv
 import io
 import json
@@ -21,6 +22,7 @@ from sim.evidence.loader import EVIDENCE_PICKLE, load_evidence
 from sim.evidence.paths import find_evidence_folder
 from sim.extras.web.endpoint import answer_explorer_request
 from sim.extras.web.explorer.bundle import _build_archive_in_subprocess, build_browser_model_archive
+from sim.extras.web.explorer.pruning import remove_unused_functions
 from sim.extras.web.explorer.translations import TRANSLATIONS_FILE
 from sim.scenario.catalogue import list_scenarios
 from sim.scenario.loader import load_scenario
@@ -111,6 +113,30 @@ def test_archive_omits_other_scenarios_and_docstrings() -> None:
     assert list_scenarios.__doc__
     assert list_scenarios.__doc__.splitlines()[0].encode() not in files["sim/scenario/files.py"]
     assert "Copyright (c) 2006-2016 Kirill Simonov" in files["yaml/LICENSE"].decode()
+
+
+def test_only_functions_that_nothing_can_reach_are_removed() -> None:
+    library = ast.parse("""
+def called(): return by_attribute.indirect
+def indirect(): pass
+def renamed(): pass
+def in_table(): pass
+def unused(): return only_for_unused()
+def only_for_unused(): return unused()
+@register
+def registered(): pass
+def __getattr__(name): pass
+TABLE = ["library:in_table", "an unused word"]
+""")
+    main = ast.parse("""
+from library import called, unused, renamed as other
+from library import only_for_unused
+def answer(): return called()
+""")
+    remove_unused_functions([library, main], "answer")
+    kept = [node.name for node in library.body if isinstance(node, ast.FunctionDef)]
+    assert kept == ["called", "indirect", "renamed", "in_table", "registered", "__getattr__"]
+    assert ast.unparse(main).splitlines()[:2] == ["from library import called, renamed as other", "import library"]
 
 
 @pytest.mark.slow

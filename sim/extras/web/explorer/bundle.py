@@ -1,6 +1,6 @@
 """Pack the model into one archive that the explorer runs in the browser.
 
-The archive holds the modules that `endpoint.py` imports, the evidence, the built-in scenarios, PyYAML's reader, and
+The archive holds the code that `endpoint.py` can reach, the evidence, the built-in scenarios, PyYAML's reader, and
 a small stand-in for pycountry. `scripts/python-worker.js` unpacks it.
 """
 
@@ -30,6 +30,7 @@ from sim.errors import InputError
 from sim.evidence.loader import EVIDENCE_PICKLE, Evidence, hash_evidence_files, load_evidence
 from sim.evidence.paths import EDITIONS_FOLDER, find_evidence_folder
 from sim.evidence.records import SourcedParameter
+from sim.extras.web.explorer.pruning import remove_unused_functions
 from sim.scenario.catalogue import list_scenarios
 from sim.scenario.files import find_scenario_files
 from sim.scenario.inheritance import list_parent_scenarios
@@ -134,15 +135,19 @@ def _build_archive_in_process(seeds: Path, edition: int | None, scenarios: Colle
     load_scenario({COUNTRY_TABLE: [["country", "trust_in_us"], ["Japan", 0.3]]})
 
     archive = {}
+    modules = {}
     for name, content in chain(
         _iter_model_source_files(), _iter_bundled_library_files(seeds), _iter_bundled_evidence_files(seeds, edition)
     ):
         if name.endswith(".py"):
-            archive[name] = _strip_comments_and_docstrings(content)
+            modules[name] = _parse_without_docstrings(content)
         elif name.endswith(EVIDENCE_PICKLE):
             archive[name] = content
         else:
             archive[name] = normalize_newlines(content)
+    own_modules = [module for name, module in modules.items() if name.startswith("sim/")]
+    remove_unused_functions(own_modules, answer_explorer_request.__name__)
+    archive |= {name: ast.unparse(module).encode() for name, module in modules.items()}
     for name, path in find_scenario_files().items():
         if name in scenarios:
             archive[f"sim/_data/scenarios/{name}.yaml"] = _read_self_contained_scenario(path, seeds)
@@ -171,8 +176,8 @@ def _strip_paths_from_evidence(evidence: Evidence) -> Evidence:
     return portable
 
 
-def _strip_comments_and_docstrings(source: bytes) -> bytes:
-    """Remove comments, docstrings and what only type checkers read from a module, to make the page smaller."""
+def _parse_without_docstrings(source: bytes) -> ast.Module:
+    """Parse a module without its comments, docstrings and what only type checkers read, to make the page smaller."""
     tree = ast.parse(source)
     for node in ast.walk(tree):
         if isinstance(node, ast.Module | ast.ClassDef | ast.FunctionDef):
@@ -183,7 +188,7 @@ def _strip_comments_and_docstrings(source: bytes) -> bytes:
             for argument in ast.walk(node.args):
                 if isinstance(argument, ast.arg):
                     argument.annotation = None
-    return ast.unparse(tree).encode()
+    return tree
 
 
 def _has_no_effect(statement: ast.stmt) -> bool:

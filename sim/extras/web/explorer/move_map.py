@@ -14,7 +14,7 @@ from sim.output.plotting.map_labels import crop_margins, place_labels
 from sim.studies.analysis.results import StudyResults
 
 # Sizes in pixels, on a map of `_MAP_WIDTH`. The page scales the labels with the map.
-_MAP_WIDTH = 330
+_MAP_WIDTH = 360
 _LETTER_WIDTH = 5.6
 _BADGE_WIDTH = 36
 _LINE_HEIGHT = 12.5

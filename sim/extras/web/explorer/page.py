@@ -8,7 +8,7 @@ from __future__ import annotations
 import json
 import math
 import zlib
-from base64 import b64decode, b64encode
+from base64 import b64decode
 from collections.abc import Mapping, Sequence
 from dataclasses import asdict, replace
 from itertools import zip_longest
@@ -159,7 +159,7 @@ def render_explorer_page(
         style=Markup().join(read_template_asset(EXPLORER_PACKAGE, name) for name in _STYLE_SHEETS),
         data=_compress_page_data(data, arrays, compression_level),
         browser_check=read_template_asset(EXPLORER_PACKAGE, "browser-check.js"),
-        script=b64encode(zlib.compress(script.encode(), compression_level)).decode(),
+        script=encode_base85(zlib.compress(script.encode(), compression_level)),
         unpack_script=read_template_asset(EXPLORER_PACKAGE, "unpack-script.js"),
         engine=engine,
         model=model,

@@ -75,7 +75,12 @@ function drawMap(byCountry) {
   nodes.push(...moves.filter(({ code }) => code in labels).map(drawLabel));
 
   const clauses = moves.map(({ name, text }) => message("{first}: {second}", { first: name, second: text }));
-  const attributes = { viewBox: box.join(" "), style: `--unit: ${unit}px`, role: "img" };
+  const attributes = {
+    viewBox: box.join(" "),
+    style: `--unit: ${unit}px`,
+    role: "img",
+    preserveAspectRatio: "xMinYMin",
+  };
   return svgElement("svg", { ...attributes, "aria-label": joinClauses(clauses) }, ...nodes);
 }
 

@@ -1,7 +1,28 @@
 /** Decompress and run the page's script, which is stored at a third of its size. `page.py` compresses it. */
 
-const packed = atob(document.getElementById("script")?.textContent ?? "");
-const bytes = Uint8Array.from(packed, (character) => character.charCodeAt(0));
+/**
+ * Decode base 85: five characters for four bytes, from "(" to "~" without "<" and ">".
+ * @param {string} text
+ */
+function decodeBase85(text) {
+  const words = new DataView(new ArrayBuffer(4 * Math.ceil(text.length / 5)));
+  for (let start = 0; start < text.length; start += 5) {
+    let word = 0;
+    for (let index = start; index < start + 5; index++) {
+      // A short last group is padded with the highest digit.
+      const code = index < text.length ? text.charCodeAt(index) : 126;
+      const digit = code - 40 - Number(code > 60) - Number(code > 62);
+      word = 85 * word + digit;
+    }
+    words.setUint32((4 * start) / 5, word);
+  }
+  return new Uint8Array(words.buffer, 0, Math.floor((4 * text.length) / 5));
+}
+
+// The script needs it too, for the page's data and its model.
+window.pactsimDecodeBase85 = decodeBase85;
+
+const bytes = decodeBase85(document.getElementById("script")?.textContent ?? "");
 const stream = new Blob([bytes]).stream().pipeThrough(new DecompressionStream("deflate"));
 
 const script = document.createElement("script");
