@@ -110,7 +110,9 @@ def test_maps_and_table_have_every_country_on_both_bases(open_explorer: Open, st
         "Change if offered": study.table("comparison").query(f"b == 'asian_nato' and {selection}"),
         "Change if imposed": study.table("pact_effects").query(selection),
     }
-    assert explorer.locator("#move-maps figcaption").all_text_contents() == list(bases)
+    assert explorer.locator("#move-maps figcaption b").all_text_contents() == list(bases)
+    notes = explorer.locator("#move-maps ~ .borders, .canvas + .borders").all_inner_texts()
+    assert ["no position on any claim" in note for note in notes] == [True, True]
     for column, rows in enumerate(bases.values()):
         figure = explorer.locator("#move-maps figure").nth(column)
         assert figure.locator(".move").count() == len(rows) == 12
@@ -125,7 +127,7 @@ def test_maps_and_table_have_every_country_on_both_bases(open_explorer: Open, st
     australia.dispatch_event("click")
     assert explorer.locator("#slider-country").input_value() == "AUS"
     explorer.locator("[name=scenario][value='2']").check()
-    assert explorer.locator("#move-maps figcaption").all_text_contents() == ["Who moves"]
+    assert explorer.locator("#move-maps figcaption b").all_text_contents() == ["Who moves"]
 
 
 def test_phone_shows_one_chart_whose_values_appear_on_tap(open_explorer: Open) -> None:

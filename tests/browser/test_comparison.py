@@ -29,7 +29,8 @@ RECORD_DISPLAYS = """(
   new MutationObserver(() => displays.push({
     isMarked: Boolean(document.querySelector(".preview")),
     isDimmed: document.documentElement.matches(".provisional"),
-    texts: ["answer", "move-maps", "overview", "country"].map((id) => byId(id).textContent),
+    texts: ["answer", "overview", "country"].map((id) => byId(id).textContent),
+    maps: listMoveMaps().map(({ moves }) => moves),
     comparison: byId("comparison").textContent,
     charts: Object.fromEntries(chartData(true).charts.map((chart) => [chart.outcome, chart])),
     trust: (data.preview?.after ?? data.live?.current)?.file.countries?.JPN?.hub_trust,
@@ -119,6 +120,7 @@ def test_model_in_the_browser_refines_to_the_results_of_the_command_line(
     move_slider(explorer, "hub_trust", "PageDown")
     overrides = [read_parameter_override(explorer, "hub_trust")]
     assert_charts_equal_paths(explorer, compare_on_command_line(tmp_path / "results", "asian_nato", overrides))
+    assert evaluate(explorer, "listMoveMaps()[0].moves.JPN.text").startswith("\N{MINUS SIGN}")
 
 
 def test_preview_adds_the_paired_difference_of_the_command_line(explorer: Any, tmp_path: Path) -> None:
@@ -126,8 +128,8 @@ def test_preview_adds_the_paired_difference_of_the_command_line(explorer: Any, t
     move_slider(explorer, "hub_trust", "Home")
     stored, preview, *_, refined = explorer.evaluate("displays")
     assert [(one["isMarked"], one["isDimmed"]) for one in (preview, refined)] == [(True, True), (False, False)]
-    assert preview["texts"][:2] == stored["texts"][:2] != refined["texts"][:2]
-    assert preview["texts"][2:] == stored["texts"][2:]
+    assert preview["texts"] == stored["texts"]
+    assert refined["texts"][0] != stored["texts"][0]
 
     settings = {"before": [], "after": [read_parameter_override(explorer, "hub_trust")]}
     for name, overrides in settings.items():
@@ -148,9 +150,9 @@ def test_preview_adds_the_paired_difference_of_the_command_line(explorer: Any, t
     assert preview["charts"]["alignment.JPN"]["previous"] == stored["charts"]["alignment.JPN"]["scenario"]
 
     before, after = read_runs("theatre", "pact_in_force", "scenario == 'asian_nato'")
-    change, low, high = (
-        format_signed(100 * float(value), 1) for value in paired_difference(before.max(axis=0), after.max(axis=0))[2:]
-    )
+    chance = stored["charts"]["pact_in_force"]["scenario"][-1]
+    interval = paired_difference(before.max(axis=0), after.max(axis=0))[2:]
+    change, low, high = (format_signed(100 * max(float(value), -chance), 1) for value in interval)
     assert f"{change} points (90% CI {low} to {high})" in preview["comparison"]
 
 
@@ -161,6 +163,7 @@ def test_preview_of_a_change_without_effect_moves_nothing(explorer: Any) -> None
     stored, preview, *_ = explorer.evaluate("displays")
     assert preview["isMarked"]
     assert preview["texts"] == stored["texts"]
+    assert preview["maps"][-2:] == stored["maps"]
     for outcome, chart in stored["charts"].items():
         assert all(preview["charts"][outcome][line] == chart[line] for line in ("baseline", "scenario"))
 
@@ -172,6 +175,8 @@ def test_preview_of_a_withdrawn_pact_has_no_pact(explorer: Any) -> None:
     _, preview, *_ = explorer.evaluate("displays")
     assert preview["isMarked"]
     assert all(chart["scenario"] == chart["baseline"] for chart in preview["charts"].values())
+    _, against_baseline = preview["maps"]
+    assert {move["text"] for move in against_baseline.values()} == {"0.00"}
 
 
 def test_only_the_latest_change_is_shown_and_compared(explorer: Any, live_study: sim.Comparison) -> None:
@@ -185,7 +190,7 @@ def test_only_the_latest_change_is_shown_and_compared(explorer: Any, live_study:
 
     levels = live_study.table("levels").query("scenario == 'asian_nato' and outcome == 'pact_in_force.ten_years'")
     assert f"{levels['mean'].item():.0%} without your changes" in explorer.locator("#comparison").text_content()
-    assert "Nothing changes" in explorer.locator("#country thead").text_content()
+    assert "Your baseline" in explorer.locator("#country thead").text_content()
 
 
 def test_preview_is_computed_while_the_slider_is_held_and_shown_on_release(explorer: Any) -> None:
@@ -218,7 +223,7 @@ def test_belief_table_stays_after_a_change_and_selects_runs(explorer: Any) -> No
     assert explorer.locator("#unfiltered").is_visible()
 
     move_slider(explorer, "tariff", "End")
-    assert explorer.locator("#move-maps figure").count() == 2
+    assert explorer.locator("#move-maps figure").count() == 3
     assert not explorer.locator("#unfiltered").is_visible()
     assert table.text_content() == stored
     assert "without your changes" in explorer.locator("#title").text_content()

@@ -41,7 +41,7 @@ def url(tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
 
 @pytest.fixture
 def open_explorer(page: Open, url: str) -> Open:
-    return lambda width=1280, view="": load_explorer(page(width, 800), f"{url}#{view}")
+    return lambda width=1280, height=800: load_explorer(page(width, height), url)
 
 
 def list_pacts(explorer: Any) -> list[dict[str, Any]]:
@@ -49,11 +49,11 @@ def list_pacts(explorer: Any) -> list[dict[str, Any]]:
 
 
 def test_headline_controls_changes_maps_and_charts_fit_the_first_screen(open_explorer: Open) -> None:
-    explorer = open_explorer()
+    explorer = open_explorer(1366, 768)
     parts = ".headline, #main-controls :is(input, select), .changes, #move-maps svg, .chart-plot > svg"
     boxes = explorer.evaluate(LIST_BOXES, parts)
     assert len(boxes) == 1 + 6 + 1 + 2 + 2
-    assert all(top >= 0 and bottom <= 800 for top, bottom in boxes)
+    assert all(top >= 0 and bottom <= 768 for top, bottom in boxes)
 
     for name, expected in SLIDERS.items():
         slider = explorer.get_by_role("slider", name=name, exact=True)
@@ -82,13 +82,22 @@ def test_controls_keep_position_and_focus_after_a_change_in_any_language(open_ex
         assert explorer.evaluate(f"{overflowing}.map((box) => box.id)") == [], language
 
 
-def test_on_a_phone_a_chart_stays_in_view_above_each_slider(open_explorer: Open) -> None:
-    explorer = open_explorer(390)
+def test_on_a_phone_the_first_map_stays_in_view_above_each_slider(open_explorer: Open) -> None:
+    explorer = open_explorer(390, 660)
+    explorer.locator("#move-maps").evaluate("(maps) => maps.scrollTo(1000, 0)")
+    explorer.locator("#slider-hub_trust").press("PageDown")
+    wait_until_refined(explorer)
+    first_map = explorer.locator("#move-maps figure").first
+    assert first_map.locator("b").text_content() == "Effect of your changes"
+
     explorer.evaluate("scrollTo(0, 2000)")
     for name in SLIDERS:
         explorer.get_by_role("slider", name=name).focus()
-        (chart_top, chart_bottom), (top, bottom) = explorer.evaluate(LIST_BOXES, ".chart-plot > svg, :focus")
-        assert 0 <= chart_top < chart_bottom <= top < bottom <= 800, name
+        box = first_map.bounding_box()
+        (_, note_bottom), (top, bottom) = explorer.evaluate(LIST_BOXES, "#moves .borders, :focus")
+        assert 0 <= box["y"] < box["y"] + box["height"] < note_bottom <= top < bottom <= 660, name
+        assert 0 <= box["x"] < box["x"] + box["width"] <= 390
+    assert explorer.evaluate("document.documentElement.scrollWidth") == 390
 
 
 def test_map_selects_the_country_of_the_sliders_and_names_its_year(open_explorer: Open) -> None:

@@ -1,0 +1,129 @@
+"""After a change, the page's first map shows its effect, with the numbers of `pactsim compare SCENARIO --set`."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Callable, Iterator
+from pathlib import Path
+from typing import Any
+from urllib.parse import quote
+
+import pandas as pd
+import pytest
+from explorer_browser import LAST_YEAR, RUNS, evaluate, load_explorer, serve_with_native_engine, wait_until_refined
+
+from sim.cli.app import run_cli_app
+
+pytestmark = pytest.mark.browser
+
+Open = Callable[..., Any]
+
+PREVIEW_RUNS = 50
+NEUTRAL = "rgb(226, 224, 219)"
+
+RECORD_MAPS = """() => {
+  const strip = document.getElementById("move-maps");
+  const readMap = (figure) => ({
+    title: figure.querySelector("b").textContent,
+    moves: Object.fromEntries([...figure.querySelectorAll(".move")].map((label) => [label.dataset.code, [
+      label.querySelector(".value").textContent,
+      figure.querySelector(`path[data-code=${label.dataset.code}]`).style.fill,
+    ]])),
+  });
+  const record = () => window.displays.push([...strip.children].map(readMap));
+  window.displays = [];
+  new MutationObserver(record).observe(strip, { childList: true });
+  record();
+}"""
+"""Records the maps on display and all later ones: each map's title, and each country's text and colour."""
+
+
+@pytest.fixture(scope="module")
+def address(live_html: str) -> Iterator[str]:
+    with serve_with_native_engine(live_html) as url:
+        yield url
+
+
+def compare_on_command_line(folder: Path, override: str, runs: int) -> pd.DataFrame:
+    """Return the changes in alignment that an override makes to `asian_nato`, by country."""
+    options = ["--runs", str(runs), "--until", str(LAST_YEAR), "--no-figures", "--workers", "1"]
+    assert run_cli_app(["compare", "asian_nato", "--set", override, *options, "--results", str(folder)]) == 0
+    table = pd.read_parquet(next(folder.rglob("comparison.parquet")))
+    return table.query("outcome == 'alignment.end' and kind == 'country'").set_index("scope")
+
+
+def read_number(text: str) -> float:
+    return float(text.replace("\N{MINUS SIGN}", "-").removesuffix("?"))
+
+
+def assert_map_shows(moves: dict[str, list[str]], expected: pd.DataFrame) -> None:
+    assert set(moves) == set(expected.index)
+    for code, (text, colour) in moves.items():
+        row = expected.loc[code]
+        assert read_number(text) == round(row["difference"], 2), code
+        is_finding = row["ci_low"] * row["ci_high"] > 0 and abs(read_number(text)) >= 0.02
+        assert (colour != NEUTRAL) == is_finding, code
+
+    text, colour = moves["JPN"]
+    red, _, blue = map(int, colour.removeprefix("rgb(").removesuffix(")").split(","))
+    assert read_number(text) <= -0.02
+    assert red > blue + 50
+
+
+def test_lower_trust_colours_japan_away_from_the_us(address: str, page: Open, tmp_path: Path) -> None:
+    explorer = load_explorer(page(1366, 768), address)
+    explorer.evaluate(RECORD_MAPS)
+    explorer.locator("#slider-hub_trust").fill("0.3")
+    wait_until_refined(explorer)
+
+    stored, preview, *later, final = explorer.evaluate("displays")
+    assert (preview[0]["title"], final[0]["title"]) == ("Effect of your changes (preview)", "Effect of your changes")
+    for name, maps, runs in (("preview", preview, PREVIEW_RUNS), ("final", final, RUNS)):
+        assert_map_shows(maps[0]["moves"], compare_on_command_line(tmp_path / name, "Japan.trust_in_us-=0.18", runs))
+    assert all(maps[0] in (preview[0], final[0]) for maps in later)
+
+    # A pact does more for a Japan that doubts the US, and the preview already shows that.
+    before, estimated, after = (read_number(maps[-1]["moves"]["JPN"][0]) for maps in (stored, preview, final))
+    assert abs(estimated - after) < (after - before) / 2
+    assert "Nothing changes" not in explorer.locator("main").inner_text()
+
+    explorer.locator("#change-list button").click()
+    wait_until_refined(explorer)
+    assert explorer.evaluate("displays.at(-1)") == stored
+    assert explorer.locator("#without").text_content() == "Nothing changes"
+
+
+def test_fixed_value_of_an_earlier_link_is_compared_like_with_like(address: str, page: Open, tmp_path: Path) -> None:
+    scenario = evaluate(load_explorer(page(), address), "startingScenario()")
+    change = json.dumps({**scenario, "countries": {"JPN": {"hub_trust": 0.3}}})
+    explorer = load_explorer(page(), f"{address}#change={quote(change)}&format=1")
+    wait_until_refined(explorer)
+    explorer.evaluate(RECORD_MAPS)
+    (maps,) = explorer.evaluate("displays")
+    assert_map_shows(maps[0]["moves"], compare_on_command_line(tmp_path, "Japan.trust_in_us=0.3", RUNS))
+
+
+def test_page_marks_noise_and_conquests_as_the_summary_does(address: str, page: Open) -> None:
+    explorer = load_explorer(page(), address)
+    request = {"scenario": "taiwan_attacked", "against": "status_quo", "worlds": 40, "explain": False}
+    answer = evaluate(explorer, "runModel(arg)", request)
+    pair = {"finals": answer["paired"]["maps"][0], "tQuantile": answer["paired"]["tQuantile"]}
+    expected = {
+        code: {"text": answer["say"]["cells"][row][1], "colour": answer["say"]["colours"][0][row]}
+        for row, code in enumerate(answer["overview"]["countries"])
+    }
+    assert evaluate(explorer, "measureMoves(arg)", pair) == expected
+    assert expected["TWN"]["colour"] == evaluate(explorer, "data.moveMap.colours.length - 1")
+    assert any(move["text"].endswith("?") for move in expected.values())
+
+
+def test_preview_takes_no_more_from_a_chance_than_it_has(address: str, page: Open) -> None:
+    explorer = load_explorer(page(), address)
+    # The pact forms in 6 of the first 50 runs, and in none after the change: -12 points, from -19.8 to -4.2.
+    before, after = (
+        {"values": {"formed": values}, "paired": {"tQuantile": 1.677}, "votes": [{}], "pact_outcome": ["formed", 2035]}
+        for values in ([1] * 6 + [0] * 44, [0] * 50)
+    )
+    describe = "(data.preview = arg, toEnglish(describeComparison({ shares: { formed: 0.15 } })))"
+    text = evaluate(explorer, describe, {"before": before, "after": after})
+    assert "-12.0 points (90% CI -15.0 to -4.2)" in text.replace("\N{MINUS SIGN}", "-")
