@@ -107,8 +107,8 @@ def test_maps_and_table_have_every_country_on_both_bases(open_explorer: Open, st
     explorer = open_explorer()
     selection = "outcome == 'alignment.end' and kind == 'country'"
     bases = {
-        "Change if offered": study.table("comparison").query(f"b == 'asian_nato' and {selection}"),
-        "Change if imposed": study.table("pact_effects").query(selection),
+        "As offered": study.table("comparison").query(f"b == 'asian_nato' and {selection}"),
+        "If all join": study.table("pact_effects").query(selection),
     }
     assert explorer.locator("#move-maps figcaption b").all_text_contents() == list(bases)
     notes = explorer.locator("#move-maps ~ .borders, .canvas + .borders").all_inner_texts()

@@ -137,7 +137,17 @@ def test_following_a_world_highlights_it_in_every_country(open_explorer: Open) -
 
 def test_on_a_phone_the_map_follows_the_headline_and_a_tap_on_the_dots_shows_the_reasons(open_explorer: Open) -> None:
     explorer = open_explorer(390, has_touch=True)
-    parts = (".headline", "#move-maps", "#main-controls", "#charts", "#happens", "#outcomes", "#reversal", ".beliefs", "#map")
+    parts = (
+        ".headline",
+        "#move-maps",
+        "#main-controls",
+        "#charts",
+        "#happens",
+        "#outcomes",
+        "#reversal",
+        ".beliefs",
+        "#map",
+    )
     boxes = [explorer.locator(name).bounding_box() for name in parts]
     assert boxes == sorted(boxes, key=lambda box: box["y"])
     assert boxes[1]["y"] + boxes[1]["height"] < 800

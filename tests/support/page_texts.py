@@ -20,6 +20,7 @@ from sim.extras.web.endpoint import simulate_web_request
 from sim.extras.web.explorer.page import build_explorer_and_dashboard_data, build_scenario_display_texts
 from sim.extras.web.explorer.translations import TRANSLATIONS_FILE, iter_translatable_texts
 from sim.model.utility import HOME_PARTS
+from sim.output.plotting.basemap import BORDERS_NOTE
 from sim.output.text.phrases import format_posture_as_verb_phrase
 from sim.output.text.scorecard import describe_model_limitations
 from sim.scenario.catalogue import list_scenarios
@@ -125,7 +126,7 @@ def collect_page_phrases() -> Iterator[str]:
     results, data = _build_sample_page()
     evidence = load_evidence()
     yield from _read_html_phrases()
-    yield from ("English", "Machine-translated", ".", PROVENANCE_LEGEND)
+    yield from ("English", "Machine-translated", ".", PROVENANCE_LEGEND, BORDERS_NOTE)
     yield from (*STORED_PHRASES, *OTHER_COUNTRIES)
     for text in iter_translatable_texts(
         [describe_model_limitations(), build_scenario_display_texts(results, "status_quo"), data]

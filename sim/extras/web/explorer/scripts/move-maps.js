@@ -130,8 +130,9 @@ export function listMoveMaps() {
     ? "Against the baseline, with your values in both"
     : message("“{scenario}” against “{baseline}”", nameScenarios());
 
+  const onlyTitle = effect ? "Effect of the scenario" : "Who moves";
   const maps = (preview?.maps ?? listSummaryMoves()).map((moves, column) => ({
-    title: columns.length > 1 || effect ? columns[column] : "Who moves",
+    title: columns.length > 1 ? columns[column] : onlyTitle,
     compares: column ? "The pact in force, against no pact" : againstBaseline,
     moves,
   }));
