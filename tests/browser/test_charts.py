@@ -107,8 +107,8 @@ def test_maps_and_table_have_every_country_on_both_bases(open_explorer: Open, st
     explorer = open_explorer()
     selection = "outcome == 'alignment.end' and kind == 'country'"
     bases = {
-        "As offered": study.table("comparison").query(f"b == 'asian_nato' and {selection}"),
-        "If all join": study.table("pact_effects").query(selection),
+        "Effect as offered": study.table("comparison").query(f"b == 'asian_nato' and {selection}"),
+        "Pact's effect if all join": study.table("pact_effects").query(selection),
     }
     assert explorer.locator("#move-maps figcaption b").all_text_contents() == list(bases)
     notes = explorer.locator("#move-maps ~ .borders, .canvas + .borders").all_inner_texts()
@@ -127,7 +127,7 @@ def test_maps_and_table_have_every_country_on_both_bases(open_explorer: Open, st
     australia.dispatch_event("click")
     assert explorer.locator("#slider-country").input_value() == "AUS"
     explorer.locator("[name=scenario][value='2']").check()
-    assert explorer.locator("#move-maps figcaption b").all_text_contents() == ["Who moves"]
+    assert explorer.locator("#move-maps figcaption b").all_text_contents() == ["Effect of the scenario"]
 
 
 def test_phone_shows_one_chart_whose_values_appear_on_tap(open_explorer: Open) -> None:

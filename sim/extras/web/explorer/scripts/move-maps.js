@@ -130,9 +130,9 @@ export function listMoveMaps() {
     ? "Against the baseline, with your values in both"
     : message("“{scenario}” against “{baseline}”", nameScenarios());
 
-  const onlyTitle = effect ? "Effect of the scenario" : "Who moves";
+  const titles = columns.length > 1 ? ["Effect as offered", "Pact's effect if all join"] : ["Effect of the scenario"];
   const maps = (preview?.maps ?? listSummaryMoves()).map((moves, column) => ({
-    title: columns.length > 1 ? columns[column] : onlyTitle,
+    title: titles[column],
     compares: column ? "The pact in force, against no pact" : againstBaseline,
     moves,
   }));
