@@ -9,7 +9,6 @@ from sim.common.utils.formatting import SMALLEST_MOVE
 from sim.common.utils.messages import Message, join_list, join_semicolons, join_sentences, make_sentence
 from sim.output.summary.build import MIN_RELIABLE_RUNS
 from sim.output.summary.model import Change, ScenarioSummary
-from sim.output.summary.pact import describe_chance
 from sim.output.summary.policies import is_pact_the_only_change
 from sim.output.text.phrases import format_country_name, get_great_power_names
 from sim.studies.analysis.results import StudyResults
@@ -28,10 +27,9 @@ def describe_finding(results: StudyResults, summary: ScenarioSummary) -> str:
     sentences = [describe_alignment(results, summary)]
     pact = summary.pact
     if pact and not pact.is_imposed:
-        chance = describe_chance(results, str(pact.deadline), pact.chance_text, pact.change)
         # What follows the chance reads as the pact's effect, so the chance leads only if that is so.
         is_cause = is_pact_the_only_change(results, summary.scenario)
-        sentences = [chance, *sentences] if is_cause else [*sentences, chance]
+        sentences.insert(0 if is_cause else 1, pact.chance_sentence)
     return join_sentences([*(war.sentences[0] for war in summary.wars[:1]), *sentences])
 
 

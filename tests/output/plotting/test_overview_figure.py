@@ -166,8 +166,8 @@ def test_offered_pact_is_drawn_on_both_bases(pact, others: list[dict]) -> None:
 def test_title_describes_the_pact_as_offered(pact) -> None:
     formed = pact.table("theatre").query("scenario == 'easy_pact'").groupby("replicate")["pact_in_force"].any()
     figure = draw_overview(set_moves(pact.material, {"VNM": (-0.3, 0.01)}))
-    chance = f"The pact forms by 2031 in {format_percent(formed.mean())} of runs."
-    assert read_title(figure) == f"{chance} Vietnam moves away from the US"
+    chance = rf"The pact forms by 2031 in {format_percent(formed.mean())} of runs \(90% CI \d+-\d+%\)"
+    assert re.fullmatch(rf"{chance}\. Vietnam moves away from the US", read_title(figure))
 
 
 @pytest.mark.slow

@@ -276,4 +276,4 @@ def test_pact_that_is_imposed_on_a_condition_has_a_chance() -> None:
     summary = build_summary(study.material)
     assert summary.pact.chance_sentence.startswith(chance.removesuffix("."))
     assert summary.pact.quorum_sentence == "All invited countries then join; none is asked."
-    assert chance in describe_finding(study.material, summary)
+    assert chance.removesuffix(".") in describe_finding(study.material, summary)

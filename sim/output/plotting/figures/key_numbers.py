@@ -7,6 +7,7 @@ from typing import Any, NamedTuple
 
 from matplotlib.axes import Axes
 
+from sim.common.schema.outcome_labels import PACT_CHANCE_LABEL
 from sim.common.schema.tables import ALL_RUNS, IF_IMPOSED
 from sim.common.utils.formatting import PERCENT, format_percent
 from sim.output.plotting.style import MUTED_COLOUR, count_wrapped_text_lines, estimate_text_width, wrap_label
@@ -60,7 +61,9 @@ def _describe_chance(pact: Pact, runs: int) -> KeyNumber:
     if pact.range:
         span = f"{format_percent(pact.range.low)} to {format_percent(pact.range.high)}"
         remarks.append(f"{span} as one assumption alone varies")
-    return KeyNumber(f"Pact by {pact.deadline}", {ALL_RUNS: value}, ["; ".join(filter(None, remarks))])
+    return KeyNumber(
+        PACT_CHANCE_LABEL.format(year=pact.deadline), {ALL_RUNS: value}, ["; ".join(filter(None, remarks))]
+    )
 
 
 def _describe_outcome(results: StudyResults, summary: ScenarioSummary, row: SummaryRow) -> KeyNumber:
