@@ -113,7 +113,7 @@ def outcomes() -> pd.DataFrame:
     from sim.common.schema.labels import replace_roles_with_power_names
     from sim.common.schema.outcome_catalogue import build_outcome_catalogue
     from sim.common.storage.codebook import describe_outcome_computation
-    from sim.scenario.description import build_great_power_metadata
+    from sim.scenario.power_metadata import build_great_power_metadata
 
     evidence = load_evidence()
     metadata = build_great_power_metadata(evidence)

@@ -17,7 +17,7 @@ from sim.common.parsing.yaml_tree import yaml_node_from_data
 from sim.common.schema.events import RunEvent
 from sim.common.schema.labels import replace_roles_with_power_names
 from sim.common.schema.manifest import Manifest
-from sim.common.schema.metadata import GreatPowerMetadata, StudyReferenceData
+from sim.common.schema.metadata import StudyReferenceData
 from sim.common.utils.formatting import (
     COEFFICIENT_LABELS,
     FRACTION_UNITS,
@@ -51,6 +51,7 @@ from sim.policy.levers import Levers, TimeGrid
 from sim.scenario.ineffective.context import IneffectiveSettingContext
 from sim.scenario.lookup import get_scenario_entry
 from sim.scenario.models import DESCRIPTIVE_KEYS, MAX_LABEL_LENGTH, OVERRIDE_SECTIONS, Horizon
+from sim.scenario.power_metadata import build_great_power_metadata as build_great_power_metadata
 from sim.scenario.reaction_texts import describe_reaction
 from sim.scenario.reactions import Reaction, list_policy_countries, parse_reaction
 from sim.scenario.schedule import list_dated_policies
@@ -425,17 +426,6 @@ def _format_parameter_value(value: float, unit: str) -> str:
 
 
 # --- Names -----------------------------------------------------------------------------------------------------------
-
-
-def build_great_power_metadata(evidence: Evidence) -> StudyReferenceData:
-    """Build metadata that holds only the hub and the challenger, for texts that name them."""
-    hub, challenger = (
-        GreatPowerMetadata(
-            code=power.iso3, name=power.name, latitude=power.latitude.value, longitude=power.longitude.value
-        )
-        for power in (evidence.hub, evidence.challenger)
-    )
-    return StudyReferenceData(hub=hub, challenger=challenger)
 
 
 def _load_scenario_evidence(resolved: Mapping[str, Any]) -> Evidence | None:

@@ -9,12 +9,11 @@ from sim.common.parsing.yaml_tree import YamlNode
 from sim.common.schema.labels import find_by_label, label_postures
 from sim.errors import KeyPath
 from sim.evidence.loader import Evidence
+from sim.scenario.power_metadata import build_great_power_metadata
 
 
 def label_evidence_postures(evidence: Evidence) -> dict[str, str]:
     """Return the labels of the postures of some evidence by name."""
-    from sim.scenario.description import build_great_power_metadata  # avoids a circular import
-
     return label_postures(evidence.postures, build_great_power_metadata(evidence))
 
 

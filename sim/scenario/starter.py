@@ -23,11 +23,11 @@ from sim.evidence.loader import Evidence
 from sim.evidence.records import WORKFORCE_HORIZON
 from sim.policy.builtin import offers_pact
 from sim.scenario.country_table.changes import is_set_under_countries
-from sim.scenario.description import build_great_power_metadata
 from sim.scenario.effective import EffectiveValues
 from sim.scenario.files import is_built_in_scenario_file, locate_scenario_file, looks_like_file_path
 from sim.scenario.loader import load_scenario
 from sim.scenario.models import Scenario
+from sim.scenario.power_metadata import build_great_power_metadata
 from sim.scenario.table_references import COUNTRY_TABLE, TABLE_KEYS
 
 _UNITS = {

@@ -21,9 +21,9 @@ from sim.extras.analyses.advice.objectives import parse_goals_and_costs
 from sim.output.text.main_outcomes import list_stored_main_outcomes
 from sim.output.text.ranking_matrix import RankingMatrix
 from sim.policy.builtin import registry
-from sim.scenario.description import build_great_power_metadata
 from sim.scenario.loader import load_scenario
 from sim.scenario.models import ScenarioFileSchema
+from sim.scenario.power_metadata import build_great_power_metadata
 from sim.studies.analysis.conditions import parse_outcome_condition
 from sim.studies.analysis.outcome_resolvers import build_scenario_outcome_resolver, build_study_outcome_resolver
 from sim.studies.analysis.run_conditions import parse_run_condition

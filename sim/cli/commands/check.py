@@ -192,8 +192,8 @@ def _describe_changes(scenario: Scenario) -> Iterator[str]:
         group_changes_by_calibration_mode,
         list_replaced_ranges,
     )
-    from sim.scenario.description import build_great_power_metadata
     from sim.scenario.effective import EffectiveValues
+    from sim.scenario.power_metadata import build_great_power_metadata
 
     evidence = scenario.evidence
     changes = group_changes_by_calibration_mode([scenario.resolved()], evidence.root)

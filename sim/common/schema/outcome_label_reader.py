@@ -21,8 +21,7 @@ from sim.common.schema.outcome_labels import (
     SUMMARY_LABELS,
     remove_year,
 )
-from sim.common.schema.outcome_resolver import define_for_scope, strip_suffix
-from sim.common.schema.outcomes import FIRST_YEARS, Outcome
+from sim.common.schema.outcomes import FIRST_YEARS, Outcome, define_for_scope, strip_suffix
 from sim.errors import InputError, InputProblem, SourceLocation
 
 if TYPE_CHECKING:

@@ -12,7 +12,7 @@ from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING, NoReturn
 
 from sim.common.parsing.flashpoint_names import find_flashpoint
-from sim.common.schema.outcomes import ALL, UNIT_COLUMNS, YEAR_SEPARATOR, Outcome
+from sim.common.schema.outcomes import ALL, UNIT_COLUMNS, YEAR_SEPARATOR, Outcome, define_for_scope, strip_suffix
 from sim.common.schema.replaceable import REPLACEABLE_OUTCOMES
 from sim.common.utils.formatting import join_words
 from sim.errors import InputError, InputProblem, SourceLocation, suggest_similar_name
@@ -268,14 +268,6 @@ def split_outcome_name(text: str, is_known: Callable[[str], object]) -> tuple[st
     return "", "", year
 
 
-def define_for_scope(outcome: Outcome) -> Outcome:
-    """Return an outcome as it is shown for one country or the mean of several. A count of countries is then a share."""
-    if outcome.unit != "countries" or outcome.across != "sum" or outcome.when not in ("end", "any"):
-        return outcome
-    label = outcome.label.replace(" countries", "").replace("Countries with ", "Sides with ")
-    return replace(outcome, label=label, unit="share of runs", display="percent", decimals=0)
-
-
 def standardise_outcome_spelling(name: str) -> str:
     """Return a name in lower case and British spelling, with underscores between its words."""
     words = re.sub(r"[\s_-]+", "_", name.strip().casefold())
@@ -284,11 +276,6 @@ def standardise_outcome_spelling(name: str) -> str:
 
 def _remove_year(name: str) -> str:
     return _YEAR.sub("", name)
-
-
-def strip_suffix(name: str) -> str:
-    """Return the stem of an outcome's full name."""
-    return name.partition(YEAR_SEPARATOR)[0].rpartition(".")[0]
 
 
 def _fail(location: SourceLocation, message: str, suggestion: str | None = None) -> NoReturn:

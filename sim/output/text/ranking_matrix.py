@@ -131,6 +131,10 @@ class OutcomeColumn:
         return self.format_change(scenario)
 
 
+def _is_conquest_of_one_country(selected: ScopedOutcome) -> bool:
+    return selected.outcome.name.partition("@")[0] == CONQUERED_AT_END.name and selected.members == (selected.scope,)
+
+
 def list_ranking_caveats(manifest: Manifest) -> list[str]:
     """Say what limits the meaning of the ranked outcome, and for which scenarios."""
     ranked = get_ranked_outcome(manifest)
@@ -236,6 +240,8 @@ class RankingMatrix:
             )
             swept = SweptOutcome.from_scoped(replace(selected, outcome=undated))
             name, unit = swept.label, swept.unit
+            if _is_conquest_of_one_country(selected):
+                name = remove_year(CONQUEST_LABEL).format(country=selected.scope_name)
             decimals = outcome.decimals + (outcome.display != "percent")
         caption = ", ".join(filter(None, [unit, self._describe_period(selected)]))
         selected = replace(selected, outcome=replace(outcome, decimals=decimals))
@@ -243,6 +249,8 @@ class RankingMatrix:
 
     def _describe_period(self, selected: ScopedOutcome) -> str:
         last_year = selected.outcome.until or self.results.last_year
+        if _is_conquest_of_one_country(selected):
+            return f"by {last_year}"
         return {
             "end": f"in {last_year}",
             "mean": f"mean to {last_year}",

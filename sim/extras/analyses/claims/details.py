@@ -22,7 +22,7 @@ from sim.extras.essays.experiments import (
 )
 from sim.extras.essays.loader import THEORY, UNTESTED_REASONS, ClaimExperiment, ClaimExperimentArm, UntestedClaim
 from sim.output.text.holds import describe_scenario_holds
-from sim.scenario.description import build_great_power_metadata
+from sim.scenario.power_metadata import build_great_power_metadata
 from sim.studies.analysis.correlations import centred_unit_length_ranks, min_significant_correlation
 
 _MAX_CORRELATIONS = 5

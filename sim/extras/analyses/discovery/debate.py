@@ -39,7 +39,8 @@ from sim.model.catalog import ParameterCatalog
 from sim.model.numerics import Flags, Floats
 from sim.pipeline.question import Answer, AnswerBasis, QuestionSession
 from sim.policy.base import parameter_name_to_path
-from sim.scenario.description import build_great_power_metadata, label_setting
+from sim.scenario.description import label_setting
+from sim.scenario.power_metadata import build_great_power_metadata
 from sim.studies.analysis.correlations import centred_unit_length_ranks, min_significant_correlation
 from sim.studies.simulation.provenance import extract_evidence_for_analysis
 
