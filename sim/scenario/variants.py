@@ -16,13 +16,13 @@ from sim.common.schema.override_groups import (
 from sim.common.utils.formatting import join_words, strip_setting_path_section
 from sim.evidence.custom_actors import entry_adds_country
 from sim.scenario.description import (
-    build_great_power_metadata,
     build_possessive_names,
     describe_policy_start,
     label_setting,
 )
 from sim.scenario.effective import EffectiveValues
 from sim.scenario.models import MAX_LABEL_LENGTH, MAX_NAME_LENGTH, Scenario, ScenarioOverride
+from sim.scenario.power_metadata import build_great_power_metadata
 
 MAX_NAMED_CHANGES = 2
 """Largest number of overrides that a variant's name spells out. With more, the name gives only their count."""
