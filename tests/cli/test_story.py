@@ -137,3 +137,4 @@ def test_without_a_study_the_default_comparison_is_run_and_named(inside: Any) ->
     said = inside("story", "--no-figures")
     assert "pactsim compare status_quo asian_nato --runs 200" in said.err
     assert "most typical of 200 runs" in " ".join(said.out.split())
+    assert "a single move in it may be rare" in " ".join(said.out.split())

@@ -142,11 +142,12 @@ class RunStory:
             return ""
         is_part = run.n_kept < self.manifest.replicates - self.manifest.failures
         runs = format_count(run.n_kept, "run") + (" kept year by year" if is_part else "")
+        rule = f"{TYPICAL_RULE}. Only these totals are typical: a single move in it may be rare."
         if not run.condition:
-            return f"It is the most typical of {runs}: {TYPICAL_RULE}."
+            return f"It is the most typical of {runs}: {rule}"
         if run.n_candidates == 1:
             return f"Of {runs}, it is the only one with {run.condition}."
-        return f"{run.n_candidates:,} of {runs} have {run.condition}. It is the most typical of these: {TYPICAL_RULE}."
+        return f"{run.n_candidates:,} of {runs} have {run.condition}. It is the most typical of these: {rule}"
 
     # --- Comparison ---
 
