@@ -224,7 +224,7 @@ def test_every_map_has_the_note_on_borders(pact, name: str, n_maps: int) -> None
 
 def test_flashpoints_name_their_basis_and_agree_with_the_overview(pact) -> None:
     crises = f"{count_crises(pact, 'easy_pact'):.1f}"
-    assert f"{crises} crises by 2031 with the pact as offered" in read_title(pact.figure("flashpoints"))
+    assert re.search(rf": {crises} crises by 2031, .* \(pact as offered\)$", read_title(pact.figure("flashpoints")))
     assert read_key_number(pact.figure("overview"), "Crises by 2031", 1)[0].removesuffix("?").endswith(crises)
 
 

@@ -75,10 +75,9 @@ def _format_period(results: StudyResults) -> str:
     return f"{format_year(results.years[0])}\N{EN DASH}{results.last_year}"
 
 
-def _name_crises(results: StudyResults, scenario: str) -> str:
-    """Say what a title counts. The overview has a second count for a pact on offer, so name the basis."""
-    basis = " with the pact as offered" if offers_pact(results, scenario) else ""
-    return f"crises by {results.last_year}{basis}"
+def _name_basis(results: StudyResults, scenario: str) -> str:
+    """Return the end of a title. The overview has a second count for a pact on offer."""
+    return " (pact as offered)" if offers_pact(results, scenario) else ""
 
 
 # --- Several scenarios ---
@@ -152,7 +151,8 @@ def _format_differences_title(results: StudyResults) -> str:
     scenario = results.scenarios[1]
     row = results.comparison_rows(_CRISES, scenario)[ALL]
     count = format_fixed_decimals(row["level_b"], 1)
-    return f"{name_cause(results, scenario)}: {count} {_name_crises(results, scenario)}, {compare_with_baseline(row)}"
+    finding = f"{count} crises by {results.last_year}, {compare_with_baseline(row)}"
+    return f"{name_cause(results, scenario)}: {finding}{_name_basis(results, scenario)}"
 
 
 # --- A single scenario ---
@@ -161,7 +161,7 @@ def _format_differences_title(results: StudyResults) -> str:
 def _draw_levels(results: StudyResults, flashpoints: Sequence[str]) -> Figure:
     """Draw the mean number of crises at each flashpoint, stacked by severity."""
     figure, axes, (positions,) = create_grouped_bar_axes(
-        title=_describe_busiest_flashpoint(results, flashpoints),
+        title=_describe_busiest_flashpoint(results, flashpoints) + _name_basis(results, results.scenarios[0]),
         subtitle=f"Crises from {format_year(results.years[0])} to {results.last_year}, mean over runs.",
         source=results.format_source_note(),
         bands=[results.manifest.flashpoint(name) for name in flashpoints],
@@ -190,7 +190,7 @@ def _describe_busiest_flashpoint(results: StudyResults, flashpoints: Sequence[st
     """State the number of crises, and how many of them occur at the first of the flashpoints."""
     scenario = results.scenarios[0]
     total = format_fixed_decimals(results.level_rows(scenario, _CRISES)[ALL]["mean"], 1)
-    title = f"{results.scenario_title(scenario)}: {total} {_name_crises(results, scenario)}"
+    title = f"{results.scenario_title(scenario)}: {total} crises by {results.last_year}"
     count = results.level_rows(scenario, _CRISES, "flashpoint")[flashpoints[0]]["mean"]
     if count == 0 or len(flashpoints) == 1:
         return title
