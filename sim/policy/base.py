@@ -168,7 +168,7 @@ def bounded_number_field(
 
 
 def _check_condition_text(text: Any) -> Any:
-    """Require a line of text within the limit. `sim.scenario.step_conditions` parses it."""
+    """Require a line of text within the limit. `sim.common.schema.conditions` parses it."""
     if text is None:
         return None
     if not isinstance(text, str) or re.fullmatch(r"[\d\s-]*", text):
@@ -223,6 +223,7 @@ class Policy(_PolicyFieldsWithWhile, ABC):
     numbers: ClassVar[Mapping[str, str]] = {}
     one_time: ClassVar[bool] = False
     _timing_fields: ClassVar[tuple[str, ...]] = TIMING_FIELDS
+    _sim_written: Policy | None = None  # in a copy for the countries that meet a condition, the original
 
     duration: float | None = Field(
         None, gt=0, le=400, json_schema_extra=unit("years"), description="time for which the policy is in force"
@@ -307,7 +308,7 @@ class Policy(_PolicyFieldsWithWhile, ABC):
     @property
     def gives_way(self) -> bool:
         """Whether the policy applies to all countries by default, so that one which names a country overrides it."""
-        return getattr(self, "countries", ()) is None
+        return getattr(self._sim_written or self, "countries", ()) is None
 
     def except_for(self, others: Collection[Policy], everyone: Collection[str]) -> Iterator[Policy]:
         """Split the policy into parts that omit the countries and periods in which another policy overrides it.
@@ -316,6 +317,8 @@ class Policy(_PolicyFieldsWithWhile, ABC):
             others: All policies of the scenario.
             everyone: Codes of all countries in the scenario.
         """
+        if self._sim_written is not None:
+            everyone = vars(self)["countries"]
         overriding = self._find_overriding_policies(others, everyone)
         if not overriding:
             yield self
@@ -337,7 +340,7 @@ class Policy(_PolicyFieldsWithWhile, ABC):
         overriding: dict[str, list[Policy]] = {}
         for other in sorted(others, key=lambda policy: policy.span):
             other_start, other_end = other.span
-            if other_start >= end or other_end <= start:
+            if other_start >= end or other_end <= start or other.gives_way:
                 continue
             fixed_by_other = other.fixes()
             codes: set[str] = set()
@@ -411,6 +414,19 @@ def copy_with_span(policy: Policy, start: float, end: float) -> Policy:
     """Return a policy that is in force for a period, given as its `span`, and has no condition or duration."""
     dates = {"start": _to_date(start), "end": None if math.isinf(end) else _to_date(end, closing=True)}
     return policy.model_copy(update=dict.fromkeys(policy._timing_fields) | dates)
+
+
+def copy_for_countries(policy: Policy, codes: Iterable[str]) -> Policy:
+    """Return a policy that applies only to some of its `countries`. One with a single `country` stays as it is.
+
+    The copy ranks among other policies as the original does: one for all countries does not become one that names some.
+    """
+    if "countries" not in type(policy).model_fields:
+        return policy
+    is_list = isinstance(vars(policy)["countries"], list)
+    copy = policy.model_copy(update={"countries": list(codes) if is_list else tuple(codes)})
+    copy._sim_written = policy
+    return copy
 
 
 def _to_date(time: float, *, closing: bool = False) -> int | datetime.date | float:

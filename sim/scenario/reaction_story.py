@@ -7,10 +7,9 @@ from typing import Any
 
 from sim.common.schema.events import RunEvent
 from sim.common.utils.messages import Message
-from sim.policy.base import Policy, copy_with_span, get_condition
+from sim.policy.base import Policy, copy_for_countries, copy_with_span, get_condition
 from sim.scenario.description import describe_change_in_run, find_reacting_policies
 from sim.scenario.reaction_texts import label_reaction, name_reaction
-from sim.scenario.reactions import select_countries
 from sim.scenario.timeline import PolicyChange
 
 
@@ -27,7 +26,7 @@ def list_reaction_changes(resolved: Mapping[str, Any], events: Sequence[RunEvent
     for (year, is_start, index), codes in groups.items():
         if index not in policies:
             continue
-        policy = select_countries(policies[index], codes) if codes else policies[index]
+        policy = copy_for_countries(policies[index], codes) if codes else policies[index]
         change = PolicyChange(year, year, is_start, policy)
         if is_start:
             step = resolved.get("step", 1)

@@ -4,10 +4,9 @@ from __future__ import annotations
 
 from sim.common.utils.formatting import truncate_text
 from sim.common.utils.messages import Message, capitalize_first
-from sim.policy.base import DisplayNames, Policy, get_condition, get_duration
+from sim.policy.base import DisplayNames, Policy, copy_for_countries, get_condition, get_duration
 from sim.policy.builtin import War, format_country_names
 from sim.policy.levers import TimeGrid
-from sim.scenario.reactions import select_countries
 
 _MAX_LABELLED_CONDITION = 80
 """A label shortens a longer condition. The description of the scenario has all of it."""
@@ -49,7 +48,7 @@ def describe_reaction(policy: Policy, names: DisplayNames, grid: TimeGrid, count
             is_anyone = len(countries) == len(grid.countries)
             whom = Message("any country") if is_anyone else Message("one of {countries}", countries=whom)
             names = {**names, countries[0]: Message("that country")}
-        subject = select_countries(policy, countries[:1])
+        subject = copy_for_countries(policy, countries[:1])
         test = Message("“{condition}” holds for {country}", condition=condition.text, country=whom)
 
     change, _ = subject.in_words(names)
