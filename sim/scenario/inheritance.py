@@ -18,12 +18,13 @@ from sim.errors import InputError, InputProblem, collect_input_errors, suggest_s
 from sim.evidence.canonical_names import canonicalize_names_within_scenario
 from sim.evidence.custom_actors import iter_added_countries
 from sim.evidence.region_builder import MAP_PARAMETERS
-from sim.evidence.what_if import WHAT_IF, split_what_ifs_from_definitions
+from sim.evidence.what_if import split_what_ifs_from_definitions
 from sim.policy.base import list_displaced_fields
 from sim.policy.builtin import find_policy_class
 from sim.scenario.files import locate_scenario_file
+from sim.scenario.lost_entries import MergeStep, describe_lost_entries
 from sim.scenario.models import DESCRIPTIVE_KEYS, MEMBERSHIP_KEYS
-from sim.scenario.table_references import TABLE_KEYS, link_country_files
+from sim.scenario.table_references import link_country_files
 
 
 def merge_scenario_with_ancestors(
@@ -40,19 +41,22 @@ def merge_scenario_with_ancestors(
         files: Receives the files of the ancestors, the remotest first, and then `path`.
     """
     layers: dict[Path, YamlNode] = {}
-    parent_files = _collect_ancestor_scenarios(tree, path, problems, (), layers)
+    lineages: dict[Path, set[Path]] = {}
+    parent_files = _collect_ancestor_scenarios(tree, path, problems, (), layers, lineages)
     if files is not None:
         files += layers
 
     merged = YamlNode(None, {}, False, tree.key_location, tree.value_location)
     is_complete = True
-    for layer in layers.values():
+    steps = []
+    for file, layer in layers.items():
         if layer.child("extends") is not None:
             is_complete = False
         # With an ancestor missing, errors about inherited policies would be spurious.
         merged = merge_child_into_parent_scenario(
             merged.without_keys(*DESCRIPTIVE_KEYS), layer, problems if is_complete else []
         )
+        steps.append(MergeStep(file, lineages[file], merged))
 
     parents = [layers[file] for file in parent_files]
     extends = tree.child("extends")
@@ -61,17 +65,21 @@ def merge_scenario_with_ancestors(
         message = f"cannot combine scenarios that start in different years ({years})"
         raise InputError([InputProblem(extends.value_location, "extends", message)])
 
-    notes = list(merged.notes)
-    for index, later in enumerate(parents):
-        for earlier in parents[:index]:
-            notes += _describe_parent_conflicts(earlier, later, merged)
-    return replace(link_country_files(merged, layers), notes=tuple(notes))
+    notes = (*merged.notes, *describe_lost_entries(steps))
+    return replace(link_country_files(merged, layers), notes=notes)
 
 
 def _collect_ancestor_scenarios(
-    tree: YamlNode, path: Path, problems: list[InputProblem], descendants: Sequence[Path], layers: dict[Path, YamlNode]
+    tree: YamlNode,
+    path: Path,
+    problems: list[InputProblem],
+    descendants: Sequence[Path],
+    layers: dict[Path, YamlNode],
+    lineages: dict[Path, set[Path]],
 ) -> list[Path]:
     """Add a scenario's ancestors and then the scenario itself to `layers`. A shared ancestor is added only once.
+
+    `lineages` receives, for each of these files, itself and its ancestors.
 
     Returns:
         The files of the direct parents that could be read.
@@ -90,9 +98,12 @@ def _collect_ancestor_scenarios(
         with collect_input_errors(problems):
             parent = _find_parent_scenario_file(reference, path, descendants)
             if parent.resolve() not in layers:
-                _collect_ancestor_scenarios(read_yaml(parent, problems), parent, problems, [*descendants, path], layers)
+                _collect_ancestor_scenarios(
+                    read_yaml(parent, problems), parent, problems, [*descendants, path], layers, lineages
+                )
             parent_files.append(parent.resolve())
 
+    lineages[path.resolve()] = {path.resolve()}.union(*(lineages[file] for file in parent_files))
     tree = add_custom_countries_to_include_list(_canonicalize_names(tree, layers.values()))
     if len(parent_files) == len(references):
         layers[path.resolve()] = tree.without_keys("extends")
@@ -157,33 +168,6 @@ def _find_conflicting_editions(parents: Sequence[YamlNode], merged: YamlNode) ->
             if (start is not None and start > last_year) or (end is not None and end < first_year):
                 return editions
     return []
-
-
-def _describe_parent_conflicts(earlier: YamlNode, later: YamlNode, merged: YamlNode) -> Iterator[str]:
-    """Yield a warning for each entry on which two parents disagree, unless another scenario overrides both."""
-    earlier_leaves = dict(_iter_leaves(earlier))
-    merged_leaves = dict(_iter_leaves(merged))
-    for path, entry in _iter_leaves(later):
-        if path not in earlier_leaves or entry.data == earlier_leaves[path].data:
-            continue
-        if path in merged_leaves and merged_leaves[path].value_location == entry.value_location:
-            yield f"{path} is taken from {entry.value_location}, overriding {earlier_leaves[path].value_location}"
-
-
-def _iter_leaves(tree: YamlNode, path: str = "") -> Iterator[tuple[str, YamlNode]]:
-    """Yield the path and node of each scalar or list that affects the simulation. Policies are keyed by id."""
-    if not path:
-        children = tree.without_keys(*DESCRIPTIVE_KEYS, *MEMBERSHIP_KEYS, *TABLE_KEYS).get_mapping()
-    elif path == "policies":
-        children = {policy_id: policy for policy in tree.child_nodes() if (policy_id := policy.get_text("id"))}
-    else:
-        children = tree.get_mapping()
-
-    if path and not children:
-        yield path, tree
-    for name, child in children.items():
-        child_path = path if name == WHAT_IF else f"{path}.{name}".lstrip(".")
-        yield from _iter_leaves(child, child_path)
 
 
 def add_custom_countries_to_include_list(tree: YamlNode) -> YamlNode:

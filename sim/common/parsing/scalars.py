@@ -16,6 +16,7 @@ FOOTNOTE_PATTERN = r"(?<=[\w%])\s*(?:\[\w{1,3}\]|[*†‡§¶]+)$"
 _BOOLEANS = {"true": True, "yes": True, "on": True, "false": False, "no": False, "off": False}
 _NUMBER = r"[-+]?\d+(?:\.\d*)?"
 _PERCENTAGE = re.compile(rf"({_NUMBER})\s*%")
+_YEARS = re.compile(rf"({_NUMBER})\s*years?", re.IGNORECASE)
 _GROUPED_THOUSANDS = re.compile(r"[-+]?\d{1,3}(?:([ _'\u00a0\u2009\u202f\u2019])\d{3}(?:\1\d{3})*|(?:,\d{3}){2,})")
 _AMBIGUOUS_COMMA = re.compile(r"([-+]?[1-9]\d{0,2}),(\d{3})")  # a thousands separator or a decimal comma
 _DECIMAL_COMMA = re.compile(r"([-+]?\d+),(\d+)\s*(%?)")
@@ -78,6 +79,8 @@ def coerce_scalar(value: Any, kind: ScalarKind, unit: str) -> Any:
         return _BOOLEANS.get(text.casefold(), value)
     if _GROUPED_THOUSANDS.fullmatch(text) or (kind == "int" and _AMBIGUOUS_COMMA.fullmatch(text)):
         return int(re.sub(r"[^-+\d]", "", text))
+    if kind == "float" and unit == "years" and (years := _YEARS.fullmatch(text)):
+        return float(years[1])
     if kind == "float" and (percentage := _PERCENTAGE.fullmatch(text)):
         if is_fraction_unit(unit):
             return float(Decimal(percentage[1]) / 100)

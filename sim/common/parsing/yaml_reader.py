@@ -135,8 +135,8 @@ class _YamlNodeBuilder:
             self._fail(location, "the same anchor is defined twice")
         if event.anchor:
             self._anchors[event.anchor] = location
-        if event.tag not in (None, "!"):
-            self._report(location, path, f"the tag {event.tag} is not allowed")
+        if event.tag is not None and (event.tag != "!" or event_type is not yaml.ScalarEvent):
+            self._report(location, path, f"the tag {event.tag} is not allowed; text that begins with '!' needs quotes")
 
         key_location = key_location or location
         if event_type is yaml.ScalarEvent:
@@ -175,6 +175,8 @@ class _YamlNodeBuilder:
         return children
 
     def _read_scalar(self, event: Any, location: SourceLocation, path: KeyPath) -> Any:
+        if event.tag == "!":  # YAML would drop it, but people mean "not"
+            return f"! {event.value}"
         is_unquoted = event.implicit[0]
         if not is_unquoted:
             return event.value
