@@ -3,12 +3,16 @@
 Policies are applied once for each distinct history of dates, not once for each world. A condition that is tested for
 each country gives almost every world another history. Such a policy changes only that country's levers, so these are
 kept by country, and a country has few distinct histories.
+
+A long run is written in blocks of steps. A policy that starts and ends in every step would otherwise make the time grow
+with the square of the steps.
 """
 
 from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Iterable, Mapping
+from dataclasses import replace
 from itertools import zip_longest
 from typing import TYPE_CHECKING, Any, NamedTuple
 
@@ -25,6 +29,9 @@ if TYPE_CHECKING:
 
 REGION = -1
 """Stands in place of a country's row for the policies that start for all their countries at once."""
+
+BLOCK_LENGTH = 100
+"""The number of steps whose levers are written together."""
 
 History = tuple[Spell, ...]
 
@@ -51,9 +58,27 @@ class WorldLevers:
         self.worlds = worlds
         self._own_levers = own_levers
         self._dated_levers = schedule.apply()
+        self._block_length = BLOCK_LENGTH if schedule.is_stepwise else len(schedule.grid.starts)
         self._varying: set[str] = set()
         self._histories: dict[tuple[int, int], History] = {}  # by row and world
         self._changed: set[tuple[int, int]] = set()
+        self._enter_block(0)
+
+    def advance(self, step: int) -> None:
+        """Prepare a step. At the start of a block, the levers of every history must be written again."""
+        if step >= self._block_end:
+            self._enter_block(step)
+            self._changed.update(self._histories)
+
+    def _enter_block(self, start: int) -> None:
+        """Restrict the schedule to a block. It keeps the base year, the step before the block, and the last step."""
+        grid = self.schedule.grid
+        n_steps = len(grid.starts)
+        self._block_end = min(start + self._block_length, n_steps)
+        steps = sorted({0, *range(max(start - 1, 0), self._block_end), n_steps - 1})
+        self._offset = start - steps.index(start)  # a step of the run minus its position in the block's arrays
+        self._block = replace(self.schedule, grid=replace(grid, starts=grid.starts[steps]))
+        self._block_levers = self._dated_levers if len(steps) == n_steps else self._block.apply()
         self._arrays: dict[_Situation, Mapping[str, NDArray[Any]]] = {}  # those that differ from the dated levers
         self._has_lasting_effect: dict[Spell, bool] = {}
 
@@ -80,9 +105,10 @@ class WorldLevers:
         position = max(index for index, spell in enumerate(history) if spell.policy == policy)
         spell = history[position]._replace(end=float(grid.starts[step - 1]) + grid.step)
         if spell not in self._has_lasting_effect:
-            changed = self.schedule.apply([(spell, None)]).find_changed_arrays(self._dated_levers)
+            changed = self._block.apply([(spell, None)]).find_changed_arrays(self._block_levers)
+            later = slice(step - self._offset, None)
             self._has_lasting_effect[spell] = any(
-                (values[step:] != getattr(self._dated_levers, name)[step:]).any() for name, values in changed.items()
+                (values[later] != getattr(self._block_levers, name)[later]).any() for name, values in changed.items()
             )
         kept = (spell,) if self._has_lasting_effect[spell] else ()
         return (*history[:position], *kept, *history[position + 1 :])
@@ -94,20 +120,23 @@ class WorldLevers:
             self._open_lever(batch, name)[..., self.worlds] = getattr(self._dated_levers, name)[..., None]
 
     def write_changes(self, batch: WorldBatch) -> None:
-        """Write the levers of the current and all later steps, wherever a spell has started or ended."""
+        """Write the levers of the current step and the rest of its block, wherever a spell has started or ended."""
+        steps = slice(batch.t, self._block_end)
+        in_block = slice(batch.t - self._offset, self._block_end - self._offset)
         worlds_by_situation = self._group_changed_worlds()
         self._compute_arrays([situation for situation in worlds_by_situation if situation not in self._arrays])
         for situation, worlds in worlds_by_situation.items():
             arrays = self._arrays[situation]
             self._varying.update(arrays)
             for name in self._varying:
-                dated = getattr(self._dated_levers, name)
+                dated = getattr(self._dated_levers, name)[steps]
                 lever = self._open_lever(batch, name)
                 if situation.row == REGION:
-                    lever[batch.t :, ..., worlds] = arrays.get(name, dated)[batch.t :, ..., None]
+                    values = arrays[name][in_block] if name in arrays else dated
+                    lever[steps, ..., worlds] = values[..., None]
                 elif name in COUNTRY_LEVERS:
-                    values = arrays.get(name, dated[..., situation.row])
-                    lever[..., situation.row, :][batch.t :, ..., worlds] = values[batch.t :, ..., None]
+                    values = arrays[name][in_block] if name in arrays else dated[..., situation.row]
+                    lever[..., situation.row, :][steps, ..., worlds] = values[..., None]
 
     def _group_changed_worlds(self) -> dict[_Situation, list[int]]:
         """Return the worlds that have entered each situation. Those of the region come first, and cover all rows."""
@@ -147,7 +176,7 @@ class WorldLevers:
         spells: list[tuple[Spell, str | None]] = [(spell, None) for spell in regional]
         for situation in of_countries:
             spells += [(spell, codes[situation.row]) for spell in situation.own]
-        return self.schedule.apply(spells).find_changed_arrays(self._dated_levers)
+        return self._block.apply(spells).find_changed_arrays(self._block_levers)
 
     def _open_lever(self, batch: WorldBatch, name: str) -> NDArray[Any]:
         """Return a lever of the batch for writing. On first use it is copied, with an entry for each world."""

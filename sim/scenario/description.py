@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import re
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from contextlib import suppress
@@ -18,6 +19,7 @@ from sim.common.schema.events import RunEvent
 from sim.common.schema.labels import replace_roles_with_power_names
 from sim.common.schema.manifest import Manifest
 from sim.common.schema.metadata import StudyReferenceData
+from sim.common.schema.stored_policies import is_conditional, list_wars
 from sim.common.utils.formatting import (
     COEFFICIENT_LABELS,
     FRACTION_UNITS,
@@ -53,7 +55,7 @@ from sim.scenario.lookup import get_scenario_entry
 from sim.scenario.models import DESCRIPTIVE_KEYS, MAX_LABEL_LENGTH, OVERRIDE_SECTIONS, Horizon
 from sim.scenario.power_metadata import build_great_power_metadata as build_great_power_metadata
 from sim.scenario.reaction_texts import describe_reaction
-from sim.scenario.reactions import Reaction, list_policy_countries, parse_reaction
+from sim.scenario.reactions import Reaction, build_condition_resolver, list_policy_countries, parse_reaction
 from sim.scenario.schedule import list_dated_policies
 from sim.scenario.short_paths import build_implied_policy
 from sim.scenario.timeline import PolicyChange, build_timeline
@@ -172,6 +174,16 @@ def _describe_reaction(resolved: Mapping[str, Any], policy: Policy) -> str:
 def find_reacting_policies(resolved: Mapping[str, Any]) -> dict[int, Policy]:
     """Return the policies of a scenario that have a condition, by their position in it."""
     return {index: policy for index, policy in _enumerate_policies(resolved) if get_condition(policy)}
+
+
+def list_countries_attacked_on_condition(resolved: Mapping[str, Any]) -> list[str]:
+    """Return the countries that are invaded in the wars which a scenario starts on a condition."""
+    wars = [war for war in list_wars(resolved) if is_conditional(war)]
+    context = _find_context(resolved) if wars else None
+    if context is None:
+        return []
+    targets = [context.invasion_targets.get(key, ()) for war in wars for key in war["flashpoints"]]
+    return sorted(set().union(*targets))
 
 
 def describe_policy_start(resolved: Mapping[str, Any], policy_id: str) -> str:
@@ -305,7 +317,7 @@ def _parse_reaction(policy: Policy, context: IneffectiveSettingContext | None) -
     """Parse a policy's condition. Return None if it is invalid, or if the scenario cannot be loaded any more."""
     if context is not None:
         with suppress(InputError):
-            return parse_reaction(context.scenario.model_copy(update={"policies": (policy,)}), 0, context.grid)
+            return parse_reaction(policy, 0, build_condition_resolver(context.scenario, context.grid))
     return None
 
 
@@ -348,7 +360,12 @@ def _load_scenario_context(resolved: Mapping[str, Any], evidence: Evidence) -> I
     """Load a scenario again, without its texts and unknown policies. Return None if it is no longer valid."""
     content = {key: value for key, value in resolved.items() if key not in DESCRIPTIVE_KEYS and value != {}}
     content["policies"] = [entry for entry in resolved["policies"] if entry["type"] in registry()]
-    tree = canonicalize_names_within_scenario(yaml_node_from_data(content, SourceLocation("scenario")))
+    return _validate_content(json.dumps(content, default=str), evidence, tuple(registry().values()))
+
+
+@lru_cache(maxsize=8)  # every policy and every event of a story is described in the same scenario
+def _validate_content(text: str, evidence: Evidence, _types: object) -> IneffectiveSettingContext | None:
+    tree = canonicalize_names_within_scenario(yaml_node_from_data(json.loads(text), SourceLocation("scenario")))
     try:
         return IneffectiveSettingContext(validate_scenario(tree, "scenario", evidence, []))
     except InputError:

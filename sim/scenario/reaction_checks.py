@@ -12,11 +12,13 @@ import numpy as np
 from sim.errors import InputError
 from sim.policy.base import get_condition
 from sim.policy.levers import COUNTRY_LEVERS, PACT_LEVERS, Levers
+from sim.scenario.condition_notes import ConditionSetting, iter_doubts
 from sim.scenario.models import Scenario
 from sim.scenario.reactions import (
     MAX_REACTIONS,
     Reaction,
     ReactionSchedule,
+    build_condition_resolver,
     find_open_steps,
     list_policy_countries,
     parse_reaction,
@@ -43,12 +45,18 @@ def find_invalid_reactions(scenario: Scenario) -> Iterator[ReactionProblem]:
         return
 
     grid = build_time_grid(scenario.evidence, scenario)
+    resolver = build_condition_resolver(scenario, grid)
     reactions = []
     for index, keyword in keywords.items():
         try:
-            reactions.append(parse_reaction(scenario, index, grid))
+            reaction = parse_reaction(scenario.policies[index], index, resolver)
         except InputError as error:
             yield from ((index, keyword, problem.sentence, problem.nearest) for problem in error.problems)
+            continue
+        reactions.append(reaction)
+        for doubt in iter_doubts(reaction.condition, ConditionSetting()):
+            if doubt.is_mistake:
+                yield index, keyword, str(doubt._replace(replacement=None)), doubt.replacement
 
     schedule = ReactionSchedule(scenario.policies, tuple(reactions), grid)
     without = schedule.apply()
@@ -107,7 +115,7 @@ def _explain_refusal_by_country(reaction: Reaction, schedule: ReactionSchedule, 
     codes = list_policy_countries(reaction.policy, grid)
     if codes is not None and _acts_on_each_country_alone(reaction, schedule, step, without, codes):
         return ""
-    column = next(value.column.name for value in reaction.condition.iter_values() if value.is_for_each_country)
+    column = next(value.column.name for value in reaction.values if value.is_for_each_country)
     example = f"{column}.{(codes or grid.countries)[0]}"
     reason = f"{reaction.policy.type} does not act on each country separately"
     return f"{column} needs the name of a country, as in {example}, because {reason}"

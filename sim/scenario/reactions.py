@@ -10,16 +10,17 @@ from typing import NamedTuple
 import numpy as np
 from numpy.typing import NDArray
 
-from sim.common.schema.step_resolver import StepValueResolver
+from sim.common.schema.condition_names import ConditionResolver, StepValue
+from sim.common.schema.conditions import Condition, parse_condition
 from sim.errors import InputError, SourceLocation
-from sim.policy.base import Policy, copy_with_span, get_condition, get_duration
+from sim.policy.base import Policy, copy_for_countries, copy_with_span, get_condition, get_duration
+from sim.policy.builtin import Growth
 from sim.policy.levers import Levers, TimeGrid
 from sim.scenario.country_resolvers import build_scenario_resolver
 from sim.scenario.models import Scenario
 from sim.scenario.paths import get_policy_path_in_scenario
 from sim.scenario.posture_labels import label_evidence_postures
 from sim.scenario.schedule import apply_policies_to_neutral_levers, get_category_labels
-from sim.scenario.step_conditions import StepCondition, parse_step_condition
 
 MAX_REACTIONS = 20
 """The most policies with a condition in one scenario."""
@@ -53,12 +54,17 @@ class Reaction:
     index: int
     policy: Policy
     keyword: str
-    condition: StepCondition
+    condition: Condition
+
+    @property
+    def values(self) -> list[StepValue]:
+        """The values that the condition reads."""
+        return [test.value for test in self.condition.iter_tests() if isinstance(test.value, StepValue)]
 
     @property
     def is_by_country(self) -> bool:
         """Whether the condition is tested for each of the policy's countries."""
-        return any(value.is_for_each_country for value in self.condition.iter_values())
+        return any(value.is_for_each_country for value in self.values)
 
     def start_spell(self, grid: TimeGrid, step: int) -> Spell:
         """Return the period in force if the policy starts in a step."""
@@ -93,12 +99,18 @@ class ReactionSchedule:
     reactions: tuple[Reaction, ...]
     grid: TimeGrid
 
+    @property
+    def is_stepwise(self) -> bool:
+        """Whether the levers of some steps can be computed without the others. Growth compounds."""
+        are_builtin = all(type(policy).__module__ == Growth.__module__ for policy in self.policies)
+        return are_builtin and not any(isinstance(reaction.policy, Growth) for reaction in self.reactions)
+
     def write_out(self, spells: Iterable[tuple[Spell, str | None]]) -> list[Policy]:
         """Return the dated policies of one run, given its spells, each with its country or with None for all."""
         dated: dict[int, list[Policy]] = {reaction.index: [] for reaction in self.reactions}
         for spell, code in spells:
             policy = copy_with_span(self.policies[spell.policy], spell.start, spell.end)
-            dated[spell.policy].append(policy if code is None else select_countries(policy, [code]))
+            dated[spell.policy].append(policy if code is None else copy_for_countries(policy, [code]))
         return [entry for index, policy in enumerate(self.policies) for entry in dated.get(index, [policy])]
 
     def apply(self, spells: Iterable[tuple[Spell, str | None]] = ()) -> Levers:
@@ -114,22 +126,25 @@ def build_reaction_schedule(scenario: Scenario, grid: TimeGrid) -> ReactionSched
 
 def iter_reactions(scenario: Scenario, grid: TimeGrid) -> Iterator[Reaction]:
     """Yield the policies of a scenario that have a condition."""
-    for index, policy in enumerate(scenario.policies):
-        if get_condition(policy):
-            yield parse_reaction(scenario, index, grid)
+    indices = [index for index, policy in enumerate(scenario.policies) if get_condition(policy)]
+    if indices:
+        resolver = build_condition_resolver(scenario, grid)
+        yield from (parse_reaction(scenario.policies[index], index, resolver) for index in indices)
 
 
-def parse_reaction(scenario: Scenario, index: int, grid: TimeGrid) -> Reaction:
-    """Parse the condition of one of a scenario's policies, or raise `InputError`."""
-    policy = scenario.policies[index]
-    written = get_condition(policy)
-    assert written is not None
+def build_condition_resolver(scenario: Scenario, grid: TimeGrid) -> ConditionResolver:
+    """Return the resolver of the names that a scenario's conditions can use."""
     flashpoints = {key: scenario.evidence.flashpoints[key].name for key in grid.flashpoints}
-    resolver = StepValueResolver(build_scenario_resolver(scenario), flashpoints)
-    location = SourceLocation(f"policies[{index}].{written.keyword}")
     categories = {column: {name: name for name in names} for column, names in get_category_labels(grid).items()}
     categories["posture"] |= label_evidence_postures(scenario.evidence)
-    condition = parse_step_condition(written.text, resolver, categories, location)
+    return ConditionResolver(build_scenario_resolver(scenario), flashpoints, categories)
+
+
+def parse_reaction(policy: Policy, index: int, resolver: ConditionResolver) -> Reaction:
+    """Parse the condition of the policy at a position of a scenario, or raise `InputError`."""
+    written = get_condition(policy)
+    assert written is not None
+    condition = parse_condition(written.text, resolver, SourceLocation(f"policies[{index}].{written.keyword}"))
     return Reaction(index, policy, written.keyword, condition)
 
 
@@ -150,11 +165,3 @@ def list_policy_countries(policy: Policy, grid: TimeGrid) -> list[str] | None:
     if "country" in fields:
         return [code for code in grid.countries if code == vars(policy)["country"]]
     return None
-
-
-def select_countries(policy: Policy, codes: Iterable[str]) -> Policy:
-    """Return a policy that applies only to some of its `countries`. One with a single `country` stays as it is."""
-    if "countries" not in type(policy).model_fields:
-        return policy
-    is_list = isinstance(vars(policy)["countries"], list)
-    return policy.model_copy(update={"countries": list(codes) if is_list else tuple(codes)})

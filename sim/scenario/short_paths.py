@@ -7,6 +7,7 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from typing import Any
 
 from sim.common.parsing.country_names import to_country_code
+from sim.common.parsing.flashpoint_names import find_flashpoint
 from sim.common.schema.labels import find_by_label
 from sim.common.schema.parameter_names import to_stored_parameter_name
 from sim.evidence.canonical_names import canonicalize_path_parts, canonicalize_setting_path
@@ -148,6 +149,8 @@ def _expand_owned_path(owner: str, fields: list[str], evidence: Evidence, polici
 
     if field in POSTURE_ATTRIBUTES and not policy_name:
         key = _find_posture(key, evidence)
+    if field in (*FLASHPOINT_PARAMETERS, *FLASHPOINT_MAPS) and field not in _OTHER_COUNTRY_FIELDS:
+        key = find_flashpoint(key, {name: place.name for name, place in evidence.flashpoints.items()}) or key
     sections: dict[str, tuple[Collection[str], Collection[str]]] = {
         "flashpoints": (evidence.flashpoints, (*FLASHPOINT_PARAMETERS, *FLASHPOINT_MAPS)),
         "institutions": (evidence.bodies, (INSTITUTION_DEPTH.name,)),

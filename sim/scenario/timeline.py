@@ -13,7 +13,7 @@ from sim.common.schema.tables import CONQUERED
 from sim.policy import builtin
 from sim.policy.base import Policy
 from sim.policy.levers import TimeGrid
-from sim.scenario.ineffective.context import IneffectiveSettingContext, iter_reacting_contexts
+from sim.scenario.ineffective.context import IneffectiveSettingContext
 from sim.scenario.ineffective.obstacles import (
     WHOLE,
     Obstacle,
@@ -62,7 +62,7 @@ def build_timeline(
         events: The events of one run, to leave out also what did not happen in that run.
     """
     run = _Run(events, context) if context and events is not None else None
-    contexts = [context, *iter_reacting_contexts(context.scenario)] if context else []
+    contexts = [context, *context.reacting_contexts] if context else []
     changes = []
     for policy in policies:
         obstacles = _find_certain_obstacles(policy, contexts, run.conquered if run else None) if contexts else []

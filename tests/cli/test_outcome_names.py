@@ -20,7 +20,7 @@ from sim.output.plotting.quantities import resolve_yearly_quantity
 from sim.pipeline.ranking import resolve_ranked_outcome
 from sim.studies.analysis.conditions import parse_outcome_condition
 from sim.studies.analysis.outcome_resolvers import build_scenario_outcome_resolver
-from sim.studies.analysis.run_conditions import parse_run_condition
+from sim.studies.analysis.run_conditions import build_run_resolver, parse_run_condition
 
 RUNS = 8
 SMALL = {"replicates": RUNS, "until": 2031, "workers": 1}
@@ -114,12 +114,15 @@ def test_every_spelling_means_the_same_in_every_command(route: str, study, sweep
         goal, _ = parse_goals_and_costs([f"higher {name}"], ["lower wars@2027"], resolver, levers)
         return goal.text.removeprefix("higher ").replace(" of ", ".")
 
+    def parse_where(name: str, stored: sim.Study) -> str:
+        return parse_run_condition(f"{name} > 0", build_run_resolver(stored.manifest)).value.selected.key
+
     resolve = {
         "--rank": lambda name: resolve_ranked_outcome(name, scenario),
-        "--where": lambda name: parse_run_condition(f"{name} > 0", study.material.outcome_resolver)[0].selected.key,
+        "--where": lambda name: parse_where(name, study),
         "--until": lambda name: parse_outcome_condition(f"MEAN(CHANGE({name})) > 0", resolver).selected.key,
         "--goal": parse_goal,
-        "discover": lambda name: parse_run_condition(f"{name} > 0", sweep.material.outcome_resolver)[0].selected.key,
+        "discover": lambda name: parse_where(name, sweep),
     }[route]
     assert {name: resolve(name) for name in list_spellings()} == list_spellings()
 

@@ -12,6 +12,7 @@ import yaml
 import sim
 from sim.cli.commands.levers import _build_policy_fields_table
 from sim.common.schema.builtin_outcomes import BUILTIN_OUTCOMES
+from sim.common.schema.condition_names import ConditionResolver
 from sim.common.schema.labels import label_posture
 from sim.common.schema.outcome_labels import CONQUEST_LABEL, PACT_CHANCE_LABEL, SUMMARY_LABELS, label_summary_outcome
 from sim.common.schema.outcome_resolver import ScopedOutcome
@@ -185,8 +186,9 @@ def test_goals_take_labels(resolver):
 
 
 def test_conditions_take_labels(resolver):
-    terms = parse_run_condition("Crises by 2030 > 2 and Defenders win a clash, % < 40%", resolver)
-    assert [(term.selected.key, term.threshold.value) for term in terms] == [
+    names = ConditionResolver(resolver.countries, resolver.flashpoints, {}, resolver)
+    condition = parse_run_condition("Crises by 2030 > 2 and Defenders win a clash, % < 40%", names)
+    assert [(test.value.selected.key, test.comparison.value) for test in condition.iter_tests()] == [
         ("crises.sum@2030", 2),
         ("flashpoint_deterrence.mean", 0.4),
     ]

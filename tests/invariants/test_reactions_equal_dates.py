@@ -138,7 +138,10 @@ def assert_runs_equal_their_dates(case: Case, **options: Any) -> None:
 
 @pytest.mark.sample(13)
 @pytest.mark.parametrize(("seed", "step"), CASES, ids=str)
-def test_each_run_equals_its_dates_written_out_in_any_batch(seed: int, step: Fraction) -> None:
+def test_each_run_equals_its_dates_written_out_in_any_batch(
+    seed: int, step: Fraction, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("sim.model.world_levers.BLOCK_LENGTH", 3 + seed % 3)  # so that short runs have several blocks
     assert_runs_equal_their_dates(draw_case(seed, step))
 
 

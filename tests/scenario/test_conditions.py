@@ -78,6 +78,11 @@ def test_the_manuals_examples_load_and_survive_storage():
         ("year >= 2030", "theatre", "year", (), ">= 2030.0"),
         ("war", "flashpoints", "war", (), "> 0.0"),
         ("war.Taiwan", "flashpoints", "war", ("taiwan_strait",), "> 0.0"),
+        ("Japan.trust_in_us ≤ 40%", "countries", "trust", ("JPN",), "<= 0.4"),
+        ("S. Korea.alignment < \N{MINUS SIGN}0.2", "countries", "alignment", ("KOR",), "< -0.2"),
+        ('posture == "US partner"', "countries", "posture", (), "== 2"),
+        ("posture ≠ “US ally”", "countries", "posture", (), "!= 3"),
+        ('administration == "America First"', "theatre", "administration", (), "== 0"),
         ("war.Japan", "countries", "war", ("JPN",), "> 0.0"),
         ("deterrence.Korea < 0.5", "countries", "deterrence", ("KOR",), "< 0.5"),
         ("defenders_prevail.korea < 0.5", "flashpoints", "deterrence", ("korea",), "< 0.5"),
@@ -113,7 +118,8 @@ def test_and_or_not_bind_as_in_logic():
     ("policy", "message", "suggestion"),
     [
         (TARIFF % "when: alignmnt < 0.6", "unknown name", "alignment"),
-        (TARIFF % "when: Japan.alignment < 0.6", "unknown name", "alignment.Japan"),
+        (TARIFF % "when: Japan.alignmnt < 0.6", "unknown name", "Japan.alignment"),
+        (TARIFF % "when: CHANGE(alignment) < 0", "only its own run", None),
         (TARIFF % "when: alignment.Japn < 0.6", "unknown country", "Japan"),
         (TARIFF % "when: alignment.end < 0.6", "takes no '.end'", "alignment"),
         (TARIFF % "when: alignment < 60", "between -1 and 1", "alignment < 0.6"),
@@ -250,7 +256,7 @@ def test_a_tariff_on_everyone_is_not_the_one_that_reacts():
         (["{type: conquest, countries: [TWN], when: war}", "{type: decision, country: TWN, effort: 5}"], []),
         (["{type: administration, holder: america_first, when: war}"], ["america_first_wins=0.5"]),
         (["{type: formal_pact, invited: [JPN, AUS], when: war}", "{type: decision, country: JPN, sign: true}"], []),
-        (["{type: war, flashpoints: [korea], when: pact_in_force, end: 2035}"], []),
+        (["{type: war, flashpoints: [korea], when: crisis, end: 2035}"], []),
     ],
 )
 def test_a_policy_that_may_act_is_neither_certain_nor_impossible(policies, sets):

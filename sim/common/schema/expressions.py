@@ -36,11 +36,15 @@ OPERATORS: Mapping[str, tuple[Callable[[Any, Any], Any], str]] = MappingProxyTyp
 )
 """The function and the English phrase for each comparison operator."""
 
+_OPERATOR_SPELLINGS = {"≤": "<=", "≥": ">=", "≠": "!="}
+_TYPOGRAPHIC_MINUS = re.compile(r"[\N{MINUS SIGN}\N{EN DASH}](?=\.?\d)")
+_TYPOGRAPHIC_QUOTES = re.compile(r"[“”\N{LEFT SINGLE QUOTATION MARK}]|\N{RIGHT SINGLE QUOTATION MARK}(?!\w)")
+
 _TOKEN = re.compile(
     r"(?P<number>[+-]?(?:\d+\.?\d*|\.\d+)(?:[eE][+-]?\d+)?)(?![\w.])"
-    r"|(?P<operator><=|>=|<|>)"
-    r"|(?P<equality>==|!=)"
-    r"|(?P<name>[^\W\d][^\s()<>=!,%]*)"
+    r"|(?P<operator><=|>=|[<>≤≥])"
+    r"|(?P<equality>==|!=|≠)"
+    r"|(?P<name>[^\W\d][^\s()<>=!≤≥≠,%]*)"
     r"|(?P<mark>[(),%])"
     r"|(?P<other>[+-]?[\w.]+|\S)"
 )
@@ -107,11 +111,7 @@ class ExpressionToken(NamedTuple):
 
 
 class ExpressionParser:
-    """Reads an expression token by token, and raises errors that point to a column.
-
-    Attributes:
-        problems: Errors that did not stop the parsing. They are reported together with the first one that does.
-    """
+    """Reads an expression token by token, and raises errors that point to a column."""
 
     def __init__(self, text: str, location: SourceLocation, hint: str = "") -> None:
         """Split an expression into tokens.
@@ -121,15 +121,16 @@ class ExpressionParser:
             location: Where it was written.
             hint: Example of valid syntax, which is appended to syntax errors after the word "write".
         """
+        text = _TYPOGRAPHIC_QUOTES.sub('"', _TYPOGRAPHIC_MINUS.sub("-", text))  # as the output prints them
         self._tokens = [
-            ExpressionToken(str(match.lastgroup), match.group(), match.start() + 1) for match in _TOKEN.finditer(text)
+            ExpressionToken(str(match.lastgroup), _OPERATOR_SPELLINGS.get(match[0], match[0]), match.start() + 1)
+            for match in _TOKEN.finditer(text)
         ]
         self._tokens.append(ExpressionToken("end", "", len(text) + 1))
         self._text = text
         self._position = 0
         self._location = location
         self._hint = f"; write {hint}" if hint else ""
-        self.problems: list[InputProblem] = []
 
     @property
     def next_token(self) -> ExpressionToken:
@@ -150,13 +151,13 @@ class ExpressionParser:
         self._position += 1
         return token
 
-    def parse_term(self) -> tuple[ExpressionToken, bool]:
+    def parse_term(self, expected: str = "the name of an outcome") -> tuple[ExpressionToken, bool]:
         """Parse `name` or `CHANGE(name)`, and return the name and whether it was wrapped in `CHANGE`."""
         is_change = self.next_token.text == CHANGE
         if is_change:
             self.consume("name", CHANGE)
             self.consume("mark", f"'(' after {CHANGE}", "(")
-        name = self.parse_name()
+        name = self.parse_name(expected)
         if is_change:
             self.consume("mark", "')'", ")")
         return name, is_change
@@ -208,5 +209,5 @@ class ExpressionParser:
         self.fail(self.next_token.column, f"expected {expected}, found {self.next_token}{self._hint}")
 
     def fail(self, column: int, message: str, suggestion: str | None = None) -> NoReturn:
-        """Raise an `InputError` for a column, together with any earlier problems."""
-        raise InputError([*self.problems, InputProblem(self.location_at(column), "", message, suggestion)])
+        """Raise an `InputError` for a column."""
+        raise InputError([InputProblem(self.location_at(column), "", message, suggestion)])

@@ -7,12 +7,12 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import replace
-from functools import partial
+from functools import cache, partial
 from typing import TYPE_CHECKING
 
 import numpy as np
 
-from sim.common.schema.step_resolver import CRISIS_SEVERITIES, YEAR, StepValue
+from sim.common.schema.condition_names import CRISIS_SEVERITIES, YEAR, StepValue, Value
 from sim.model.events import Cells, log_events
 from sim.model.numerics import Flags, Floats, Ints, is_zero, sum_in_order
 from sim.model.recorder import BatchResultRecorder, RecordedColumns
@@ -65,15 +65,17 @@ class BatchReactions:
     def update(self, batch: WorldBatch) -> None:
         """Start and end policies in the current step, and write their levers."""
         for levers, states in self._scenarios:
+            levers.advance(batch.t)
             worlds = levers.worlds
-            read = partial(self._read, batch, worlds)
+            read = cache(partial(self._read, batch, worlds))  # many tests may read one value
             for first_steps, state in zip(self.first_steps, states, strict=False):
                 starts = state.update(batch, state.reaction.condition.evaluate(read))
                 first_steps[worlds[starts & (first_steps[worlds] == 0)]] = batch.t
             levers.write_changes(batch)
 
-    def _read(self, batch: WorldBatch, worlds: Ints, value: StepValue) -> Floats:
-        """Return a value of the previous step in some worlds, as a `StepReader` does."""
+    def _read(self, batch: WorldBatch, worlds: Ints, value: Value) -> Floats:
+        """Return a value of the previous step, shape (countries, worlds) if it is for each, and else (1, worlds)."""
+        assert isinstance(value, StepValue)
         step = batch.t - 1
         grid = batch.inputs.grid
         if value.column.name == YEAR:
@@ -92,7 +94,7 @@ def _list_columns(reactions: Sequence[Reaction]) -> RecordedColumns:
     """Return the recorded columns that some conditions read."""
     names: dict[str, set[str]] = {table: set() for table in RecordedColumns._fields}
     for reaction in reactions:
-        for value in reaction.condition.iter_values():
+        for value in reaction.values:
             names[value.table].add(value.recorded_column)
     return RecordedColumns(*(tuple(sorted(columns - {YEAR})) for columns in names.values()))
 

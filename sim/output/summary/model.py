@@ -209,7 +209,7 @@ class ScriptedWar:
     """A war that the scenario scripts.
 
     Attributes:
-        year: Its year.
+        year: Its year or, if it starts on a condition, the last simulated year.
         attacked: The code of the country attacked.
         holds: The share of runs in which that country holds out.
         sentences: Its result and its cost.

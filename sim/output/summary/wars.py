@@ -5,15 +5,25 @@ from __future__ import annotations
 import math
 from collections.abc import Mapping
 
+from sim.common.schema.builtin_outcomes import CONQUERED_AT_END
 from sim.common.schema.outcomes import ALL
 from sim.common.schema.tables import HUB_COMES, HUB_STAYS_OUT
 from sim.common.utils.formatting import format_percent
-from sim.common.utils.messages import Message, make_sentence
+from sim.common.utils.messages import Message, capitalize_first, make_sentence, translatable
 from sim.output.summary.model import ScriptedWar
 from sim.output.summary.shares import format_share, format_share_of_runs
 from sim.output.text.phrases import format_country_name, get_great_power_names, is_significant_row, round_half_up
 from sim.output.text.wars import find_scripted_response, group_war_rows_by_year_and_target, has_enough_runs
+from sim.scenario.description import list_countries_attacked_on_condition
 from sim.studies.analysis.results import Row, StudyResults
+
+_CONDITIONAL_RESULTS = translatable(
+    {
+        "alone": "{country} is unconquered in {year} in {runs}.",
+        "clear": "{country} is unconquered in {year} in {runs}, instead of {before}.",
+        "unclear": "{country} is unconquered in {year} in {runs}, against {before}: no clear change.",
+    }
+)
 
 
 def build_wars(results: StudyResults, scenario: str) -> tuple[ScriptedWar, ...]:
@@ -26,7 +36,35 @@ def build_wars(results: StudyResults, scenario: str) -> tuple[ScriptedWar, ...]:
             loss = round_half_up(rows[code]["loss"])
             sentences.append(Message("The war costs {country} {share}% of a year's GDP.", country=country, share=loss))
         wars.append(ScriptedWar(int(year), code, float(rows[ALL]["holds"]), tuple(sentences)))
-    return tuple(wars)
+    on_condition = list_countries_attacked_on_condition(results.manifest.scenarios[scenario])
+    return (*wars, *(_build_conditional_war(results, scenario, code) for code in on_condition))
+
+
+def _build_conditional_war(results: StudyResults, scenario: str, code: str) -> ScriptedWar:
+    """Summarise a war that has another year in each run, by its result in the last year and over all runs."""
+
+    def read_level(outcome: str) -> float:
+        return float(results.level_rows(scenario, outcome, "country")[code]["mean"])
+
+    runs = results.world_count
+    country = format_country_name(results, code)
+    holds = round(1 - read_level(CONQUERED_AT_END.name), 9)
+    template, before = _CONDITIONAL_RESULTS["alone"], ""
+    if results.is_comparison and (
+        change := results.comparison_rows(CONQUERED_AT_END.name, scenario, "country").get(code)
+    ):
+        template = _CONDITIONAL_RESULTS["clear" if is_significant_row(change) else "unclear"]
+        before = format_share(round(1 - change["level_a"], 9), runs)
+    result = Message(
+        template, country=country, year=results.last_year, runs=format_share_of_runs(holds, runs), before=before
+    )
+
+    attacked = read_level("attacked.any")
+    sentences = [
+        capitalize_first(result),
+        Message("It is attacked in {runs}.", runs=format_share_of_runs(attacked, runs)),
+    ]
+    return ScriptedWar(results.last_year, code, holds, tuple(sentences))
 
 
 def _describe_result(year: int, country: str, row: Row) -> str:

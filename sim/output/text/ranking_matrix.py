@@ -35,6 +35,7 @@ from sim.errors import SourceLocation
 from sim.output.summary.model import UNCLEAR_MARK
 from sim.output.summary.policies import find_offered_alliance, find_pact, get_pact_formation_outcome, imposes_war
 from sim.output.summary.shares import format_share
+from sim.scenario.description import list_countries_attacked_on_condition
 from sim.studies.analysis.caveats import is_void, list_imposed_conquests, list_study_caveats
 from sim.studies.analysis.ranking import (
     BASELINE_SUFFIX,
@@ -309,9 +310,10 @@ class RankingMatrix:
                 bases[scenario] += " on a condition"
             if not pact.get("led", True):
                 bases[scenario] += ", no " + self.results.insert_power_names("{hub}").removeprefix("the ")
+            if is_conditional(pact) or not pact.get("in_force"):
+                chances[deadline][scenario] = chance
             if pact.get("in_force"):
                 continue
-            chances[deadline][scenario] = chance
             invited = len(set(pact["invited"]))
             quorum = pact.get("quorum") or invited
             quorums[scenario] = f"all {invited}" if quorum == invited else f"any {quorum} of {invited}"
@@ -357,7 +359,7 @@ class RankingMatrix:
             conquered = self._read_levels(scenario, CONQUERED_AT_END.name, "country")
             for code in [
                 *invaded,
-                *list_imposed_conquests(self.results.manifest.scenarios[scenario], in_every_run=True),
+                *list_imposed_conquests(self.results.manifest.scenarios[scenario]),
             ]:
                 shares[self.results.manifest.country(code)][scenario] = self._format_share(conquered[code])
         caption = f"{self._share_unit}, by {self.results.last_year}"
@@ -369,11 +371,13 @@ class RankingMatrix:
         return columns
 
     def _list_invaded_countries(self, scenario: str) -> list[str]:
-        """List the countries that are invaded in the wars which a scenario scripts in every run."""
-        if all(map(is_conditional, list_wars(self.results.manifest.scenarios[scenario]))):
-            return []
-        shares = self._read_levels(scenario, "attacked.any", "country")
-        return [code for code, share in shares.items() if share >= SCRIPTED_WAR_SHARE]
+        """List the countries that are invaded in the wars which a scenario scripts, on a date or on a condition."""
+        settings = self.results.manifest.scenarios[scenario]
+        invaded = list_countries_attacked_on_condition(settings)
+        if not all(map(is_conditional, list_wars(settings))):
+            shares = self._read_levels(scenario, "attacked.any", "country")
+            invaded += [code for code, share in shares.items() if share >= SCRIPTED_WAR_SHARE]
+        return invaded
 
     def _describe_own_baseline(self, scenario: str, outcome: str) -> str:
         """Give the baseline's share of runs for a row whose holds have moved it; otherwise return an empty string."""

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Sequence
 
+from sim.scenario.ineffective.conditions import find_doubtful_conditions
 from sim.scenario.ineffective.context import IneffectiveSetting, IneffectiveSettingContext, find_in_every_context
 from sim.scenario.ineffective.parameters import find_ineffective_parameters
 from sim.scenario.ineffective.policies import find_ineffective_policies
@@ -22,13 +23,15 @@ def find_ineffective_settings(scenario: Scenario, changed: Collection[str] = ())
     """
     paths = (*changed, *(override.path for override in scenario.overrides))
     explicit = {resolve_setting_path_aliases(path, scenario) for path in paths}
-    findings = find_in_every_context(scenario, _find_parameters_and_policies)
+    lever_checks: dict[int, list[tuple[str, str]]] = {}
+
+    def find(context: IneffectiveSettingContext) -> Iterator[IneffectiveSetting]:
+        yield from find_ineffective_parameters(context)
+        yield from find_ineffective_policies(context, lever_checks)
+
+    findings = find_in_every_context(scenario, find)
+    findings += find_doubtful_conditions(scenario)
     return [finding for finding in findings if not finding.is_default or finding.path in explicit]
-
-
-def _find_parameters_and_policies(context: IneffectiveSettingContext) -> Iterator[IneffectiveSetting]:
-    yield from find_ineffective_parameters(context)
-    yield from find_ineffective_policies(context)
 
 
 def describe_ineffective_settings(scenarios: Sequence[Scenario]) -> Iterator[str]:

@@ -198,6 +198,23 @@ class IneffectiveSettingContext:
         threshold = min([self.coefficient("conquest"), *self._list_dated_values("parameters.conquest")])
         return {code for code in self.grid.countries if self.country_range(code, "dispute")[1] >= threshold}
 
+    @cached_property
+    def reacting_contexts(self) -> list[IneffectiveSettingContext]:
+        """The scenario as it runs if all its conditions hold, and if each one does alone."""
+        return list(iter_reacting_contexts(self.scenario))
+
+    @cached_property
+    def invasion_targets(self) -> dict[str, list[str]]:
+        """For each flashpoint at which a war is an invasion, the codes of the countries that are invaded."""
+        targets: dict[str, list[str]] = {}
+        for key in self.grid.flashpoints:
+            flashpoint = self.evidence.flashpoints[key]
+            for code in sorted(self.existence_in_dispute & flashpoint.claims.keys()):
+                is_claimed = flashpoint.claims[code].value >= self.coefficient("conquest")
+                if is_claimed and flashpoint.adversary == self.evidence.challenger.iso3:
+                    targets.setdefault(key, []).append(code)
+        return targets
+
 
 def iter_possible_contexts(scenario: Scenario) -> Iterator[IneffectiveSettingContext]:
     """Yield a scenario as it runs if no condition holds, if all do, and if each one does alone.

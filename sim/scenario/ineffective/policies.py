@@ -27,8 +27,13 @@ MAX_COMPARED = 30
 """Largest number of policies of one type that are tested for overriding each other; the cost is quadratic."""
 
 
-def find_ineffective_policies(context: IneffectiveSettingContext) -> Iterator[IneffectiveSetting]:
-    """Yield a finding for each policy or field that has no effect, or not the one that it suggests."""
+def find_ineffective_policies(
+    context: IneffectiveSettingContext, lever_checks: dict[int, list[tuple[str, str]]]
+) -> Iterator[IneffectiveSetting]:
+    """Yield a finding for each policy or field that has no effect, or not the one that it suggests.
+
+    `lever_checks` collects, by policy, the slow checks that are the same in all contexts of a scenario.
+    """
     obstructed = list(find_obstructed_policies(context))
     yield from obstructed
     for index, policy in enumerate(context.scenario.policies):
@@ -41,7 +46,9 @@ def find_ineffective_policies(context: IneffectiveSettingContext) -> Iterator[In
         elif get_duration(policy):
             messages = [("duration" if field == "end" else field, message) for field, message in messages]
         if not any(field in ("", "start") for field, _ in messages):
-            messages += _check_policy_changes_levers(index, context)
+            if index not in lever_checks:
+                lever_checks[index] = list(_check_policy_changes_levers(index, context))
+            messages += lever_checks[index]
 
         # A finding about the whole policy makes those about its fields redundant.
         about_policy = [message for field, message in messages if not field]

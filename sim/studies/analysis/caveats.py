@@ -99,12 +99,10 @@ def is_ended_by_conquest(manifest: Manifest, outcome: Outcome, scenario: str, di
     return outcome.column in _CRISIS_COLUMNS and bool(after - before if difference < 0 else before - after)
 
 
-def list_imposed_conquests(scenario: Settings, until: int | None = None, *, in_every_run: bool = False) -> list[str]:
+def list_imposed_conquests(scenario: Settings, until: int | None = None) -> list[str]:
     """Return the simulated countries that a scenario may have conquered by a year, by default its last."""
     codes = []
     for policy in _list_policies(scenario, "conquest"):
-        if in_every_run and is_conditional(policy):
-            continue
         if read_start_year(policy) <= (until or scenario["horizon"]["end"]):
             codes += [code for code in policy["countries"] if code in scenario["include"]]
     return codes

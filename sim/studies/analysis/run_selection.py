@@ -8,17 +8,19 @@ from typing import TYPE_CHECKING
 import numpy as np
 
 from sim.common.parsing.files import display_path
+from sim.common.schema.condition_names import CRISIS_SEVERITIES, YEAR, ConditionResolver, RunValue, StepValue, Value
 from sim.common.schema.manifest import Manifest
 from sim.common.utils.formatting import format_count
 from sim.common.utils.quoting import format_shell_command
 from sim.errors import InputError, suggest_similar_name
 from sim.scenario.catalogue import list_scenarios
 from sim.studies.analysis.caveats import list_study_caveats
-from sim.studies.analysis.outcome_resolvers import build_study_outcome_resolver
 from sim.studies.analysis.run_conditions import (
     WHERE_OPTION,
-    OutcomeThresholdTerm,
-    list_percent_hints,
+    build_run_resolver,
+    format_value_range,
+    list_condition_notes,
+    list_run_values,
     parse_run_condition,
 )
 from sim.studies.analysis.run_history import RunHistory, read_run_history
@@ -130,33 +132,60 @@ def _find_matching_runs(
     """Return the kept runs that meet a condition, and warnings about it."""
     study = worlds.study
     manifest = study.manifest
-    terms = parse_run_condition(where, build_study_outcome_resolver(manifest))
-    values = [_measure_term(worlds, term, scenario) for term in terms]
-    matches = is_kept & np.all([term.is_met_by(value) for term, value in zip(terms, values, strict=True)], axis=0)
-    hints = list_percent_hints(terms, values)
+    resolver = build_run_resolver(manifest)
+    condition = parse_run_condition(where, resolver)
+    names = {test.value: test.name for test in condition.iter_tests()}
+    values = {value: _measure_value(worlds, value, scenario, resolver) for value in names}
+    matches = is_kept & condition.evaluate(values.__getitem__)
+    hints = list_condition_notes(condition, values)
     if not matches.any():
-        ranges = [
-            f"{term.selected.key} ranges from {term.format_range(value[is_kept])}"
-            for term, value in zip(terms, values, strict=True)
-        ]
+        ranges = []
+        for value, numbers in values.items():
+            if value.column.kind != "text":
+                name = value.selected.key if isinstance(value, RunValue) else names[value]
+                ranges.append(f"{name} ranges from {format_value_range(value, numbers[is_kept])}")
         runs = format_count(int(is_kept.sum()), "run")
-        message = f"no run of {study.scenarios[scenario]} meets the condition; in {runs}, {', and '.join(ranges)}"
-        message = ". ".join([message, *hints])
+        message = f"no run of {study.scenarios[scenario]} meets the condition"
+        message = ". ".join([f"{message}; in {runs}, {', and '.join(ranges)}" if ranges else message, *hints])
         if worlds.has_outcome_table:
             message += f". The other runs have no yearly detail; {_advise_keeping(study, manifest.replicates)}"
         raise InputError.at(WHERE_OPTION, message)
-    choices = [term.selected.note for term in terms if term.selected.note]
-    changes = [term.selected for term in terms if term.is_change]
+    outcomes = list_run_values(condition)
+    choices = [value.selected.note for value in outcomes if value.selected.note]
+    changes = [value.selected for value in outcomes if value.is_change]
     caveats = list_study_caveats(manifest, changes, study.scenarios[scenario])
     return np.asarray(matches), tuple(dict.fromkeys([*hints, *choices, *caveats]))
 
 
-def _measure_term(worlds: StoredWorldTrajectories, term: OutcomeThresholdTerm, scenario: int) -> Floats:
-    """Return the value that a comparison tests, in each kept run."""
-    if term.is_change and scenario == 0:
+def _measure_value(worlds: StoredWorldTrajectories, value: Value, scenario: int, resolver: ConditionResolver) -> Floats:
+    """Return a value that a condition tests, in each kept run."""
+    if isinstance(value, StepValue):
+        return _read_column(worlds, value, scenario, resolver)
+    if value.is_change and scenario == 0:
         raise InputError.at(WHERE_OPTION, "CHANGE needs a scenario that is compared with the first; remove it")
-    values = measure_in_kept_runs(worlds, term.selected, WHERE_OPTION)
-    return np.asarray(values[scenario] - values[0] if term.is_change else values[scenario])
+    values = measure_in_kept_runs(worlds, value.selected, WHERE_OPTION)
+    return np.asarray(values[scenario] - values[0] if value.is_change else values[scenario])
+
+
+def _read_column(
+    worlds: StoredWorldTrajectories, value: StepValue, scenario: int, resolver: ConditionResolver
+) -> Floats:
+    """Return whether an event occurs in any step of each kept run, or a yearly column in its last step."""
+    panel = worlds.panel(value.table)
+    column = value.recorded_column
+    if column == YEAR:
+        return np.full(len(panel.replicates), panel.years[-1], np.float64)
+    if not panel.has_values(column):
+        raise InputError.at(WHERE_OPTION, f"this study does not record {column}")
+    if value.column.kind == "text":
+        indices = [index * panel.indicator(column, name) for index, name in enumerate(resolver.categories[column])]
+        values = np.sum(indices, axis=0)[scenario]
+    else:
+        values = panel.to_array(column)[scenario]  # shape (runs, steps, units)
+    values = values[..., [panel.units.index(unit) for unit in value.units or panel.units]]
+    if value.is_event:
+        return np.asarray((values >= CRISIS_SEVERITIES[value.column.name]).any(axis=(1, 2)), np.float64)
+    return np.asarray(values[:, -1].mean(axis=1))
 
 
 # --- Errors -----------------------------------------------------------------------------------------------------------

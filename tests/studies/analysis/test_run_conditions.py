@@ -1,22 +1,21 @@
-"""Tests of the parser for `--where`."""
+"""How `--where` reads outcomes. `tests/common/schema/test_condition_grammar.py` tests the grammar."""
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+import re
 
 import numpy as np
 import pytest
-from hypothesis import given
-from hypothesis import strategies as st
 
 from sim.common.parsing.country_resolver import CountryResolver
-from sim.common.schema.expressions import ComparisonWithConstant
+from sim.common.schema.condition_names import ConditionResolver
+from sim.common.schema.conditions import Condition
 from sim.common.schema.metadata import StudyReferenceData
 from sim.common.schema.outcome_catalogue import build_outcome_catalogue
 from sim.common.schema.outcome_label_reader import OutcomeLabelReader
-from sim.common.schema.outcome_resolver import OutcomeResolver, ScopedOutcome
-from sim.errors import InputError, InputProblem
-from sim.studies.analysis.run_conditions import OutcomeThresholdTerm, parse_run_condition
+from sim.common.schema.outcome_resolver import OutcomeResolver
+from sim.errors import InputError
+from sim.studies.analysis.run_conditions import describe_run_condition, format_value_range, parse_run_condition
 
 OUTCOME_NAMES = (
     "hazard.mean", "hub_side.end", "pact_in_force.end", "pact_in_force.ten_years",
@@ -27,64 +26,43 @@ COUNTRIES = {"JPN": "Japan", "KOR": "South Korea"}
 MEASURED = [*OUTCOME_NAMES, *(f"{name}.{code}" for name in OUTCOME_NAMES for code in COUNTRIES)]
 LABELS = OutcomeLabelReader(build_outcome_catalogue(), StudyReferenceData(), CountryResolver(COUNTRIES), None)
 RESOLVER = OutcomeResolver(LABELS.outcomes, LABELS.countries, {}, LABELS, measured=MEASURED)
-SCOPED_OUTCOMES = [(name, "") for name in OUTCOME_NAMES] + [
-    ("trust.mean", "JPN"),
-    ("side.end@2030", "KOR"),
-    ("hub_side.end", "JPN"),
-]
-thresholds = st.builds(ComparisonWithConstant, st.sampled_from(["<", "<=", ">", ">="]), st.floats(-1e9, 1e9))
-condition_terms = st.tuples(st.sampled_from(SCOPED_OUTCOMES), st.booleans(), thresholds).map(
-    lambda drawn: make_term(*drawn[0], *drawn[1:])
+
+
+def parse(text: str) -> Condition:
+    return parse_run_condition(text, ConditionResolver(LABELS.countries, {}, {}, RESOLVER))
+
+
+@pytest.mark.parametrize(
+    ("text", "key", "comparison"),
+    [
+        ("hub_side.JPN >= 40 %", "hub_side.end.JPN", ">= 0.4"),
+        ("trust < 40 %", "trust.mean", "< 0.4"),
+        ("side@2030.JPN>0", "side.end@2030.JPN", "> 0.0"),
+        ("Japan.side.end ≤ \N{MINUS SIGN}20%", "side.end.JPN", "<= -0.2"),
+        ("trade_loss > 2%", "trade_loss.mean", "> 2.0"),
+        ("pact_in_force.end", "pact_in_force.end", "> 0.0"),
+        ("hazard == 1", "hazard.mean", "== 1.0"),
+    ],
 )
+def test_a_name_reads_its_outcome(text: str, key: str, comparison: str) -> None:
+    test = parse(text)
+    assert (test.value.selected.key, str(test.comparison)) == (key, comparison)
 
 
-def make_term(name: str, code: str, is_change: bool, threshold: ComparisonWithConstant) -> OutcomeThresholdTerm:
-    selected = ScopedOutcome(OUTCOMES[name], code, COUNTRIES[code], (code,)) if code else ScopedOutcome(OUTCOMES[name])
-    return OutcomeThresholdTerm(selected, is_change, threshold)
-
-
-def format_term(term: OutcomeThresholdTerm, gap: str) -> str:
-    name = term.selected.key
-    name = f"CHANGE({gap}{name}{gap})" if term.is_change else name
-    return f"{name}{gap}{term.threshold.operator}{gap}{term.threshold.value!r}"
-
-
-@given(
-    st.lists(condition_terms, min_size=1, max_size=4), st.sampled_from(("", " ", "  ")), st.sampled_from(("and", "AND"))
-)
-def test_formatted_conditions_round_trip(terms: list[OutcomeThresholdTerm], gap: str, conjunction: str) -> None:
-    assert parse_run_condition(f" {conjunction} ".join(format_term(term, gap) for term in terms), RESOLVER) == tuple(
-        terms
-    )
-
-
-@given(st.text(max_size=40))
-def test_any_text_parses_or_fails_with_a_valid_column(text: str) -> None:
-    problems: Sequence[InputProblem] = ()
-    try:
-        parse_run_condition(text, RESOLVER)
-    except InputError as error:
-        problems = error.problems
-    assert all(1 <= problem.address.column <= len(text) + 1 for problem in problems)
-
-
-def test_unambiguous_outcome_names_can_be_shortened() -> None:
-    assert parse_run_condition("hub_side.JPN >= 40 %", RESOLVER) == (
-        make_term("hub_side.end", "JPN", False, ComparisonWithConstant(">=", 0.4)),
-    )
-    assert parse_run_condition("trust < 40 %", RESOLVER)[0].threshold == ComparisonWithConstant("<", 0.4)
-    assert parse_run_condition("side@2030.JPN>0", RESOLVER) == (
-        make_term("side.end@2030", "JPN", False, ComparisonWithConstant(">", 0.0)),
-    )
+def test_a_condition_is_described_with_its_brackets() -> None:
+    condition = parse("(hazard > 1 or CHANGE(trust) < 0) and not hazard >= 2")
+    alternatives = r"\(crisis hazard is above 1 or the change of trust .* from A is below 0\)"
+    assert re.fullmatch(f"{alternatives} and not crisis hazard is at least 2", describe_run_condition(condition, "A"))
 
 
 @pytest.mark.parametrize(
     ("text", "column", "name"),
     [
         ("", 1, "the end"),
-        ("hazard == 1", 8, "'=='"),
-        ("hazard < 1 or trust > 1", 12, "'or'"),
-        ("trade_loss > 2 %", 16, "'%'"),
+        ("hazard = 1", 8, "'=='"),
+        ("hazard < 1 xor trust > 1", 12, "'xor'"),
+        ("hazard > 2 %", 10, "no share"),
+        ("serious_crisis", 1, "unknown outcome"),
         ("side@2031 < 1", 1, "'side.end@2030'"),
         ("hazard < 1 and trsut.mean > 1", 16, "'trust.mean'"),
         ("wars < 1", 1, "--outcome wars.sum"),
@@ -94,7 +72,7 @@ def test_unambiguous_outcome_names_can_be_shortened() -> None:
 )
 def test_errors_report_their_column(text: str, column: int, name: str) -> None:
     with pytest.raises(InputError) as caught:
-        parse_run_condition(text, RESOLVER)
+        parse(text)
     assert str(caught.value).startswith(f"--where:1:{column}: ")
     assert name in str(caught.value)
 
@@ -108,6 +86,6 @@ def test_errors_report_their_column(text: str, column: int, name: str) -> None:
     ],
 )
 def test_value_range_uses_the_unit_of_the_threshold(text: str, ends: tuple[float, float], expected: str) -> None:
-    (term,) = parse_run_condition(text, RESOLVER)
-    assert term.format_range(np.array(ends)) == expected
-    assert not term.is_met_by(np.array([np.nan])).any()
+    test = parse(text)
+    assert format_value_range(test.value, np.array(ends)) == expected
+    assert not test.evaluate(lambda _: np.array([np.nan])).any()

@@ -26,8 +26,7 @@ from sim.extras.analyses.discovery.tables import (
 from sim.pipeline.completion import complete_study_names
 from sim.pipeline.options import MAX_SEED, make_cli_value_option
 from sim.pipeline.question import Answer, AnswerBasis, QuestionSession, TargetStudy, question
-from sim.studies.analysis.outcome_resolvers import build_study_outcome_resolver
-from sim.studies.analysis.run_conditions import parse_run_condition
+from sim.studies.analysis.run_conditions import build_run_resolver, describe_run_condition, parse_run_condition
 
 DEFAULT_DEBATE_REPLICATES = 1000
 DEFAULT_DEBATE_SEED = 2026
@@ -146,10 +145,10 @@ def find_condition_boxes_in_sweep(
     manifest = study.manifest
     if manifest.kind != "sweep":
         raise InputError.at(display_path(study.path), f"expected a sweep, but found a study of kind '{manifest.kind}'")
-    terms = parse_run_condition(where, build_study_outcome_resolver(manifest))
+    parsed = parse_run_condition(where, build_run_resolver(manifest))
     baseline_title = manifest.title(study.scenarios[0])
-    condition = " and ".join(term.describe(baseline_title) for term in terms)
-    space = read_sweep_as_discovery_cases(study, terms, worlds=worlds)
+    condition = describe_run_condition(parsed, baseline_title)
+    space = read_sweep_as_discovery_cases(study, parsed, worlds=worlds)
     if seed is None:
         seed = manifest.seed
     return search_with_prim_and_tree(where, condition, space, seed, min_mass, max_boxes)

@@ -7,6 +7,8 @@ from collections.abc import Sequence
 import numpy as np
 import pandas as pd
 
+from sim.common.schema.condition_names import RunValue, Value
+from sim.common.schema.conditions import Condition
 from sim.common.schema.expressions import CHANGE
 from sim.common.schema.labels import replace_roles_with_power_names
 from sim.common.schema.manifest import Manifest
@@ -19,26 +21,25 @@ from sim.model.numerics import Floats
 from sim.scenario.description import label_parameter_in_sentence
 from sim.studies.analysis.caveats import list_study_caveats
 from sim.studies.analysis.results import Row, dataframe_to_dicts
-from sim.studies.analysis.run_conditions import WHERE_OPTION, OutcomeThresholdTerm, list_percent_hints
+from sim.studies.analysis.run_conditions import WHERE_OPTION, format_value_range, list_condition_notes, list_run_values
 from sim.studies.sweeps.levels import UNCHANGED_LABEL
 
 SCENARIO_COLUMN = "scenario"
 """The column that names a case's scenario, and the path of the dimension built from it."""
 
 
-def read_sweep_as_discovery_cases(
-    study: StoredStudy, terms: Sequence[OutcomeThresholdTerm], *, worlds: bool
-) -> DiscoverySearchSpace:
-    """Read the cases of a sweep, and mark those that satisfy all terms as being of interest.
+def read_sweep_as_discovery_cases(study: StoredStudy, condition: Condition, *, worlds: bool) -> DiscoverySearchSpace:
+    """Read the cases of a sweep, and mark those that meet a condition as being of interest.
 
     Args:
         study: The sweep.
-        terms: The terms of the condition.
+        condition: The condition, which reads only outcomes.
         worlds: Whether a case is a single world, instead of the mean over the worlds of a design point.
 
     Raises:
         InputError: If the sweep varies nothing, or every case has a missing value.
     """
+    terms = list_run_values(condition)
     term_values = _read_condition_outcome_values(study, terms, worlds=worlds)
     keys = term_values.index.to_frame(index=False)
     dimensions, columns = _read_sweep_dimensions(study, keys)
@@ -50,12 +51,13 @@ def read_sweep_as_discovery_cases(
     if not complete.any():
         raise InputError.at(study.path, "every case in the sweep has a missing value")
 
-    terms_met = [term.is_met_by(column) for term, column in zip(terms, values.T, strict=True)]
+    by_term: dict[Value, Floats] = dict(zip(terms, values.T, strict=True))
+    complete_by_term = {term: column[complete] for term, column in by_term.items()}
     groups = keys.groupby([SCENARIO_COLUMN, "point"], sort=False).ngroup()
     cases = DiscoveryCases(
         columns,
         n_categories=[len(dimension.categories) for dimension in dimensions],
-        of_interest=np.logical_and.reduce(terms_met),
+        of_interest=condition.evaluate(by_term.__getitem__),
         groups=groups.to_numpy().astype(np.int64),
     )
     return DiscoverySearchSpace(
@@ -64,9 +66,9 @@ def read_sweep_as_discovery_cases(
         keys[complete].reset_index(drop=True),
         case_noun="run" if worlds else "point",
         n_incomplete=int((~complete).sum()),
-        value_ranges=[term.format_range(column) for term, column in zip(terms, values[complete].T, strict=True)],
+        value_ranges=[format_value_range(term, column) for term, column in complete_by_term.items()],
         notes=[
-            *list_percent_hints(terms, values[complete].T),
+            *list_condition_notes(condition, complete_by_term),
             *list_study_caveats(study.manifest, [term.selected for term in terms]),
         ],
     )
@@ -116,9 +118,7 @@ def _encode_categories(labels: pd.Series, categories: Sequence[str]) -> Floats:
     return np.asarray(labels.map(indices), dtype=np.float64)
 
 
-def _read_condition_outcome_values(
-    study: StoredStudy, terms: Sequence[OutcomeThresholdTerm], *, worlds: bool
-) -> pd.DataFrame:
+def _read_condition_outcome_values(study: StoredStudy, terms: Sequence[RunValue], *, worlds: bool) -> pd.DataFrame:
     """Return the values that the terms compare, with one column per term and the keys of the cases as the index."""
     table = study.table("worlds" if worlds else "summary").astype({SCENARIO_COLUMN: str})
     compares_changes = any(term.is_change for term in terms)
@@ -142,7 +142,7 @@ def _read_condition_outcome_values(
     return term_values
 
 
-def _select_outcome_column(table: pd.DataFrame, term: OutcomeThresholdTerm, *, worlds: bool) -> pd.Series:
+def _select_outcome_column(table: pd.DataFrame, term: RunValue, *, worlds: bool) -> pd.Series:
     """Return a term's outcome from the table `worlds` or `summary`, indexed by the keys of the cases."""
     selected = term.selected
     if worlds:
