@@ -53,7 +53,7 @@ from sim.policy.levers import Levers, TimeGrid
 from sim.scenario.ineffective.context import IneffectiveSettingContext
 from sim.scenario.lookup import get_scenario_entry
 from sim.scenario.models import DESCRIPTIVE_KEYS, MAX_LABEL_LENGTH, OVERRIDE_SECTIONS, Horizon
-from sim.scenario.power_metadata import build_great_power_metadata as build_great_power_metadata
+from sim.scenario.power_metadata import build_great_power_metadata
 from sim.scenario.reaction_texts import describe_reaction
 from sim.scenario.reactions import Reaction, build_condition_resolver, list_policy_countries, parse_reaction
 from sim.scenario.schedule import list_dated_policies

@@ -185,6 +185,11 @@ def test_goals_take_labels(resolver):
     ]
 
 
+def test_yearly_paths_take_labels(study):
+    assert study.paths("Taiwan conquered by 2029, %").equals(study.paths("conquered.Taiwan"))
+    assert study.paths("Defenders win a clash").equals(study.paths("flashpoint_deterrence"))
+
+
 def test_conditions_take_labels(resolver):
     names = ConditionResolver(resolver.countries, resolver.flashpoints, {}, resolver)
     condition = parse_run_condition("Crises by 2030 > 2 and Defenders win a clash, % < 40%", names)

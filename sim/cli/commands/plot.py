@@ -15,7 +15,7 @@ from sim.cli.terminal import TerminalProgressBar, print_warnings
 from sim.common.schema.figures import ASSUMPTIONS_FIGURE
 from sim.common.schema.registry import all_figure_names, get_figure_spec
 from sim.common.utils.parallel import MAX_WORKERS
-from sim.errors import EXIT_OK, InputError, suggest_similar_name
+from sim.errors import EXIT_OK, InputError, SourceLocation, suggest_similar_name
 from sim.output.plotting.options import DEFAULT_FORMATS, DPI, FigureOptions
 from sim.pipeline.options import (
     DEFAULT_RESULTS_DIR,
@@ -120,7 +120,7 @@ def replot_study(
     )
     if folder.resolve() == standard_folder.resolve():
         options = replace(options, file_suffix=_format_appearance_suffix(options))
-    variants = [replace(options, outcome=outcome) for outcome in _split_lists(outcomes)] or [options]
+    variants = [replace(options, outcome=outcome) for outcome in _split_outcomes(stored, outcomes)] or [options]
     requested_names = _split_lists(figures)
     _check_figure_names(stored, requested_names)
     names = requested_names or _find_figures_for_selection(stored, variants[0])
@@ -162,6 +162,15 @@ def _split_lists(values: Sequence[str] | None) -> list[str]:
     """Return the distinct items of a repeatable option whose values can be comma-separated lists."""
     items = [item.strip() for value in values or () for item in value.split(",")]
     return list(dict.fromkeys(filter(None, items)))
+
+
+def _split_outcomes(study: StoredStudy, values: Sequence[str] | None) -> list[str]:
+    """Return the distinct outcomes of `--outcome`. A comma separates two, unless it is part of a label."""
+    from sim.studies.analysis.outcome_resolvers import build_study_outcome_resolver
+
+    resolver = build_study_outcome_resolver(study.manifest)
+    items = [item for value in values or () for item in resolver.split_list(value, SourceLocation("--outcome"))]
+    return list(dict.fromkeys(items))
 
 
 def _format_appearance_suffix(options: FigureOptions) -> str:

@@ -139,6 +139,9 @@ def resolve_yearly_quantity(results: StudyResults, text: str) -> tuple[YearlyQua
         return None
 
     name, scope, year = split_outcome_name(text, find_quantity)
+    if not name or (scope and " of " in text):  # it may be the label of an outcome, such as `Crises by 2045`
+        labelled = resolver.split(text, SourceLocation("outcome"))
+        name, scope, year = labelled if labelled[0] else (name, scope, year)
     quantity = find_quantity(name) if name else None
     if quantity is None:
         raise _make_unknown_quantity_error(text, quantities)

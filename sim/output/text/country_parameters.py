@@ -22,10 +22,10 @@ from sim.scenario.country_table.columns import (
     list_editable_parameters,
 )
 from sim.scenario.country_table.values import CHANGED, CountryValue, collect_evidence_values, collect_scenario_values
-from sim.scenario.description import build_great_power_metadata
 from sim.scenario.effective import EffectiveValues
 from sim.scenario.files import find_scenario_files
 from sim.scenario.models import Scenario
+from sim.scenario.power_metadata import build_great_power_metadata
 from sim.scenario.schedule import list_dated_policies, list_pact_candidates
 from sim.scenario.short_paths import TARIFF
 from sim.scenario.tariffs import EffectiveTariffs

@@ -6,7 +6,7 @@ import re
 from collections.abc import Callable, Iterable, Mapping
 from typing import Any
 
-from sim.common.schema.labels import label_utility_term, replace_roles_with_power_names
+from sim.common.schema.labels import find_by_label, label_utility_term, replace_roles_with_power_names
 from sim.common.schema.parameter_names import (
     PARAMETER_ALIASES,
     find_parameters_by_search_word,
@@ -34,8 +34,9 @@ from sim.scenario.calibration_mode import TRUST_IS_A_BELIEF
 from sim.scenario.country_resolvers import build_evidence_resolver
 from sim.scenario.country_table.columns import label_parameter_unit
 from sim.scenario.country_table.header import normalise_label
-from sim.scenario.description import build_great_power_metadata
 from sim.scenario.lookup import find_evidence_value
+from sim.scenario.posture_labels import label_evidence_postures
+from sim.scenario.power_metadata import build_great_power_metadata
 from sim.scenario.short_paths import expand_short_path
 
 EvidenceEntry = dict[str, Any]
@@ -79,7 +80,12 @@ TERM_DESCRIPTIONS = {
 }
 """Descriptions of the utility terms and of the baseline residual. `sim.model.utility.TERMS` lists their inputs."""
 
-_FORMER_TERM_LABELS = {"politics at home": "home", "effort and wars": "demands", "not explained": UNEXPLAINED}
+_FORMER_TERM_LABELS = {
+    "politics at home": "home",
+    "effort and wars": "demands",
+    "not explained": UNEXPLAINED,
+    "baseline residual": UNEXPLAINED,
+}
 """Labels that the summaries of older studies use."""
 
 TOPICS = {"reliability": ("reliability_gap", "reliability_sd", "separate_reliability")}
@@ -228,6 +234,8 @@ def _normalise_lookup_name(evidence: Evidence, kind: str, name: str) -> str:
         return build_evidence_resolver(evidence).find_actor(name) or ""
     if kind == "parameters":
         return to_stored_parameter_name(normalise_label(name))
+    if kind == "postures":
+        return find_by_label(name, label_evidence_postures(evidence)) or name
     if kind == "claims":
         return name.upper()
     if kind == "terms":

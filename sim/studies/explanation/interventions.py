@@ -15,10 +15,10 @@ from sim.evidence.records import country_pair_key
 from sim.model.utility import HOME_PARTS
 from sim.policy.base import Policy, get_condition
 from sim.policy.builtin import registry
-from sim.scenario.description import build_great_power_metadata
 from sim.scenario.effective import EffectiveValues
 from sim.scenario.loader import override_resolved_scenario
 from sim.scenario.models import Scenario
+from sim.scenario.power_metadata import build_great_power_metadata
 from sim.scenario.short_paths import expand_short_path
 from sim.studies.explanation.pact_terms import find_first_pact_policy, list_alternative_pact_terms
 
