@@ -5,13 +5,15 @@ from __future__ import annotations
 import json
 from pathlib import Path
 from typing import Any
+from unittest import mock
 
 import numpy as np
+import pandas as pd
 import pytest
 
 import sim
 from sim.common.schema.events import GAIN_TERMS, RunEvent
-from sim.common.storage.studies import StoredStudy
+from sim.common.storage.studies import StoredStudy, open_study
 from sim.errors import InputError
 from sim.output.text.story import explain_event
 from sim.studies.analysis.run_selection import find_typical_run, select_run
@@ -25,6 +27,17 @@ def study() -> sim.Comparison:
 
 def test_the_typical_run_is_closest_to_the_medians() -> None:
     assert find_typical_run(np.array([[0, 0, 0, 0, 1.0], [1, 9, 5, 4, 4.5], [3, 3, 3, 3, 3]])) == 2
+
+
+def test_run_with_unusually_many_chance_moves_is_not_typical(study: sim.Comparison, tmp_path: Path) -> None:
+    stored = open_study(study.to_folder(tmp_path, figures=False))
+    typical = select_run(stored).replicate
+    events = stored.table("events")
+    move = events.query("event == 'posture'")[:1].assign(scenario="asian_nato", replicate=typical, cause="chance")
+    tables = {name: stored.table(name) for name in stored.manifest.tables}
+    tables["events"] = pd.concat([events, *[move] * 30])
+    with mock.patch.object(StoredStudy, "table", lambda _, name, *args, **kwargs: tables[name]):
+        assert select_run(stored).replicate != typical
 
 
 @pytest.mark.parametrize(

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
@@ -33,7 +34,10 @@ if TYPE_CHECKING:
 
 KINDS_WITH_STORIES = ("run", "compare")
 
-TYPICAL_RULE = "closest to the medians of years with a pact, wars, crises, moves, final sides, nuclear states and trust"
+TYPICAL_RULE = (
+    "closest to the medians of years with a pact, wars, crises, moves, chance moves, final sides, nuclear states "
+    "and trust"
+)
 """How `find_typical_run` chooses, in words."""
 
 
@@ -122,7 +126,19 @@ def _describe_runs(worlds: StoredWorldTrajectories, scenario: int) -> Floats:
         countries.to_array("nuclear")[scenario, :, -1:],
         region.to_array("mean_trust")[scenario],
     )
-    return np.array([measure.sum(axis=(1, 2)) for measure in values], np.float64)
+    totals = [measure.sum(axis=(1, 2)) for measure in values]
+    chance_moves = _count_chance_moves(worlds.study, worlds.study.scenarios[scenario], region.replicates.tolist())
+    return np.array([*totals, chance_moves], np.float64)
+
+
+def _count_chance_moves(study: StoredStudy, scenario: str, replicates: list[int]) -> list[int]:
+    """Count each run's changes of posture that utility did not favour. An older study records no causes."""
+    if not study.has_table("events"):
+        return [0] * len(replicates)
+    events = study.table("events")
+    is_chance_move = (events["scenario"] == scenario) & (events["event"] == "posture") & (events["cause"] == "chance")
+    counts = Counter(events.loc[is_chance_move, "replicate"])
+    return [counts[replicate] for replicate in replicates]
 
 
 # --- Conditions -------------------------------------------------------------------------------------------------------
