@@ -237,7 +237,7 @@ def test_where_takes_the_conditions_of_policies(study):
     }
     for text, matches in expected.items():
         assert 0 < matches.sum() < 40
-        assert select_run(study._get_store_with_tables(()), where=text).n_candidates == matches.sum(), text
+        assert select_run(study.store, where=text).n_candidates == matches.sum(), text
 
 
 @pytest.mark.parametrize(
@@ -249,7 +249,7 @@ def test_where_takes_the_conditions_of_policies(study):
     ],
 )
 def test_where_keeps_a_doubtful_number_and_says_how_it_is_read(study, text, advice):
-    selected = select_run(study._get_store_with_tables(()), where=text)
+    selected = select_run(study.store, where=text)
     assert selected.n_candidates == 40
     assert advice in selected.notes[0]
 
