@@ -54,7 +54,7 @@ def test_a_comparison_becomes_one_page_with_the_reasons_of_every_country(inside:
     assert len(html) < 3_000_000
     assert re.search(r'<p class="answer">.*The pact forms by \d+ in .*</p>', html)
     for heading in ("Limitations", "What changes", "Country by country", "What was run",
-                    "Baseline residuals", "Inputs and sources", "How to reproduce it"):  # fmt: skip
+                    "Not explained by the model", "Inputs and sources", "How to reproduce it"):  # fmt: skip
         assert f">{heading}</h2>" in html, heading
     assert ">Japan</h3>" in html
     assert "choice-JPN-2045" in html  # why it chooses as it does at the end

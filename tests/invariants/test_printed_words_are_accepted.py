@@ -101,7 +101,7 @@ def test_a_label_of_the_catalogue_means_its_outcome(resolver, name):
         ("Alignment in 2045 (China \N{MINUS SIGN}1, the US +1)", "alignment.end"),
         ("Alignment in 2030 of South Korea", "alignment.end@2030.KOR"),
         ("Alignment, end (mean of the allies)", "alignment.end.allies"),
-        ("Mean of unconquered countries", "alignment.end"),
+        ("Mean alignment of unconquered countries", "alignment.end"),
         ("Crises by 2045 (Korea)", "crises.sum.korea"),
         ("Crises by the last year", "crises.sum"),
         ("Pact forms by the tenth year", "pact_in_force.ten_years"),

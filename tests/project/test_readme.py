@@ -56,12 +56,12 @@ def test_chance_of_the_pact_is_as_printed() -> None:
     chance = re.search(r"it (forms by 2035 in \d+% of runs)", PROSE)[1]
     highest, lowest = re.search(r"(\d+%) where that `readiness` is low, and (\d+%) where it is high", PROSE).groups()
     assert f"The pact {chance}" in MAIN_COMPARISON
-    assert f"The chance is {lowest} to {highest} as “Allied readiness" in MAIN_COMPARISON
-    assert re.search(r"Australia \d+% \(trade with China\), Japan \d+% \(article 9\)", MAIN_COMPARISON)
+    assert f"readiness without joint planning” alone makes the chance {lowest} to {highest}" in MAIN_COMPARISON
+    assert re.search(r"Australia \d+% trade with China Japan \d+% article 9", MAIN_COMPARISON)
 
 
 def test_effects_of_the_imposed_pact_are_as_printed(evidence: Evidence) -> None:
-    for outcome in ("Defenders win a clash, mean to 2045, %", "Crises by 2045"):
+    for outcome in ("Defenders win a clash, %", "Crises by 2045"):
         assert re.search(rf"{outcome} \S+ \S+ \+[\d.]+ ", MAIN_COMPARISON), "the imposed pact must clearly raise it"
     provocation = evidence.law["provocation"]
     assert f"from {provocation.low:g} to {provocation.high:g}, around {provocation.value:g}." in PROSE

@@ -19,7 +19,7 @@ from sim.studies.simulation.request import check_scenarios_comparable
 
 SCENARIO_FILES = {entry.name: entry.path for entry in list_scenarios()}
 REGIONAL_ROWS = [
-    ("Mean of unconquered countries", "alignment.end", 1),
+    ("Mean alignment of unconquered countries", "alignment.end", 1),
     ("Countries with", "hub_countries.end", 1),
     ("Countries with", "challenger_countries.end", 1),
     ("Pact members", "members.end", 1),

@@ -36,7 +36,7 @@ _TEMPLATES = (
     # The headings of the countries' rows, and the row below them.
     ("alignment.end", "Alignment"),
     ("side.end", "Side"),
-    ("alignment.end", "Mean of unconquered countries"),
+    ("alignment.end", "Mean alignment of unconquered countries"),
     # The stored tables `ranking` and `reversals`.
     ("pact_in_force.ten_years", "Pact"),
     ("attack_risk.mean", "Attack on {country}"),

@@ -17,7 +17,7 @@ from sim.extras.classroom.deck import ActionCard, ClassroomGameMaterials
 from sim.extras.reports.templating import EXPLORER_PACKAGE, read_template_asset, render_template
 from sim.extras.web.explorer.theme import build_theme_css, posture_theme_colours
 from sim.extras.web.javascript import bundle_javascript_file
-from sim.output.plotting.basemap import build_basemap
+from sim.output.plotting.basemap import BORDERS_NOTE, build_basemap
 from sim.scenario.loader import load_scenario
 from sim.studies.simulation.provenance import extract_evidence_for_analysis
 
@@ -81,6 +81,7 @@ def _build_map_template_context(countries: Sequence[str]) -> dict[str, Any]:
     return {
         "theme": build_theme_css(posture_theme_colours(posture.name, posture.side) for posture in metadata.postures),
         "view_box": f"{left:.0f} 0 {right - left:.0f} {basemap.height}",
+        "borders_note": BORDERS_NOTE,
         "shapes": basemap.shapes,
         "country_codes": set(metadata.countries),
         "power_codes": set(powers),

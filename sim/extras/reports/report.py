@@ -250,7 +250,7 @@ class _ChapterRenderer:
 
         explanation = self.chapter.explanation
         if explanation is not None and (residuals := render_html_table(_build_residuals_table(explanation))):
-            yield Section("Baseline residuals", [residuals], id=f"{prefix}unexplained", collapsed=True)
+            yield Section("Not explained by the model", [residuals], id=f"{prefix}unexplained", collapsed=True)
 
         blocks: list[Block] = []
         for scenario in results.scenarios:

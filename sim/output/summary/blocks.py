@@ -7,7 +7,7 @@ from collections.abc import Callable
 from sim.common.schema.tables import ALL_RUNS
 from sim.common.utils.formatting import MISSING_VALUE
 from sim.common.utils.page import Block
-from sim.common.utils.text_table import RowStyle, TextTable
+from sim.common.utils.text_table import TextTable
 from sim.output.summary.model import Change, ScenarioSummary, SummaryRow
 
 ChangeFormat = Callable[[SummaryRow, Change], str]
@@ -77,21 +77,3 @@ def format_regional_row(summary: ScenarioSummary, row: SummaryRow, format_change
 def _format_changes(summary: ScenarioSummary, row: SummaryRow, format_change: ChangeFormat) -> list[str]:
     changes = [row.changes.get(column.basis) for column in summary.columns]
     return [format_change(row, change) if change else MISSING_VALUE for change in changes]
-
-
-def tabulate_summary(summary: ScenarioSummary) -> TextTable:
-    """Tabulate each country's alignment, the sides and the outcomes."""
-    alignment = summary.alignment
-    rows = [*alignment.countries, *filter(None, [alignment.mean]), *summary.sides, *summary.outcomes]
-    styles: list[RowStyle] = ["strong" if row is alignment.mean else "" for row in rows]
-    headers = [alignment.heading, summary.level_heading, *(column.heading for column in summary.columns)]
-    cells = [_format_row(summary, row) for row in rows]
-    return TextTable(headers, cells, row_styles=styles)
-
-
-def _format_row(summary: ScenarioSummary, row: SummaryRow) -> list[str]:
-    cells = [f"{row.label}, {row.unit}" if row.unit else row.label, row.level_text]
-    for column in summary.columns:
-        change = row.changes.get(column.basis)
-        cells.append(change.text if change else MISSING_VALUE)
-    return cells

@@ -32,7 +32,7 @@ from sim.studies.analysis.results import StudyResults
 MIN_RELIABLE_RUNS = 30
 """With fewer runs, the output warns that its results are unreliable."""
 
-LAST_COLUMN_NOTE = Message("If all join: every invited country is a member, against the same scenario without a pact.")
+_IF_ALL_JOIN_NOTE = Message("If all join: every invited country is a member, against the same scenario without a pact.")
 
 _HEADINGS = translatable({ALL_RUNS: "Effect", IF_IMPOSED: "If all join"})
 
@@ -49,12 +49,12 @@ def build_summary(results: StudyResults, scenario: str | None = None) -> Scenari
     is_about_pact = not results.is_comparison or is_pact_the_only_change(results, scenario)
     alignment = build_alignment(results, scenario)
     has_imposed_moves = any(IF_IMPOSED in row.changes for row in alignment.countries)  # older studies have none
-    main_basis = IF_IMPOSED if is_about_pact and has_imposed_moves else ALL_RUNS
+    reversal_basis = IF_IMPOSED if is_about_pact and has_imposed_moves else ALL_RUNS
 
     sides = build_side_rows(results, scenario)
     outcomes = build_outcome_rows(results, scenario)
     regional = [*filter(None, [alignment.mean]), *sides, *outcomes] if results.is_comparison else []
-    reversals, reversal_sentence = build_reversals(results, scenario, main_basis, regional)
+    reversals, reversal_sentence = build_reversals(results, scenario, reversal_basis, regional)
     return ScenarioSummary(
         scenario=scenario,
         baseline=results.scenarios[0] if results.is_comparison else None,
@@ -71,7 +71,6 @@ def build_summary(results: StudyResults, scenario: str | None = None) -> Scenari
         level_heading=_label_levels(results, bases),
         scenario_heading="After" if is_before_after(results) else results.scenario_title(scenario),
         columns=tuple(Column(basis, Message(_HEADINGS[basis])) for basis in bases),
-        main_basis=main_basis,
         alignment=alignment,
         standings=build_standings(results, scenario, alignment),
         sides=sides,
@@ -121,7 +120,7 @@ def _scripts_war_or_conquest(results: StudyResults, scenario: str) -> bool:
 def _list_notes(results: StudyResults, scenario: str, bases: Sequence[str]) -> tuple[str, ...]:
     notes: list[str] = []
     if results.is_comparison and IF_IMPOSED in bases:
-        notes.append(LAST_COLUMN_NOTE)
+        notes.append(_IF_ALL_JOIN_NOTE)
     if _scripts_war_or_conquest(results, scenario):
         notes.append(Message("A conquered country counts as \N{MINUS SIGN}1 in its own row, and not in the mean."))
     notes += _list_caveats(results, scenario)

@@ -262,7 +262,6 @@ class ScenarioSummary:
         level_heading: The heading of the column of levels.
         scenario_heading: In a comparison, the heading of the summarised scenario's levels.
         columns: The bases of the changes. A single scenario has none, unless it offers a pact.
-        main_basis: The basis that shows best what the scenario does: the imposed pact if that is its only change.
         alignment: Each country's alignment.
         standings: The same with each country's posture and costs, in groups by its posture in the base year.
         sides: The number of countries on each side, and in the pact if both scenarios have one.
@@ -291,7 +290,6 @@ class ScenarioSummary:
     level_heading: str
     scenario_heading: str
     columns: tuple[Column, ...]
-    main_basis: str
     alignment: Alignment
     standings: tuple[tuple[Standing, ...], ...]
     sides: tuple[SummaryRow, ...]

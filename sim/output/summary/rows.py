@@ -61,7 +61,9 @@ def build_alignment(results: StudyResults, scenario: str) -> Alignment:
     return Alignment(
         heading=heading,
         countries=tuple(filter(None, rows)),
-        mean=_build_row(results, scenario, replace(outcome, decimals=3), ALL, Message("Mean of unconquered countries")),
+        mean=_build_row(
+            results, scenario, replace(outcome, decimals=3), ALL, Message("Mean alignment of unconquered countries")
+        ),
     )
 
 

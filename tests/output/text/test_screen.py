@@ -121,7 +121,11 @@ def test_members_of_a_us_pact_count_as_allies_unless_membership_is_likeliest(
 
 def test_details_add_what_the_screen_leaves_out(pact: sim.Comparison) -> None:
     screen, details = read_text(pact.material), read_text(pact.material, details=True)
-    for label in ("Mean of unconquered countries", "Countries with China in 2030", "Defence spending, % of GDP"):
+    for label in (
+        "Mean alignment of unconquered countries",
+        "Countries with China in 2030",
+        "Defence spending, % of GDP",
+    ):
         assert label not in screen
         assert label in details
 
