@@ -45,7 +45,7 @@ def serialize_paired_runs(scenario: Scenario, outcomes: InMemoryOutcomes, all_jo
         maps.append(pair)
 
     freedom = alignment.shape[-1] - 1
-    quantile = round(student_t_quantile((1 + CONFIDENCE_LEVEL) / 2, freedom), 3) if freedom else None
+    quantile = student_t_quantile((1 + CONFIDENCE_LEVEL) / 2, freedom) if freedom else None
     return {"maps": maps, "tQuantile": quantile, **_describe_draws(scenario)}
 
 

@@ -27,12 +27,13 @@ from sim.extras.web.explorer.translations import TRANSLATIONS_FILE
 from sim.scenario.catalogue import list_scenarios
 from sim.scenario.loader import load_scenario
 
+# With ten runs or fewer, only the installed package has exact t quantiles, from SciPy.
 QUESTIONS = [
     {"scenario": "us_retreat", "worlds": 40},
     {"scenario": {"extends": ["asian_nato", "us_retreat"]}, "worlds": 40},
     {"scenario": {"extends": "asian_nato", "countries": {"South Korea": {"hub_trust": 0.7}}}, "worlds": 40},
     {"scenario": {"extends": "asian_nato", "countries": {"Atlantis": {"hub_trust": 0.7}}}},
-    {"scenario": "extends: status_quo\ncountry_table: [[country, trust_in_us], [Japan, 45%]]\n", "worlds": 4},
+    {"scenario": "extends: status_quo\ncountry_table: [[country, trust_in_us], [Japan, 45%]]\n", "worlds": 12},
     {"scenario": "extends: status_quo\ncountry_table: [[country, trust, median_age], [Japn, 1, 2]]\n"},
     {"scenario": "taiwan_attacked", "worlds": 40},
     {
