@@ -37,11 +37,8 @@ def _complete_scenario_and_sweep_names(incomplete: str) -> list[str]:
     "pactsim sweep --resume results/sweep-coefficients-1a2b3c4d",
     "pactsim sweep coefficients --executor dask --scheduler tcp://10.0.0.1:8786",
     key_files={
-        "figures/differences*.png": figure_caption("differences"),
-        "figures/heatmap.png": figure_caption("heatmap"),
         "figures/response.png": figure_caption("response"),
-        "tables/summary.*": "every outcome at every point",
-        "tables/differences.*": "paired differences from the first scenario",
+        "figures/heatmap.png": figure_caption("heatmap"),
         "sweep.yaml": "this sweep as a file, to edit or repeat",
     },
     has_details=True,
@@ -75,7 +72,7 @@ def run_parameter_sweep(
     outcome: Annotated[
         list[str] | None,
         make_cli_value_option(
-            "--outcome", "NAME", "Outcome to show, such as crises or alignment.Japan (repeatable; the first is drawn)."
+            "--outcome", "NAME", "Further outcome to show, such as trust or effort.Japan (repeatable)."
         ),
     ] = None,
 ) -> Answer:
@@ -91,9 +88,9 @@ def run_parameter_sweep(
       0.2,0.5,0.8    a list of numbers, names, or true,false
     Without VALUES, the range comes from the evidence or from the policy's field.
 
-    The main outcome is the chance of the pact if a scenario offers one, and
-    otherwise the key outcome that responds most. By default each point has 1,000,
-    500, 200 or 100 runs: the most that keeps the sweep within 10,000 runs.
+    With one or two parameters, the table and response.png show each country's
+    final alignment and the outcomes of a comparison. By default each point has
+    1,000, 500, 200 or 100 runs: the most that keeps the sweep within 10,000 runs.
 
     A sweep file (100 runs per point by default) also offers other designs: one at
     a time, a Latin hypercube, Sobol' or Morris samples, or your own table. With a

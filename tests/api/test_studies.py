@@ -321,7 +321,7 @@ def test_temporary_folder_is_deleted_with_the_sweep(tmp_path: Path, monkeypatch:
     swept = sim.run_sweep("tariff_and_commitment", replicates=1, sets={"horizon.end": 2027})
     row = swept.effects("trade_loss").loc["policies.tariffs.change"]
     assert row["mean_to"] > row["mean_from"]
-    assert "81 points (grid), 1 run per point" in str(swept)
+    assert "1 paired run per point" in str(swept)
     assert "<pre" in swept._repr_html_()
     with pytest.raises(sim.InputError, match=r"did not measure polarisation\.mean"):
         swept.effects("polarisation.mean")

@@ -169,10 +169,10 @@ def test_full_disk_is_reported(place: Path, resumed: Callable[[Path], None]) -> 
 
 @pytest.mark.slow
 def test_figures_are_drawn_and_drawn_again(tmp_path: Path, inside: Callable[..., Any]) -> None:
-    """A two-dimensional grid gets a heatmap; other designs get a chart of each dimension's effect."""
+    """A two-dimensional grid gets a heatmap too; other designs get a chart of each dimension's effect."""
     (tmp_path / "map.yaml").write_text((FILE % 4).replace("parameters.tariff_trust: evidence, ", ""), encoding="utf-8")
     (tmp_path / "duties.yaml").write_text(FILE % 8, encoding="utf-8")
-    for name, drawn in (("map", {"heatmap"}), ("duties", {"response"})):
+    for name, drawn in (("map", {"heatmap", "response"}), ("duties", {"response"})):
         assert inside("sweep", f"{name}.yaml").code == 0
         (folder,) = tmp_path.glob(f"results/sweep-{name}-*")
         before = {path.name: path.read_bytes() for path in (folder / "figures").iterdir()}
@@ -193,7 +193,8 @@ def test_sweep_without_dimensions(tmp_path: Path, inside: Callable[..., Any]) ->
     (tmp_path / "one.yaml").write_text("base: status_quo\ndesign: {type: grid}\nreplicates: 3\n", encoding="utf-8")
     said = inside("sweep", "one.yaml", "--set", "horizon.end=2028")
     assert said.code == 0, said.err
-    assert "1 point (grid), 3 runs per point" in said.out
+    assert "2026-2028, 3 paired runs per point" in said.out
+    assert "  Japan " in said.out
 
 
 @pytest.mark.end_to_end

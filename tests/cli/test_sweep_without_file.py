@@ -32,7 +32,7 @@ def read_tables(folder: Path) -> dict[str, bytes]:
 
 def assert_fits_one_screen(text: str) -> None:
     lines = text.splitlines()
-    assert len(lines) <= 45
+    assert len(lines) <= 42
     assert max(map(len, lines)) <= 80
 
 
@@ -43,22 +43,24 @@ def two_scenarios() -> sim.Sweep:
 
 
 @pytest.mark.slow
-def test_grid_is_printed_as_a_matrix_and_its_saved_file_repeats_it(inside: Callable[..., Any], tmp_path: Path) -> None:
+def test_grid_fits_one_screen_and_its_saved_file_repeats_it(inside: Callable[..., Any], tmp_path: Path) -> None:
     (tmp_path / "mine.csv").write_text("country,trade_dependence\nKorea,10\n", encoding="utf-8")
     command = shlex.split("sweep asian_nato --vary tariff=0:50 --vary all.trust_in_us=0.2,0.5,0.8")
     said = inside(*command, "--set", "pact.quorum=2", "--countries", "mine.csv", "--seed", "5", *QUICK)
     assert said.code == 0, said.err
     assert_fits_one_screen(said.out)
-    assert "18 points (grid), 8 runs per point, 2026-2029" in said.out
+    assert "2026-2029, 8 paired runs per point" in said.out
     assert said.out.count("quorum") == 1
-    assert said.out.index("South Korea") < said.out.index("Pact in force by 2029, % of runs")
+    assert said.out.index("South Korea trade") < said.out.index("Pact forms by 2029, %")
 
     (folder,) = tmp_path.glob("results/sweep-asian_nato-*")
     summary = (folder / "summary.md").read_text(encoding="utf-8")
-    for tariff, rows in sim.open_study(folder).to_frame("pact").groupby("tariff"):
-        cells = [f"{tariff:g}", *(str(int(100 * mean + 0.5)) for mean in rows["mean"])]
-        assert cells in read_rows(said.out)
-        assert f"| {' | '.join(cells)} |" in summary
+    ends = []
+    for _, rows in sim.open_study(folder).to_frame("pact").groupby("all.trust_in_us"):
+        cells = [str(int(100 * mean + 0.5)) for mean in rows["mean"]]
+        ends += [cells[0], cells[-1]]
+        assert f"| Pact forms by 2029, % | {' | '.join(cells)} |" in summary
+    assert ["Pact", "forms", "by", "2029,", "%", *ends] in read_rows(said.out)
 
     (tmp_path / "mine.csv").unlink()
     assert inside("sweep", str(folder / "sweep.yaml"), "--results", "again", "--no-figures").code == 0
@@ -74,9 +76,10 @@ def test_point_equals_a_run_with_the_same_overrides(two_scenarios: sim.Sweep) ->
 
 
 def test_scenarios_are_printed_side_by_side(two_scenarios: sim.Sweep) -> None:
-    means = two_scenarios.to_frame("defenders prevail").query("tariff == 50 and `all.trust_in_us` == 0.8")["mean"]
-    _, row, *_ = (row for row in read_rows(str(two_scenarios)) if row[:2] == ["50", "0.8"])  # the first is the pact's
-    assert row[2:4] == [f"{100 * mean:.1f}" for mean in means]
+    means = two_scenarios.to_frame("defenders prevail").query("tariff != 25")
+    means = means.sort_values(["scenario", "all.trust_in_us", "tariff"], ascending=[False, True, True])["mean"]
+    (row,) = (row for row in read_rows(str(two_scenarios)) if row[:1] == ["Defenders"])
+    assert row[5:] == [f"{100 * mean:.1f}" for mean in means]
 
 
 def test_share_of_runs_has_an_interval_even_at_zero(two_scenarios: sim.Sweep) -> None:
@@ -85,9 +88,7 @@ def test_share_of_runs_has_an_interval_even_at_zero(two_scenarios: sim.Sweep) ->
     assert (never["ci_high"] > 0.1).all()
 
 
-@pytest.mark.parametrize(
-    ("outcome", "label"), [(None, "Pact in force by 2029, % of runs"), ("trust", "Trust in the US")]
-)
+@pytest.mark.parametrize(("outcome", "label"), [(None, "Pact forms by 2029, % of runs"), ("trust", "Trust in the US")])
 def test_heat_map_has_one_outcome_and_scale(two_scenarios: sim.Sweep, outcome: str | None, label: str) -> None:
     figure = two_scenarios.figure("heatmap", outcome=outcome)
     *panels, colour_bar = figure.axes
@@ -106,12 +107,12 @@ def test_many_values_fit_the_screen_and_details_show_all(inside: Callable[..., A
     command = ("sweep", "status_quo", "--vary", "Japan.trust_in_us=0.1:0.9:0.02", *QUICK)
     overview = inside(*command).out
     assert_fits_one_screen(overview)
-    assert "The outcome that responds most: Alignment, end (Japan)." in overview
-    assert "Showing 21 of 41 points." in overview
+    assert "of 41 columns; --details has more." in overview
     details = inside(*command, "--outcome", "trust of Japan", "--details").out
     points = read_rows(details.partition("Largest effect on each outcome")[0])
-    assert sum(row[0].startswith("0.") for row in points if row) == 41
-    assert "responds most" not in details
+    for start in (["Vietnam"], ["Trust", "in", "the", "US", "(Japan)"]):
+        n_cells = sum(len(row) - len(start) for row in points if row[: len(start)] == start)
+        assert n_cells == 41 + 1  # and the change
 
 
 def test_policy_is_varied_only_in_the_scenarios_that_have_it(inside: Callable[..., Any]) -> None:

@@ -1096,7 +1096,7 @@ NUMBER = define_integer_column("number", "index of the dimension, from 1, levers
 POINT = define_integer_column("point", "number of the point, from 0")
 SWEPT_SCOPE = define_text_column("scope", "all, or the country meant")
 
-SWEEP_TABLES = _index_by_name(
+_LISTED_OUTCOME_TABLES = _index_by_name(
     define_table(
         "dimensions",
         "one dimension of the sweep",
@@ -1216,6 +1216,35 @@ SWEEP_TABLES = _index_by_name(
         POINT,
         REPLICATE,
         define_text_column("error", "error message"),
+    ),
+)
+
+_OVERVIEW = "a country's final alignment or a main outcome"
+
+SWEEP_TABLES = _index_by_name(
+    *_LISTED_OUTCOME_TABLES.values(),
+    replace(_LISTED_OUTCOME_TABLES["summary"], name="overview", meaning=f"{_OVERVIEW} at one point, over its runs"),
+    replace(
+        _LISTED_OUTCOME_TABLES["responses"],
+        name="overview_responses",
+        meaning=f"{_OVERVIEW} at one level of a dimension, over points and runs",
+    ),
+    replace(
+        _LISTED_OUTCOME_TABLES["effects"],
+        name="overview_effects",
+        meaning=f"the effect of one dimension on {_OVERVIEW}",
+    ),
+    define_table(
+        "overview_changes",
+        "one outcome at a point of a grid, minus that at the first value of a dimension or in the first scenario",
+        "scenario point number outcome scope",
+        SCENARIO,
+        POINT,
+        define_integer_column("number", "index of that dimension, from 1; 0 for the first scenario"),
+        OUTCOME,
+        SWEPT_SCOPE,
+        define_float_column("difference", "mean difference over paired runs", "outcome"),
+        *define_interval_columns("ci", "its 90% interval, covering Monte Carlo error", "outcome"),
     ),
 )
 

@@ -1,29 +1,42 @@
-"""`YearlyPanelGrid`, the layout of figures with a small chart over time for each country or flashpoint."""
+"""`PanelGrid`, the layout of figures with a small chart for each country, flashpoint or outcome."""
 
 from __future__ import annotations
 
 import math
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+from typing import Literal
 
 import numpy as np
 from matplotlib.axes import Axes
 from matplotlib.ticker import MaxNLocator
 
+from sim.common.utils.formatting import format_year, truncate_text
 from sim.output.plotting.charts import (
     FigureLayout,
     LegendSpec,
     add_text_annotation,
     format_year_axis,
-    set_subplot_title,
 )
 from sim.output.plotting.options import DPI
-from sim.output.plotting.style import GRID_COLOUR, format_tick
+from sim.output.plotting.style import (
+    BAND_COLOUR,
+    FIGURE_MARGIN,
+    FIGURE_WIDTH,
+    GRID_COLOUR,
+    count_wrapped_text_lines,
+    format_tick,
+    wrap_label,
+    wrap_to_width,
+)
 from sim.studies.analysis.results import StudyResults
 
 MAX_PANELS = 24
 """Beyond this, only the countries that change most are drawn, unless the user selects them."""
 
 _MAX_COLUMNS = 4
+_MIN_TICK_DISTANCE = 0.15
+"""As a share of the x axis."""
 
 # Lengths in inches.
 _PANEL_HEIGHTS = {1: 2.8, 2: 2.2, 3: 1.5, 4: 1.1}
@@ -31,13 +44,20 @@ _PANEL_HEIGHTS = {1: 2.8, 2: 2.2, 3: 1.5, 4: 1.1}
 _LEFT_MARGIN = 0.7
 _END_LABEL_WIDTH = 0.46
 _END_LABEL_HEIGHT = 0.13
-_COLUMN_GAP = 0.16
+_CAPTION_OVERHANG = 0.2
 _TITLE_HEIGHT = 0.28
-_CAPTION_HEIGHT = 0.16
+_TITLE_CHAR_WIDTH = 0.083
+_HEADING_HEIGHT = 0.3
+_NOTE_LINE_HEIGHT = 0.15
+_NOTE_CHAR_WIDTH = 0.064
 _BELOW_PANEL = 0.24
-_MIN_WIDTH_FOR_INNER_YEARS = 2.8
+_MIN_WIDTH_FOR_INNER_TICKS = 2.8
 _AXIS_LABEL_HEIGHT = 0.2
 _AXIS_LABEL_CHAR_WIDTH = 0.075
+
+
+PanelScale = Literal["row", "own", "zero"]
+"""A panel has the scale of its row, or shows its own, or marks only zero because its lines are labelled."""
 
 
 def count_grid_columns(n_panels: int) -> int:
@@ -45,11 +65,47 @@ def count_grid_columns(n_panels: int) -> int:
     return math.ceil(n_panels / math.ceil(n_panels / _MAX_COLUMNS))
 
 
-class YearlyPanelGrid:
-    """A figure whose panels share the years and the label of the y axis.
+@dataclass(frozen=True)
+class PanelAxis:
+    """The x axis that all panels share.
+
+    Attributes:
+        positions: Where the values lie, in ascending order.
+        labels: The label of each position.
+        note: Says below the panels what the axis is. Empty for years.
+        named_ticks: If the values are names, the text of each tick by its position.
+        band: A range to shade, such as today's values.
+    """
+
+    positions: Sequence[float]
+    labels: Sequence[str]
+    note: str = ""
+    named_ticks: Mapping[int, str] = field(default_factory=dict)
+    band: tuple[float, float] | None = None
+
+    @property
+    def is_ordered(self) -> bool:
+        """Whether there are values between the positions."""
+        return not self.named_ticks
+
+    @property
+    def limits(self) -> tuple[float, float]:
+        """The ends of the axis."""
+        padding = 0.0 if self.is_ordered else 0.5
+        return self.positions[0] - padding, self.positions[-1] + padding
+
+
+def build_year_axis(years: Sequence[float]) -> PanelAxis:
+    """Return the axis of a figure over time."""
+    return PanelAxis(years, [format_year(year) for year in years])
+
+
+class PanelGrid:
+    """A figure whose panels share their x axis, in sections below headings.
 
     Attributes:
         figure: The Matplotlib figure.
+        n_columns: The number of panels in a full row.
     """
 
     def __init__(
@@ -57,39 +113,74 @@ class YearlyPanelGrid:
         results: StudyResults,
         title: str,
         subtitle: str,
-        n_panels: int,
+        sections: Mapping[str, int],
+        across: PanelAxis,
         legend: LegendSpec = (),
-        *,
-        has_captions: bool = False,
-        has_end_labels: bool = False,
     ) -> None:
-        """Create the figure, with room for a caption above each panel and for labels beside it if they are wanted."""
-        self._years = results.years
-        self._n_panels = n_panels
-        self._n_columns = count_grid_columns(n_panels)
-        self._above = _TITLE_HEIGHT + _CAPTION_HEIGHT * has_captions
-        self._gap = _END_LABEL_WIDTH if has_end_labels else _COLUMN_GAP
-        self._panel_height = _PANEL_HEIGHTS[self._n_columns]
-        self._row_height = self._above + self._panel_height + _BELOW_PANEL
-        self._height = math.ceil(n_panels / self._n_columns) * self._row_height
-        source = results.format_source_note()
-        self._layout = FigureLayout(title, subtitle, source, self._height + _AXIS_LABEL_HEIGHT, legend)
-        self.figure = self._layout.figure
+        """Create the figure, given the number of panels below each heading. A heading may be empty."""
+        self._across = across
+        self._sections = sections
+        self.n_columns = count_grid_columns(max(sections.values()))
+        self._panel_height = _PANEL_HEIGHTS[self.n_columns]
+        self._row_height = _TITLE_HEIGHT + self._panel_height + _BELOW_PANEL
+        self._tops = {}
+        self._height = 0.0
+        for heading, n_panels in sections.items():
+            self._tops[heading] = self._height + (_HEADING_HEIGHT if heading else 0.0)
+            self._height = self._tops[heading] + math.ceil(n_panels / self.n_columns) * self._row_height
 
-    def add_panel(self, index: int, name: str, limits: tuple[float, float]) -> Axes:
-        """Add a panel with its title, limits and grid."""
-        row, column = divmod(index, self._n_columns)
-        column_width = (self._layout.inner_width - _LEFT_MARGIN) / self._n_columns
-        top = row * self._row_height + self._above
+        note = wrap_to_width(across.note, FIGURE_WIDTH - 2 * FIGURE_MARGIN, _NOTE_CHAR_WIDTH)
+        below = _AXIS_LABEL_HEIGHT + _NOTE_LINE_HEIGHT * (count_wrapped_text_lines(note) - 1)
+        self._layout = FigureLayout(title, subtitle, results.format_source_note(), self._height + below, legend)
+        self.figure = self._layout.figure
+        if note:
+            self._layout.add_note(note, self._height + 0.02)
+
+    def add_panel(
+        self,
+        index: int,
+        name: str,
+        limits: tuple[float, float],
+        heading: str = "",
+        *,
+        caption: tuple[str, str] | None = None,
+        scale: PanelScale = "row",
+    ) -> Axes:
+        """Add a panel with its title, limits and grid.
+
+        Args:
+            index: Its position within its section.
+            name: Its title.
+            limits: The ends of its y axis.
+            heading: The heading of its section.
+            caption: A text to write after the title, and its colour.
+            scale: Where its y axis is labelled.
+        """
+        row, column = divmod(index, self.n_columns)
+        column_width = (self._layout.inner_width - _LEFT_MARGIN) / self.n_columns
+        top = self._tops[heading] + row * self._row_height + _TITLE_HEIGHT
         left = _LEFT_MARGIN + column * column_width
-        axes = self._layout.add_axes(top, self._panel_height, left, column_width - self._gap)
-        pad = 5 + 72 * (self._above - _TITLE_HEIGHT)
-        set_subplot_title(axes, name, 0, right=self._gap, pad=pad)
-        self._format_value_axis(axes, limits, is_first_column=column == 0)
-        self._format_year_axis(axes)
-        if index + self._n_columns >= self._n_panels:  # no panel below
+        axes = self._layout.add_axes(top, self._panel_height, left, column_width - _END_LABEL_WIDTH)
+        if heading and index == 0:
+            offset = (-72 * _LEFT_MARGIN, 72 * (_TITLE_HEIGHT + _HEADING_HEIGHT / 2 - 0.02))
+            add_text_annotation(axes, heading, (0, 1), offset, xycoords="axes fraction", size=10.5, weight="bold")
+        _write_title(axes, name, caption, column_width - _END_LABEL_WIDTH, is_small=scale != "row")
+
+        axes.set(xlim=self._across.limits, ylim=limits)
+        if scale == "zero":
+            axes.set_yticks([0], ["0"])
+        else:
+            self._format_value_axis(axes, limits, has_labels=column == 0 or scale == "own")
+        self._format_across_axis(axes)
+        if not self._across.note and index + self.n_columns >= self._sections[heading]:  # no panel below
             axes.set_xlabel("Year", labelpad=2)
         return axes
+
+    def label_rows(self, heading: str, labels: Sequence[str]) -> None:
+        """Write a label to the left of each row of a section."""
+        for row, label in enumerate(labels):
+            top = self._tops[heading] + row * self._row_height + _TITLE_HEIGHT
+            self._layout.add_shared_y_label(label, top + self._panel_height / 2)
 
     def label_y_axis(self, label: str, unit: str = "") -> None:
         """Write the label that all panels share, with its unit on a second line if one line is too long."""
@@ -115,22 +206,53 @@ class YearlyPanelGrid:
         for text, y in zip(texts, positions.tolist(), strict=True):
             add_text_annotation(axes, text, (axes.get_xlim()[1], y), (2.5, 0), size=8, color=labels[text][1])
 
-    def _format_value_axis(self, axes: Axes, limits: tuple[float, float], *, is_first_column: bool) -> None:
-        """Set the limits and the grid. Lines stand in for the ticks of later columns, which are slow to draw."""
-        axes.set(xlim=(self._years[0], self._years[-1]), ylim=limits)
+    def _format_value_axis(self, axes: Axes, limits: tuple[float, float], *, has_labels: bool) -> None:
+        """Draw the grid. Lines stand in for the ticks of later columns, which are slow to draw."""
         levels = MaxNLocator(4, steps=[1, 2, 5, 10]).tick_values(*limits)
         ticks = [round(float(level), 9) + 0.0 for level in levels if limits[0] <= level <= limits[1]]
-        axes.hlines(ticks, self._years[0], self._years[-1], color=GRID_COLOUR, linewidth=0.5, zorder=0)
-        labelled_ticks = ticks if is_first_column else []
+        axes.hlines(ticks, *self._across.limits, color=GRID_COLOUR, linewidth=0.5, zorder=0, clip_on=False)
+        labelled_ticks = ticks if has_labels else []
         axes.set_yticks(labelled_ticks, [format_tick(tick) for tick in labelled_ticks])
 
-    def _format_year_axis(self, axes: Axes) -> None:
-        if axes.bbox.width / DPI >= _MIN_WIDTH_FOR_INNER_YEARS:
-            format_year_axis(axes, self._years)
-            axes.tick_params(axis="x", pad=3.5)
+    def _format_across_axis(self, axes: Axes) -> None:
+        """Shade the band, and label the names or the two ends. A wide panel has further ticks."""
+        across = self._across
+        if across.band is not None:
+            is_range = across.band[0] < across.band[1]
+            axes.axvspan(*across.band, color=BAND_COLOUR if is_range else GRID_COLOUR, zorder=-1)
+        if across.named_ticks:
+            axes.set_xticks(list(across.named_ticks), list(across.named_ticks.values()), size=8)
             return
-        ends = [self._years[0], self._years[-1]]
-        axes.set_xticks(ends, [str(int(year)) for year in ends])
-        first_label, last_label = axes.get_xticklabels()
+        is_wide = axes.bbox.width / DPI >= _MIN_WIDTH_FOR_INNER_TICKS
+        if is_wide and not across.note:
+            format_year_axis(axes, across.positions)
+            axes.tick_params(axis="x", pad=6)
+            return
+        low, high = across.limits
+        ticks = {low: across.labels[0]}
+        for position, label in zip(across.positions, across.labels, strict=True):
+            if is_wide and min(position - max(ticks), high - position) > _MIN_TICK_DISTANCE * (high - low):
+                ticks[position] = label
+        ticks[high] = across.labels[-1]
+        axes.set_xticks(list(ticks), list(ticks.values()))
+        first_label, *_, last_label = axes.get_xticklabels()
         first_label.set_horizontalalignment("left")
         last_label.set_horizontalalignment("right")
+
+
+def _write_title(axes: Axes, name: str, caption: tuple[str, str] | None, width: float, *, is_small: bool) -> None:
+    """Write the name of a panel of some width, on two lines if need be, and its caption at the right."""
+    overhang = _END_LABEL_WIDTH - 0.05 if caption is None else _CAPTION_OVERHANG
+    max_length = int((width + overhang) / _TITLE_CHAR_WIDTH)
+    if caption is not None:
+        text, colour = caption
+        max_length -= len(text)
+        style = {"xycoords": "axes fraction", "ha": "right", "va": "baseline", "size": 9, "color": colour}
+        add_text_annotation(axes, text, (1, 1), (72 * overhang, 5), **style)
+    if len(name) <= max_length and not is_small:
+        axes.set_title(name, size=9.5, pad=5)
+        return
+    max_length = int(1.2 * max_length)  # in smaller type
+    first, *rest = wrap_label(name, max_length).splitlines()
+    second = truncate_text(" ".join(rest), max_length)
+    axes.set_title(f"{first}\n{second}".rstrip(), size=8, pad=4, linespacing=1.0)

@@ -7,20 +7,17 @@ from dataclasses import replace
 from itertools import islice
 
 from sim.common.schema.labels import replace_roles_with_power_names
-from sim.common.schema.manifest import find_common_year_range
 from sim.common.utils.formatting import format_count, format_number, join_words
 from sim.common.utils.markdown import Markdown, escape_markdown, format_markdown_heading
 from sim.common.utils.page import Block, Section, format_markdown_list, format_markdown_page
 from sim.common.utils.text_table import TextTable
 from sim.output.summary.reactions import describe_all_reactions
+from sim.output.summary.sweep import NOT_A_FORECAST, build_sweep_summary, has_sweep_summary
+from sim.output.summary.sweep_model import SweepRow
 from sim.output.text.changes import describe_changes, list_all_changes
 from sim.output.text.holds import describe_study_holds
-from sim.output.text.sweep_tables import (
-    tabulate_main_effects,
-    tabulate_matrices,
-    tabulate_points,
-    tabulate_strongest_effects,
-)
+from sim.output.text.sweep_grid import lay_out_grid, tabulate_grid
+from sim.output.text.sweep_tables import tabulate_main_effects, tabulate_strongest_effects
 from sim.output.text.terminal_page import lay_out_page
 from sim.scenario.calibration_mode import (
     describe_calibration_modes,
@@ -29,21 +26,22 @@ from sim.scenario.calibration_mode import (
 )
 from sim.studies.analysis.caveats import list_study_caveats
 from sim.studies.analysis.results import Row, StudyResults
-from sim.studies.sweeps.differences import describe_where_scenarios_beat_baseline, list_compared_scenarios
-from sim.studies.sweeps.grid import read_sweep_grid
+from sim.studies.sweeps.differences import describe_where_scenarios_beat_baseline
+from sim.studies.sweeps.labels import find_measured_years
 from sim.studies.sweeps.outcomes import SweptOutcome, select_shown_outcomes
 
-MAX_OVERVIEW_LINES = 36
-"""Height of the overview. With the study's footer, it fills a screen of 45 lines."""
+MAX_OVERVIEW_LINES = 35
+"""Height of the overview. With the study's footer, it fills a screen of 42 lines."""
 
 MAX_DETAILED_ROWS = 400
 
 _ROW_LIMITS = (26, 21, 16, 11, 8, 6, 4, 2)
 """Numbers of rows to try, until the tables of the main outcome fit the screen."""
 
-_MAX_COMBINATIONS = 20
-"""Largest two-dimensional grid whose scenarios are shown side by side, with a row for each point."""
+_INTERVALS_NOTE = f"Intervals show Monte Carlo error, not model error. {NOT_A_FORECAST}"
 
+_USUAL_COUNTRIES = 12
+_MIN_GRID_OUTCOMES = 3
 _MAX_LISTED_CHANGES = 4
 _MAX_REACTION_LINES = 4
 _MAX_BASELINE_SENTENCES = 2
@@ -55,16 +53,44 @@ _DISTRIBUTION_LABELS = {"even": "half below {:g}", "triangular": "triangular, li
 
 def build_sweep_page(results: StudyResults, *, details: bool = False) -> list[Section]:
     """Build a sweep's page for the terminal: one screen, or with `details` all values of the key outcomes."""
+    if has_sweep_summary(results):
+        return _build_grid_page(results, details=details)
     outcomes, responds_most = select_shown_outcomes(results)
     design = "\n".join([describe_sweep_size(results), *_list_changes(results, details=details)])
-    findings = "\n".join(_describe_findings(results, outcomes, responds_most=responds_most, details=details))
+    findings = "\n".join(_describe_effects(results, outcomes, responds_most=responds_most, details=details))
     head = Section(str(results.manifest.options["title"]), [design, findings])
-    foot = Section("", ["\n".join(_list_caveats(results, details=details))])
+    notes = [*_describe_base_year(results, details=details), _INTERVALS_NOTE]
+    foot = Section("", ["\n".join(notes if details else [*notes, "More outcomes: --details"])])
     if details:
-        tables = [*_iter_result_tables(results, outcomes, MAX_DETAILED_ROWS), *tabulate_strongest_effects(results)]
+        tables = [*_iter_effect_tables(results, outcomes, MAX_DETAILED_ROWS), *tabulate_strongest_effects(results)]
     else:
         tables = _fit_tables(results, outcomes, MAX_OVERVIEW_LINES - len(lay_out_page([head, foot])) - 1)
     return [head, Section("", tables), foot]
+
+
+def _build_grid_page(results: StudyResults, *, details: bool) -> list[Section]:
+    """Build the page of a grid of up to two dimensions. The screen leaves out the outcomes that do not fit."""
+    summary = build_sweep_summary(results)
+    opening = [*_list_changes(results, details=details), *summary.findings, *summary.settings]
+    opening += describe_all_reactions(results, None if details else _MAX_REACTION_LINES)
+    head = Section(f"{results.manifest.options['title']}: {_describe_grid_size(results)}", ["\n".join(opening)])
+    closing = [*_describe_base_year(results, details=details), *summary.notes]
+    if details:
+        notes = [*_list_outcome_caveats(results, summary.outcomes), *describe_where_scenarios_beat_baseline(results)]
+        tables = [*tabulate_grid(summary), *tabulate_strongest_effects(results)]
+        return [head, Section("", tables), Section("", ["\n".join([*notes, *closing])])]
+
+    for limit in range(max(len(summary.outcomes), _MIN_GRID_OUTCOMES), _MIN_GRID_OUTCOMES - 1, -1):
+        outcomes = summary.select_outcomes(limit)
+        lines, notes = lay_out_grid(summary, outcomes)
+        if len(outcomes) < len(summary.outcomes):
+            notes.append("More outcomes: --details.")
+        notes = [*filter(None, [" ".join(notes)]), *_list_outcome_caveats(results, outcomes), *closing]
+        page = [head, Section("", ["\n".join(lines)]), Section("", ["\n".join(notes)])]
+        # Countries beyond the usual twelve make the screen longer, instead of displacing the outcomes.
+        if len(lay_out_page(page)) <= MAX_OVERVIEW_LINES + max(0, len(summary.countries) - _USUAL_COUNTRIES):
+            break
+    return page
 
 
 def _list_changes(results: StudyResults, *, details: bool) -> list[str]:
@@ -81,17 +107,15 @@ def _list_changes(results: StudyResults, *, details: bool) -> list[str]:
 def _fit_tables(results: StudyResults, outcomes: Sequence[SweptOutcome], height: int) -> list[TextTable]:
     """Tabulate the main outcome with as many rows as fit `height` lines, then others that fit or were asked for."""
     for max_rows in _ROW_LIMITS:
-        n_main_tables = len(list(_iter_result_tables(results, outcomes[:1], max_rows)))
-        tables = _iter_result_tables(results, outcomes, max_rows)
+        n_main_tables = len(list(_iter_effect_tables(results, outcomes[:1], max_rows)))
+        tables = _iter_effect_tables(results, outcomes, max_rows)
         shown = list(islice(tables, n_main_tables))
         if len(lay_out_page(shown)) <= height:
             break
 
     is_requested = bool(results.manifest.options.get("show"))
-    lacks_difference = "differences" in results.tables and not list_compared_scenarios(results, outcomes[0])
     for table in tables:
-        repeats_rows = not table.title and not lacks_difference  # it only adds columns to the first table
-        if not is_requested and (repeats_rows or len(lay_out_page([*shown, table])) > height):
+        if not is_requested and len(lay_out_page([*shown, table])) > height:
             break
         shown.append(table)
     return shown
@@ -109,52 +133,46 @@ def describe_sweep_size(results: StudyResults) -> str:
     if len(manifest.names) > 1:
         runs += " and scenario"
     parts = [f"{format_count(options['points'], 'point')} ({design})", runs]
-    if years := options.get("years") or find_common_year_range(manifest):
+    if years := find_measured_years(manifest):
         parts.append(f"{years[0]}-{years[1]}")
     return ", ".join(parts)
 
 
-def _iter_result_tables(results: StudyResults, outcomes: Sequence[SweptOutcome], max_rows: int) -> Iterator[TextTable]:
-    """Yield the tables that suit a sweep's design, starting with those of the main outcome."""
-    grid = read_sweep_grid(results) if "summary" in results.tables else None
-    if grid is None:
-        for outcome in outcomes:
-            yield from tabulate_main_effects(results, outcome, max_rows)
-        return
-    is_side_by_side = len(results.scenarios) > 1 and grid.n_points <= min(_MAX_COMBINATIONS, max_rows)
-    if len(grid.axes) < 2 or is_side_by_side:
-        yield from tabulate_points(results, grid, outcomes, max_rows)
-        return
+def _describe_grid_size(results: StudyResults) -> str:
+    """Give the years of a grid and its number of runs."""
+    years = find_measured_years(results.manifest)
+    runs = f"{format_count(results.manifest.replicates, 'paired run')} per point"
+    return f"{years[0]}-{years[1]}, {runs}" if years else runs
+
+
+def _iter_effect_tables(results: StudyResults, outcomes: Sequence[SweptOutcome], max_rows: int) -> Iterator[TextTable]:
     for outcome in outcomes:
-        yield from tabulate_matrices(results, grid, outcome, max_rows)
+        yield from tabulate_main_effects(results, outcome, max_rows)
 
 
-def _describe_findings(
+def _describe_effects(
     results: StudyResults, outcomes: Sequence[SweptOutcome], *, responds_most: bool, details: bool
 ) -> list[str]:
     """Say how the main outcome was chosen, give the outcomes' caveats, and say where a scenario beats the first."""
     sentences = [f"The outcome that responds most: {outcomes[0].label}."] if responds_most else []
     sentences += describe_all_reactions(results, None if details else _MAX_REACTION_LINES)
     sentences += list_study_caveats(results.manifest, outcomes)
-    if details:
-        sentences += describe_where_scenarios_beat_baseline(results)
-    elif "summary" not in results.tables:
-        sentences += describe_where_scenarios_beat_baseline(results)[:_MAX_BASELINE_SENTENCES]
-    return sentences
+    return sentences + describe_where_scenarios_beat_baseline(results)[: None if details else _MAX_BASELINE_SENTENCES]
 
 
-def _list_caveats(results: StudyResults, *, details: bool) -> list[str]:
-    """Return what a reader must know about the intervals and the base year."""
+def _list_outcome_caveats(results: StudyResults, rows: Sequence[SweepRow]) -> list[str]:
+    return list_study_caveats(results.manifest, [row.selected for row in rows])
+
+
+def _describe_base_year(results: StudyResults, *, details: bool) -> list[str]:
+    """Say which changes recalibrate the base year, and which values are held instead of drawn."""
     manifest = results.manifest
     caveats = describe_calibration_modes(manifest.modes)
     if not details and not manifest.modes.get("recalibrated"):
         # A policy is always a what-if.
         paths = [path for path in manifest.modes.get("what_if", ()) if not path.startswith("policies.")]
         caveats = summarise_calibration_modes({"what_if": paths})
-    caveats += describe_study_holds(manifest)
-    caveats += describe_replaced_ranges(manifest.replaced_ranges)
-    intervals = "Intervals show Monte Carlo error, not model error."
-    return [*caveats, intervals if details else f"{intervals} More outcomes: --details"]
+    return [*caveats, *describe_study_holds(manifest), *describe_replaced_ranges(manifest.replaced_ranges)]
 
 
 # --- Markdown ---
@@ -164,7 +182,6 @@ def render_sweep_summary(results: StudyResults) -> str:
     """Render the `summary.md` of a sweep."""
     manifest = results.manifest
     options = manifest.options
-    outcomes, responds_most = select_shown_outcomes(results)
     bases = join_words([manifest.title(name) for name in results.scenarios])
 
     parts: list[Block] = [
@@ -173,8 +190,7 @@ def render_sweep_summary(results: StudyResults) -> str:
         f"{bases}: {describe_sweep_size(results)}.",
         format_markdown_list(list_all_changes(manifest)),
         *describe_study_holds(manifest),
-        *_describe_findings(results, outcomes, responds_most=responds_most, details=True),
-        *map(_join_header_lines, _iter_result_tables(results, outcomes, MAX_DETAILED_ROWS)),
+        *_list_result_blocks(results),
         "All points use the same random draws, so only the varied parameters cause differences. Intervals are 90% "
         "confidence intervals for Monte Carlo error only. They do not show how wrong the model may be.",
         _tabulate_dimensions(results),
@@ -185,6 +201,25 @@ def render_sweep_summary(results: StudyResults) -> str:
     if claims := options["claims"]:
         parts.append(Markdown(f"Related claims: {', '.join(claims)} (`pactsim evidence {claims[0]}`)."))
     return format_markdown_page(parts)
+
+
+def _list_result_blocks(results: StudyResults) -> list[Block]:
+    """Return the findings and the tables of a sweep's `summary.md`."""
+    if not has_sweep_summary(results):
+        outcomes, responds_most = select_shown_outcomes(results)
+        findings = _describe_effects(results, outcomes, responds_most=responds_most, details=True)
+        tables = _iter_effect_tables(results, outcomes, MAX_DETAILED_ROWS)
+        return [*findings, *map(_join_header_lines, tables), NOT_A_FORECAST]
+    summary = build_sweep_summary(results)
+    return [
+        *summary.findings,
+        " ".join(summary.settings),
+        *describe_all_reactions(results, None),
+        *tabulate_grid(summary),
+        *_list_outcome_caveats(results, summary.outcomes),
+        *describe_where_scenarios_beat_baseline(results),
+        " ".join(summary.notes),
+    ]
 
 
 def _join_header_lines(table: TextTable) -> TextTable:

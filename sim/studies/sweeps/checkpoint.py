@@ -29,6 +29,7 @@ from sim.common.storage.studies import describe_how_to_resume
 from sim.errors import InputError, InputProblem, RunFailed, SourceLocation
 from sim.studies.simulation.reaction_counts import ReactionCounts, decode_reaction_counts
 from sim.studies.sweeps.design import SweepDesignPoints
+from sim.studies.sweeps.overview import COLUMN_PREFIX
 from sim.studies.sweeps.plan import PreparedSweep, SweepPlan
 from sim.studies.sweeps.unit_file import REACTIONS_LABEL, UnitResults, decode_unit
 
@@ -139,7 +140,8 @@ class SweepCheckpoint:
                 continue
             scenario, point, replicate = self.plan.locate_worlds(unit)
             columns = {"scenario": scenario_names[scenario], "point": point, "replicate": replicate}
-            tables.append(pa.table(columns | results.to_arrays()))
+            listed = {name: cells for name, cells in results.to_arrays().items() if not name.startswith(COLUMN_PREFIX)}
+            tables.append(pa.table(columns | listed))
         if not tables:
             raise _build_file_error(self.folder, f"none of its runs has finished; {self.resume_hint}")
         return pa.concat_tables(tables)

@@ -10,7 +10,7 @@ from sim.common.schema.outcomes import ALL, Outcome
 from sim.common.schema.parameter_names import to_display_path
 from sim.common.utils.formatting import format_axis_value, format_count, format_outcome_difference, join_words
 from sim.studies.analysis.results import Row, StudyResults, dataframe_to_dicts
-from sim.studies.sweeps.outcomes import SweptOutcome
+from sim.studies.sweeps.labels import relabel_outcome
 
 PointVerdict = Literal["better", "worse", "unclear"]
 
@@ -51,12 +51,6 @@ class BaselineDifferenceGrid:
         return format_outcome_difference(self.outcome, value, int(is_small))
 
 
-def list_compared_scenarios(results: StudyResults, outcome: SweptOutcome) -> Sequence[str]:
-    """List the scenarios whose paired difference in an outcome is shown: none if the baseline cannot have it."""
-    first, *others = outcome.list_scenarios(results)
-    return others if first == results.scenarios[0] and "differences" in results.tables else []
-
-
 def list_sweep_grid_comparisons(results: StudyResults) -> list[BaselineDifferenceGrid]:
     """Return the comparisons of a sweep's main regional outcomes. Only a grid with several scenarios has any."""
     if "differences" not in results.tables or "points" not in results.tables:
@@ -72,7 +66,8 @@ def list_sweep_grid_comparisons(results: StudyResults) -> list[BaselineDifferenc
         for name in names:
             rows = dataframe_to_dicts(table[(table["scenario"] == scenario) & (table["outcome"] == name)])
             if rows:
-                comparisons.append(BaselineDifferenceGrid(scenario, results.outcomes[name], rows))
+                outcome = relabel_outcome(results.manifest, results.outcomes[name])
+                comparisons.append(BaselineDifferenceGrid(scenario, outcome, rows))
     return comparisons
 
 

@@ -15,6 +15,7 @@ from sim.common.utils.formatting import (
 )
 from sim.scenario.description import label_parameter_with_unit
 from sim.studies.analysis.results import Row, StudyResults
+from sim.studies.sweeps.labels import relabel_outcome
 
 MIN_EFFECT_SIZE = 0.02
 """Smallest effect that is reported, in standard deviations of the outcome over worlds."""
@@ -79,7 +80,8 @@ def rank_effect_rows(results: StudyResults, rows: Sequence[Row]) -> list[SweepDi
     effects = []
     for row in rows:
         path = str(dimensions[row["number"]]["path"])
-        effects.append(SweepDimensionEffect(results.outcomes[row["outcome"]], path, labels[row["number"]], row))
+        outcome = relabel_outcome(results.manifest, results.outcomes[row["outcome"]])
+        effects.append(SweepDimensionEffect(outcome, path, labels[row["number"]], row))
     return sorted(effects, key=lambda effect: (not effect.is_significant, -effect.size))
 
 

@@ -4,10 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import dataclass
+from typing import Any
 
-from sim.common.utils.formatting import attach_unit, format_number, format_unit
+from sim.common.utils.formatting import PERCENT, attach_unit, format_number, format_unit
 from sim.common.utils.messages import capitalize_first
-from sim.scenario.description import label_parameter_in_sentence, label_parameter_with_unit
+from sim.scenario.description import label_parameter_in_sentence, label_parameter_with_unit, label_varied_parameter
 from sim.studies.analysis.results import Row, StudyResults
 
 
@@ -18,6 +19,7 @@ class SweepGridAxis:
     Attributes:
         subject: The dimension's name as used within a sentence.
         name: Its name with its unit.
+        bare_title: Its capitalised name without the unit.
         unit: Unit of its values.
         labels: Label of each level.
         values: Value of each level in ascending order, or empty if the levels are not numbers.
@@ -26,6 +28,7 @@ class SweepGridAxis:
 
     subject: str
     name: str
+    bare_title: str
     unit: str
     labels: Sequence[str]
     values: Sequence[float]
@@ -35,16 +38,18 @@ class SweepGridAxis:
     def from_dimension(cls, results: StudyResults, dimension: Row) -> SweepGridAxis:
         """Build the axis for a row of the `dimensions` table."""
         point_values = results.frame("points")[str(dimension["path"])].tolist()
-        levels = list(dict.fromkeys(point_values))
-        is_numeric = all(isinstance(level, int | float) and not isinstance(level, bool) for level in levels)
+        levels = list_grid_levels(point_values)
+        is_numeric = _are_numbers(levels)
+        labels = [str(level) for level in levels]
         if is_numeric:
-            levels.sort()
+            labels = _label_numbers(levels, results.manifest.options.get("operators", {}).get(dimension["path"]))
         index_of_level = {level: position for position, level in enumerate(levels)}
         return cls(
             subject=label_parameter_in_sentence(results.manifest, dimension),
             name=label_parameter_with_unit(results.manifest, dimension),
+            bare_title=capitalize_first(label_varied_parameter(results.manifest, dimension)),
             unit=str(dimension["unit"]),
-            labels=_label_numbers(levels) if is_numeric else [str(level) for level in levels],
+            labels=labels,
             values=levels if is_numeric else [],
             level_indices=[index_of_level[value] for value in point_values],
         )
@@ -60,11 +65,16 @@ class SweepGridAxis:
     @property
     def span(self) -> str:
         """A clause such as "the rise in US tariffs goes from 0 to 40 points"."""
-        return f"{self.subject} goes from {self.labels[0]} to {attach_unit(self.labels[-1], format_unit(self.unit))}"
+        return f"{self.subject} goes from {self.labels[0]} to {self.format_level(-1)}"
 
-    def label_point(self, point: int) -> str:
-        """Return the label of the dimension's value at a point."""
-        return self.labels[self.level_indices[point]]
+    @property
+    def is_percentage(self) -> bool:
+        """Whether the values are per cent of something that the dimension's name implies."""
+        return format_unit(self.unit) == PERCENT
+
+    def format_level(self, level: int) -> str:
+        """Return the label of a level with its unit."""
+        return attach_unit(self.labels[level], format_unit(self.unit))
 
 
 @dataclass(frozen=True)
@@ -73,10 +83,6 @@ class SweepGrid:
 
     axes: Sequence[SweepGridAxis]
     n_points: int
-
-    def list_sorted_points(self) -> list[int]:
-        """Return the points in the order of their levels, with the last dimension changing fastest."""
-        return sorted(range(self.n_points), key=lambda point: [axis.level_indices[point] for axis in self.axes])
 
 
 def read_sweep_grid(results: StudyResults) -> SweepGrid | None:
@@ -87,10 +93,27 @@ def read_sweep_grid(results: StudyResults) -> SweepGrid | None:
     return SweepGrid(axes, len(results.frame("points")))
 
 
-def _label_numbers(values: Sequence[float]) -> list[str]:
-    """Format distinct numbers to four significant digits, or as many more as tell them apart."""
+def list_grid_levels(point_values: Sequence[Any]) -> list[Any]:
+    """Return the distinct values of a dimension: numbers in ascending order, and names in the order given."""
+    levels = list(dict.fromkeys(point_values))
+    return sorted(levels) if _are_numbers(levels) else levels
+
+
+def _are_numbers(values: Sequence[object]) -> bool:
+    return all(isinstance(value, int | float) and not isinstance(value, bool) for value in values)
+
+
+def _label_numbers(values: Sequence[float], operator: str | None) -> list[str]:
+    """Format distinct numbers to four significant digits, or as many more as tell them apart.
+
+    Factors and shifts are marked as such, so that they are not taken for the parameter's own values.
+    """
     for digits in range(4, 16):
         labels = [format_number(value, digits) for value in values]
         if len(set(labels)) == len(labels):
             break
+    if operator == "*":
+        return [f"\N{MULTIPLICATION SIGN}{label}" for label in labels]
+    if operator == "+":
+        return [f"+{label}" if value > 0 else label for value, label in zip(values, labels, strict=True)]
     return labels

@@ -4,14 +4,21 @@ from __future__ import annotations
 
 import math
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
+from typing import TYPE_CHECKING
 
 from sim.common.schema.outcome_resolver import ScopedOutcome
+from sim.common.schema.outcomes import ALL
 from sim.common.schema.stored_policies import is_conditional
 from sim.common.utils.formatting import append_unit_to_label, format_outcome_value, format_unit
-from sim.errors import SourceLocation
+from sim.errors import InputError, SourceLocation
 from sim.studies.analysis.results import Row, StudyResults, dataframe_to_dicts
 from sim.studies.sweeps.effects import SweepDimensionEffect, rank_effect_rows
+from sim.studies.sweeps.labels import relabel_outcome
+from sim.studies.sweeps.overview import ALIGNMENT, OVERVIEW_TABLES
+
+if TYPE_CHECKING:
+    import pandas as pd
 
 PACT_OUTCOMES = ("pact_in_force.ten_years", "pact_in_force.end", "pact_in_force.ever")
 """The chance of the pact. The first of these that a sweep measures is its main outcome."""
@@ -63,12 +70,21 @@ class SweptOutcome(ScopedOutcome):
         spread = factor * (max(finite, default=0.0) - min(finite, default=0.0))
         return int(0 < spread < 3 * 10**-self.outcome.decimals)
 
+    def select_frame(self, results: StudyResults, table: str) -> pd.DataFrame:
+        """Return its rows in a table of the sweep, or else in the overview's version of that table. May be empty."""
+        import pandas as pd
+
+        for name in (table, OVERVIEW_TABLES.get(table)):
+            if name is not None and name in results.tables:
+                frame = results.frame(name)
+                rows = frame[frame["outcome"] == self.outcome.name]
+                if len(rows := rows[rows["scope"] == self.scope]):
+                    return rows
+        return pd.DataFrame(columns=["scenario", "point", "number", "mean"])
+
     def select_rows(self, results: StudyResults, table: str) -> Sequence[Row]:
-        """Return its rows in `summary`, `responses`, `effects` or `differences`, if there is that table."""
-        if table not in results.tables:
-            return []
-        frame = results.frame(table)
-        return dataframe_to_dicts(frame[(frame["outcome"] == self.outcome.name) & (frame["scope"] == self.scope)])
+        """Return the rows of `select_frame` as dictionaries."""
+        return dataframe_to_dicts(self.select_frame(results, table))
 
     def rank_effects(self, results: StudyResults) -> list[SweepDimensionEffect]:
         """Return the effects of all dimensions in all scenarios: significant ones first, and then by size."""
@@ -83,7 +99,42 @@ class SweptOutcome(ScopedOutcome):
 
 def find_swept_outcome(results: StudyResults, text: str) -> SweptOutcome:
     """Return the outcome of a finished sweep that a user names. Raise `InputError` if it was not measured."""
-    return SweptOutcome.from_scoped(results.outcome_resolver.resolve(text, SourceLocation("outcome")))
+    try:
+        return _label_as_in_comparison(results, results.outcome_resolver.resolve(text, SourceLocation("outcome")))
+    except InputError:
+        if selected := find_overview_outcome(results, text):
+            return selected
+        raise
+
+
+def find_overview_outcome(results: StudyResults, text: str) -> SweptOutcome | None:
+    """Return the outcome of the overview that a user names, if there is one."""
+    keys = _list_keys(results, "overview") or _list_keys(results, "overview_responses")
+    measured = [name if scope == ALL else f"{name}.{scope}" for name, scope in keys]
+    try:
+        selected = replace(results.outcome_resolver, measured=measured).resolve(text, SourceLocation("outcome"))
+    except InputError:
+        return None
+    return _label_as_in_comparison(results, selected)
+
+
+def _label_as_in_comparison(results: StudyResults, selected: ScopedOutcome) -> SweptOutcome:
+    """Give an outcome of the region, or a country's alignment, its label in a comparison."""
+    if selected.scope == ALL or selected.outcome.name == ALIGNMENT:
+        selected = replace(selected, outcome=relabel_outcome(results.manifest, selected.outcome))
+    return SweptOutcome.from_scoped(selected)
+
+
+def list_stored_keys(results: StudyResults) -> list[tuple[str, str]]:
+    """Return the outcome and the scope of everything that a grid has at each point."""
+    return sorted({*_list_keys(results, "summary"), *_list_keys(results, "overview")})
+
+
+def _list_keys(results: StudyResults, table: str) -> list[tuple[str, str]]:
+    if table not in results.tables:
+        return []
+    keys = results.frame(table)[["outcome", "scope"]].drop_duplicates()
+    return list(zip(keys["outcome"], keys["scope"], strict=True))
 
 
 def select_outcomes_to_draw(results: StudyResults, text: str | None, countries: Sequence[str]) -> list[SweptOutcome]:
@@ -112,7 +163,7 @@ def select_shown_outcomes(results: StudyResults) -> tuple[list[SweptOutcome], bo
     candidates = PACT_OUTCOMES[::-1] if any(map(is_conditional, _list_pacts(results))) else PACT_OUTCOMES
     pact_name = next((name for name in candidates if name in measured), None)
     if pact_name is not None:
-        pact = SweptOutcome(results.outcomes[pact_name])
+        pact = SweptOutcome(relabel_outcome(results.manifest, results.outcomes[pact_name]))
         if not others or _is_pact_offered(results):
             return [pact, *others], False
 
@@ -132,7 +183,7 @@ def _list_key_outcomes(results: StudyResults) -> list[SweptOutcome]:
     if len(names) < len(KEY_OUTCOMES):
         headlines = results.select_headline_outcomes(measured)
         names += [name for name in measured if name in headlines and name not in names]
-    outcomes = [SweptOutcome(results.outcomes[name]) for name in names]
+    outcomes = [SweptOutcome(relabel_outcome(results.manifest, results.outcomes[name])) for name in names]
     if "alignment.end" in measured:
         # A country that is measured separately is the one of interest.
         outcomes[:0] = [find_swept_outcome(results, f"alignment.end.{code}") for code in options["countries"][:2]]

@@ -8,6 +8,8 @@ from concurrent.futures import FIRST_COMPLETED, wait
 from contextlib import closing
 from dataclasses import dataclass, replace
 from functools import cached_property
+from itertools import groupby
+from operator import itemgetter
 
 import numpy as np
 from numpy.typing import NDArray
@@ -16,7 +18,7 @@ from sim.common.parsing.files import display_path
 from sim.common.schema.measurement import YearlyTableArrays, measure_mean_of_members, measure_outcome
 from sim.common.schema.outcome_catalogue import build_outcome_catalogue
 from sim.common.schema.outcome_columns import outcome_contribution_column_name
-from sim.common.schema.outcomes import Outcome
+from sim.common.schema.outcomes import ALL, Outcome
 from sim.common.utils.parallel import can_start_processes, count_usable_cores, process_pool
 from sim.errors import InputError, RunFailed, log_warning
 from sim.evidence.loader import Evidence
@@ -34,6 +36,7 @@ from sim.studies.simulation.worker_inputs import INPUTS_CHANGED_MESSAGE, WorkerI
 from sim.studies.simulation.workers import MIN_PARALLEL_WORLDS
 from sim.studies.sweeps.checkpoint import SweepCheckpoint
 from sim.studies.sweeps.design import DimensionColumn, Floats, SweepDesignPoints
+from sim.studies.sweeps.overview import COLUMN_PREFIX, list_overview_keys
 from sim.studies.sweeps.plan import PreparedSweep, SweepPlan, SweepScenarioVariants
 from sim.studies.sweeps.scenario_builder import ScenarioVariantBuilder
 from sim.studies.sweeps.unit_file import REACTIONS_LABEL, ErrorMessages, UnitResults, encode_unit
@@ -77,22 +80,30 @@ class SweepUnitRunner:
 
     @cached_property
     def columns(self) -> tuple[str, ...]:
-        """Names of the result columns: the regional outcomes, then those of individual countries or flashpoints."""
+        """Names of the result columns: the regional outcomes, those of countries or flashpoints, and the overview."""
         columns = list(self.plan.outcomes)
         for outcome in self._outcomes:
             units, parts = list_measured_units(self.plan, outcome)
             columns += [f"{outcome.name}.{unit}" for unit in units]
             columns += [f"{outcome_contribution_column_name(outcome.name)}.{unit}" for unit in parts]
-        return (*columns, *self.plan.scoped_outcomes)
+        overview = [f"{COLUMN_PREFIX}{name}.{scope}" for name, scope in self._overview_keys]
+        return (*columns, *self.plan.scoped_outcomes, *overview)
+
+    @cached_property
+    def _overview_keys(self) -> list[tuple[str, str]]:
+        return list_overview_keys(self.plan)
 
     @cached_property
     def _fingerprint(self) -> str:
         return self.plan.fingerprint  # its cost grows with the number of scenarios
 
     @cached_property
+    def _catalogue(self) -> Mapping[str, Outcome]:
+        return build_outcome_catalogue(self.evidence.postures)
+
+    @cached_property
     def _outcomes(self) -> tuple[Outcome, ...]:
-        catalogue = build_outcome_catalogue(self.evidence.postures)
-        return tuple(catalogue[name] for name in self.plan.outcomes)
+        return tuple(self._catalogue[name] for name in self.plan.outcomes)
 
     @cached_property
     def _cache(self) -> ModelCache | None:
@@ -215,7 +226,16 @@ class SweepUnitRunner:
         for key, members in self.plan.scoped_outcomes.items():
             outcome = self._outcomes[self.plan.outcomes.index(key.rpartition(".")[0])]
             by_unit.append(measure_mean_of_members(outcome, tables[outcome.table], members))
-        return np.array([*regional, *by_unit]).T
+        return np.array([*regional, *by_unit, *self._measure_overview(tables)]).T
+
+    def _measure_overview(self, tables: Mapping[str, YearlyTableArrays]) -> Iterator[Floats]:
+        """Yield the values of each of the overview's columns, shape (worlds,)."""
+        for name, keys in groupby(self._overview_keys, key=itemgetter(0)):
+            outcome = self._catalogue[name]
+            table = tables[outcome.table]
+            measured = measure_outcome(outcome, table)
+            for _, scope in keys:
+                yield measured.total if scope == ALL else measured.by_unit[table.units.index(scope)]
 
 
 def list_measured_units(plan: SweepPlan, outcome: Outcome) -> tuple[Sequence[str], Sequence[str]]:

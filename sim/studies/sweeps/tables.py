@@ -23,7 +23,9 @@ from sim.studies.sweeps.design import (
     format_dimension_value,
     points_per_sampling_group,
 )
-from sim.studies.sweeps.levels import assign_sweep_dimension_levels
+from sim.studies.sweeps.levels import SweepDimensionLevels, assign_sweep_dimension_levels
+from sim.studies.sweeps.overview import CHANGES_TABLE, COLUMN_PREFIX, OVERVIEW_TABLES, list_overview_keys
+from sim.studies.sweeps.paired_changes import has_paired_changes, write_paired_changes
 from sim.studies.sweeps.plan import SweepPlan
 from sim.studies.sweeps.responses import Row, SweepResponseAccumulator
 from sim.studies.sweeps.unit_file import ErrorMessages
@@ -66,57 +68,94 @@ def build_sweep_tables(
     Args:
         checkpoint: The sweep's checkpoint.
         points: The points of its design.
-        table_format: File format of the large tables, `worlds` and `summary`.
-        folder: Temporary folder for these two tables.
+        table_format: File format of the large tables, which have rows for each point.
+        folder: Temporary folder for these tables.
         catalogue: Outcome definitions, by name.
 
     Returns:
         The tables or their files by name, and a row for each failed world.
     """
     plan = checkpoint.plan
-    columns = checkpoint.read_unit(0).columns
+    columns = [name for name in checkpoint.read_unit(0).columns if not name.startswith(COLUMN_PREFIX)]
     column_keys = [_split_outcome_and_scope(name, plan) for name in columns]
-    # Tables in long format are sorted by outcome and scope.
-    order = sorted(range(len(columns)), key=lambda index: column_keys[index])
-    sorted_keys = [column_keys[index] for index in order]
-
+    overview_keys = list_overview_keys(plan)
     levels = assign_sweep_dimension_levels(plan, points)
-    group_size = points_per_sampling_group(
-        plan.design.type, len(plan.dimensions), second_order=plan.design.second_order
-    )
-    bounds = [catalogue[outcome].bounds for outcome, _ in sorted_keys]
-    accumulators = {
-        scenario: SweepResponseAccumulator(levels, plan.replicates, sorted_keys, group_size, bounds)
-        for scenario in plan.scenario_order
-    }
+    listed = _OutcomeStatistics(plan, levels, catalogue, dict(enumerate(column_keys)))
+    overview = _OutcomeStatistics(plan, levels, catalogue, dict(enumerate(overview_keys, len(columns))))
 
     failures: list[Row] = []
     with (
         IncrementalTableWriter(folder / f"worlds.{table_format}") as worlds,
         IncrementalTableWriter(folder / f"summary.{table_format}") as summary,
+        IncrementalTableWriter(folder / f"overview.{table_format}") as overview_summary,
     ):
         for chunk in iter_checkpoint_chunks(checkpoint):
-            sorted_chunk = chunk._replace(values=chunk.values[:, :, order])
             worlds.write(build_worlds_table(columns, chunk))
-            summary.write(_build_point_summary_table(sorted_keys, catalogue, sorted_chunk))
-            accumulators[chunk.scenario].add(chunk.first_point, sorted_chunk.values)
+            summary.write(listed.add(chunk))
+            overview_summary.write(overview.add(chunk))
             failures += iter_failure_rows(chunk)
 
-    rows: dict[str, list[Row]] = {"responses": [], "effects": [], "failed": failures}
+    rows: dict[str, list[Row]] = {**listed.list_rows(), "failed": failures}
+    rows |= {OVERVIEW_TABLES[name]: table_rows for name, table_rows in overview.list_rows().items()}
     if plan.design.type == "grid" and plan.points <= MAX_COMPARED_POINTS:
         rows["differences"] = _list_difference_rows(checkpoint, column_keys)
-    for scenario, accumulator in accumulators.items():
-        rows["responses"] += accumulator.list_response_rows(scenario)
-        rows["effects"] += accumulator.list_effect_rows(scenario)
 
     tables: dict[str, pa.Table | Path] = {
         "dimensions": build_sweep_dimensions_table(plan),
         "points": points.to_table(plan.dimensions),
         "worlds": worlds.path,
         "summary": summary.path,
+        "overview": overview_summary.path,
     }
+    if has_paired_changes(plan):
+        tables[CHANGES_TABLE] = path = folder / f"{CHANGES_TABLE}.{table_format}"
+        write_paired_changes(path, checkpoint, points, [*column_keys, *overview_keys])
     tables |= {name: pa.Table.from_pylist(table_rows) for name, table_rows in rows.items() if table_rows}
     return tables, failures
+
+
+class _OutcomeStatistics:
+    """Summarises some columns of a sweep's results chunk by chunk, at each point and along each dimension.
+
+    Args:
+        plan: The sweep's plan.
+        levels: The levels of each dimension.
+        catalogue: Outcome definitions, by name.
+        keys: The outcome and the scope of each column to summarise, by its position in a unit of work.
+    """
+
+    def __init__(
+        self,
+        plan: SweepPlan,
+        levels: Sequence[SweepDimensionLevels],
+        catalogue: Mapping[str, Outcome],
+        keys: Mapping[int, tuple[str, str]],
+    ) -> None:
+        self._catalogue = catalogue
+        # Tables in long format are sorted by outcome and scope.
+        self._positions = sorted(keys, key=keys.__getitem__)
+        self._keys = [keys[position] for position in self._positions]
+        design = plan.design
+        group_size = points_per_sampling_group(design.type, len(plan.dimensions), second_order=design.second_order)
+        bounds = [catalogue[outcome].bounds for outcome, _ in self._keys]
+        self._accumulators = {
+            scenario: SweepResponseAccumulator(levels, plan.replicates, self._keys, group_size, bounds)
+            for scenario in plan.scenario_order
+        }
+
+    def add(self, chunk: SweepResultChunk) -> pa.Table:
+        """Add the worlds of a chunk, and return the summary of its points."""
+        chunk = chunk._replace(values=chunk.values[:, :, self._positions])
+        self._accumulators[chunk.scenario].add(chunk.first_point, chunk.values)
+        return _build_point_summary_table(self._keys, self._catalogue, chunk)
+
+    def list_rows(self) -> dict[str, list[Row]]:
+        """Return the rows of the tables `responses` and `effects`, once all chunks have been added."""
+        rows: dict[str, list[Row]] = {"responses": [], "effects": []}
+        for scenario, accumulator in self._accumulators.items():
+            rows["responses"] += accumulator.list_response_rows(scenario)
+            rows["effects"] += accumulator.list_effect_rows(scenario)
+        return rows
 
 
 def _split_outcome_and_scope(name: str, plan: SweepPlan) -> tuple[str, str]:
@@ -162,7 +201,7 @@ def _list_difference_rows(checkpoint: SweepCheckpoint, keys: Sequence[tuple[str,
 
     def iter_points(scenario: str) -> Iterator[Floats]:
         for chunk in iter_checkpoint_chunks(checkpoint, [scenario]):
-            yield from chunk.values
+            yield from chunk.values[:, :, : len(keys)]
 
     baseline, *others = checkpoint.plan.bases
     rows: list[Row] = []

@@ -7,7 +7,8 @@ import re
 from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
-from sim.common.utils.formatting import format_number
+from sim.common.schema.manifest import find_common_year_range
+from sim.common.utils.formatting import PERCENT, format_number, format_unit
 from sim.evidence.loader import Evidence
 from sim.studies.analysis.results import Row, StudyResults
 
@@ -42,8 +43,12 @@ def find_unswept_value(results: StudyResults, dimension: Row) -> UnsweptValue | 
     if rates := results.manifest.options.get(BASE_TARIFFS_OPTION, {}).get(dimension["path"]):
         low, high = rates
         span = format_number(low) if low == high else f"{format_number(low)}\N{EN DASH}{format_number(high)}"
-        return UnsweptValue(low, high, f"{span}% in the base year")
+        years = find_common_year_range(results.manifest)
+        return UnsweptValue(low, high, f"{span}% in {years[0] if years else 'the base year'}")
     central = dimension.get("central")
     if central is None or math.isnan(central):
         return None
-    return UnsweptValue(central, central, f"central value {format_number(central)}")
+    if dimension["path"] in results.manifest.options.get("operators", {}):
+        return UnsweptValue(central, central, f"no change at {format_number(central)}")
+    unit = PERCENT if format_unit(str(dimension["unit"])) == PERCENT else ""
+    return UnsweptValue(central, central, f"central value {format_number(central)}{unit}")

@@ -36,60 +36,63 @@ def assert_is_legible(figure) -> None:
     assert rendered.cut_off == rendered.covered == []
 
 
-def test_lines_and_bands_are_paired_differences_on_one_scale(study) -> None:
-    rows = study.table("countries").query("country == 'JPN'")
-    wide = rows.pivot(index=["year", "replicate"], columns="scenario", values="alignment")
-    paired = (wide["us_retreat"] - wide["status_quo"]).groupby("year")
+def test_lines_are_levels_on_one_scale_with_their_paired_difference(study) -> None:
+    rows = study.table("countries")
+    means = rows.groupby(["country", "scenario", "year"], observed=True)["alignment"].mean()
     figure = draw(study.material)
     panels = {axes.get_title(loc="left"): axes for axes in figure.axes}
-    assert len(panels) == 12
     assert len({axes.get_ylim() for axes in panels.values()}) == 1
-    (line,) = panels["Japan"].lines
-    np.testing.assert_allclose(line.get_ydata(), paired.mean(), atol=1e-6)
-    band = panels["Japan"].collections[-1].get_paths()[0].vertices
-    t_quantile = 1.7291  # 95%, with 19 degrees of freedom
-    assert np.ptp(band[band[:, 0] == 2045, 1]) == pytest.approx(2 * t_quantile * paired.sem()[2045], rel=1e-3)
+    for code in rows["country"].unique():
+        panel = panels.pop(study.manifest.country(code))
+        before, after = means[code, "status_quo"], means[code, "us_retreat"]
+        np.testing.assert_allclose([line.get_ydata() for line in panel.lines], [before, after], atol=1e-6)
+        texts = {text.get_text().replace("\N{MINUS SIGN}", "-").rstrip("?") for text in panel.texts}
+        numbers = {float(text) for text in texts if text[-1].isdigit()}
+        assert numbers == {round(value, 2) for value in (before[2045], after[2045], after[2045] - before[2045])}
+    assert not panels
     assert_is_legible(figure)
 
 
-def test_title_names_the_cause_and_no_country(study) -> None:
-    assert read_title(draw(study.material)) == "US retreat: change in each country's alignment, year by year"
+def test_text_names_the_scenarios_and_says_how_a_conquest_counts(study) -> None:
+    figure = draw(study.material)
+    assert read_title(figure) == "US retreat vs. Status quo: each country's alignment, year by year"
+    assert "a conquered country counts as \N{MINUS SIGN}1" in figure.texts[1].get_text().replace("\n", " ")
 
 
-def test_study_saved_without_differences_gives_the_same_lines(study) -> None:
+def test_study_saved_without_differences_gets_them_back(study) -> None:
     paths = study.table("paths").drop(columns=["difference", "ci_low", "ci_high"])
     older = add_missing_figure_tables(
         study.store, replace(study.material, tables={**study.material.tables, "paths": paths})
     )
-    np.testing.assert_allclose(
-        draw(older).axes[0].lines[0].get_ydata(), draw(study.material).axes[0].lines[0].get_ydata(), atol=1e-6
+    restored, stored = (
+        results.path_frame("us_retreat", "countries.alignment").sort_values(["scope", "year"])["difference"]
+        for results in (older, study.material)
     )
+    np.testing.assert_allclose(restored, stored, atol=1e-6)
 
 
-def test_single_scenario_shows_posture_shares(worlds, tmp_path) -> None:
+def test_single_scenario_shows_its_levels(worlds, tmp_path) -> None:
     stored = worlds.write_random_study(tmp_path, ("asian_nato",))
-    results = load_and_analyse_study(stored.path)
-    figure = draw(results)
-    assert read_title(figure).endswith(": each country's posture, year by year")
+    figure = draw(load_and_analyse_study(stored.path))
     (panel,) = [axes for axes in figure.axes if axes.get_title(loc="left") == "Japan"]
-    final = stored.table("countries").query(f"country == 'JPN' and year == {results.last_year}")
-    areas = [area.get_paths()[0].vertices for area in panel.collections[1 : 1 + len(results.postures)]]
-    heights = [np.ptp(area[area[:, 0] == results.last_year, 1]) for area in areas]
-    assert heights == pytest.approx([100 * (final["posture"] == posture).mean() for posture in results.postures])
+    (line,) = panel.lines
+    expected = stored.table("countries").query("country == 'JPN'").groupby("year")["alignment"].mean()
+    np.testing.assert_allclose(line.get_ydata(), expected, atol=1e-6)
 
 
-def test_each_further_scenario_has_its_own_line(worlds, tmp_path) -> None:
+def test_each_scenario_has_its_own_line(worlds, tmp_path) -> None:
     names = ("status_quo", *(f"variant_{index}" for index in range(5)))
     results = load_and_analyse_study(worlds.write_random_study(tmp_path, names).path)
     with use_figure_style():
         (figure,) = draw_figure_by_name("alignment", results, FigureOptions(("JPN", "IND"))).values()
-    assert [len({line.get_color() for line in axes.lines}) for axes in figure.axes] == [5, 5]
+    assert [len({line.get_color() for line in axes.lines}) for axes in figure.axes] == [6, 6]
     assert_is_legible(figure)
 
 
 @pytest.mark.sample(3)
 @pytest.mark.parametrize(
-    ("outcome", "column"), [("cooperation", "cooperation"), ("Defense effort", "effort"), ("trust.mean", "trust")]
+    ("outcome", "column"),
+    [("alignment", "alignment"), ("cooperation", "cooperation"), ("Defense effort", "effort"), ("trust.mean", "trust")],
 )
 def test_selected_outcome_is_drawn_for_the_selected_countries(study, outcome: str, column: str) -> None:
     figure = study.figure("alignment", countries=["Korea, Rep.", "jpn"], outcome=outcome, headline=False)

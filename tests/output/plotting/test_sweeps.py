@@ -25,7 +25,7 @@ DIMENSION_DEFAULTS: dict[str, Any] = {
     "meaning": "added",
 }
 POLICIES = [{"id": "tariffs", "type": "tariff", "start": 2027, "change": 0}, {"type": "formal_pact"}]
-SCENARIO = {"title": "S", "policies": POLICIES}
+SCENARIO = {"title": "S", "policies": POLICIES, "horizon": {"start": 2026, "end": 2045}}
 METADATA = StudyReferenceData(
     hub=GreatPowerMetadata(code="USA", name="United States", latitude=39, longitude=-77),
     challenger=GreatPowerMetadata(code="CHN", name="China", latitude=40, longitude=116),
@@ -108,7 +108,7 @@ def test_figures_are_skipped_if_the_design_does_not_support_them(grid_sweep: Stu
         == draw_figure_by_name("effects", without_tables)
         == {}
     )
-    assert draw_figure_by_name("response", grid_sweep) == draw_figure_by_name("effects", grid_sweep) == {}
+    assert draw_figure_by_name("responses", grid_sweep) == draw_figure_by_name("effects", grid_sweep) == {}
 
 
 @pytest.mark.parametrize(

@@ -127,7 +127,8 @@ def test_results_do_not_depend_on_unit_or_batch_size(
     )
     whole = worlds(sweep, evidence)
     assert len(whole) == 2 * 6 * 4
-    assert list(whole.columns[5:]) == ["trust.mean.JPN", "side.end.JPN", "trade_loss.mean.JPN", ERROR_COLUMN]
+    listed = [name for name in whole.columns if not name.startswith("overview:")]
+    assert listed[5:] == ["trust.mean.JPN", "side.end.JPN", "trade_loss.mean.JPN", ERROR_COLUMN]
     monkeypatch.setattr(runner, "BATCH_SIZE", block)
     cut = replace(sweep, plan=sweep.plan.model_copy(update={"unit": unit}))
     assert worlds(cut, evidence).equals(whole)
@@ -312,7 +313,9 @@ def test_changed_version_or_evidence_restarts_sweep(
     partial = open_partial_sweep(store.folder, evidence)
     whole = worlds(sweep, evidence)
     rows = [*range(8), *range(20, 24)]  # of the units 0, 1 and 5, each of four worlds
-    assert partial.table("worlds")[whole.columns[:-1]].equals(whole.iloc[rows, :-1].reset_index(drop=True))
+    listed = [name for name in whole.columns[:-1] if not name.startswith("overview:")]
+    assert list(partial.table("worlds").columns) == ["scenario", "point", "replicate", *listed]
+    assert partial.table("worlds")[listed].equals(whole[listed].iloc[rows].reset_index(drop=True))
     assert partial.table("worlds")["point"].to_list() == [row // 5 for row in rows]
     assert partial.table("worlds")["replicate"].to_list() == [row % 5 for row in rows]
     assert partial.table("points")["parameters.deterrence"].to_list() == [0, 2.5, 5] * 2

@@ -20,6 +20,7 @@ from sim.scenario.description import label_parameter_with_unit
 from sim.studies.analysis.results import Row, StudyResults, dataframe_to_dicts
 from sim.studies.sweeps.effects import SweepDimensionEffect, rank_sweep_effects
 from sim.studies.sweeps.grid import SweepGridAxis
+from sim.studies.sweeps.labels import relabel_outcome
 
 MAX_OUTCOMES = 4
 """Maximum number of outcome panels in a figure."""
@@ -201,7 +202,8 @@ def select_sweep_outcomes_to_plot(
 
 def select_top_outcome_labels(results: StudyResults, outcomes: Collection[str]) -> dict[str, str]:
     """Return the labels of the `MAX_OUTCOMES` most important of the given outcomes, by name."""
-    return {name: results.outcomes[name].label for name in rank_headline_outcomes(results, outcomes)[:MAX_OUTCOMES]}
+    names = rank_headline_outcomes(results, outcomes)[:MAX_OUTCOMES]
+    return {name: relabel_outcome(results.manifest, results.outcomes[name]).label for name in names}
 
 
 def rank_headline_outcomes(results: StudyResults, outcomes: Collection[str]) -> list[str]:

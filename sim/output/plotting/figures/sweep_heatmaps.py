@@ -10,15 +10,18 @@ import numpy as np
 from matplotlib import colormaps
 from matplotlib.axes import Axes
 from matplotlib.cm import ScalarMappable
-from matplotlib.colors import Normalize, to_hex
+from matplotlib.colors import Colormap, ListedColormap, Normalize, to_hex
 from matplotlib.figure import Figure
 from numpy.typing import NDArray
 
 from sim.common.schema.manifest import find_common_year_range
+from sim.common.schema.outcome_labels import SUMMARY_LABELS
 from sim.common.schema.outcomes import Outcome
 from sim.common.utils.formatting import format_count, format_outcome_value, format_outcome_value_pair
 from sim.common.utils.messages import capitalize_first
 from sim.output.plotting.charts import FigureLayout, set_subplot_title
+from sim.output.plotting.colours import alignment_colour
+from sim.output.plotting.figures.level_panels import is_alignment
 from sim.output.plotting.figures.panels import format_sweep_title, get_axis_multiplier_and_unit, select_axis_ticks
 from sim.output.plotting.style import (
     FIXED_COLOUR_ID,
@@ -28,6 +31,7 @@ from sim.output.plotting.style import (
     wrap_label,
 )
 from sim.output.plotting.tooltips import add_area_tooltip
+from sim.output.summary.sweep import NOT_A_FORECAST
 from sim.output.text.sweep_tables import format_widest_margin
 from sim.scenario.description import label_parameter_in_sentence
 from sim.studies.analysis.results import StudyResults
@@ -37,7 +41,8 @@ from sim.studies.sweeps.unswept import find_unswept_value
 
 MAX_EXTRA_HEATMAPS = 3
 
-HEATMAP_COLOURS = colormaps["cividis"]  # perceptually uniform, and readable with any form of colour blindness
+HEATMAP_COLOURS = colormaps["Purples"]
+"""For outcomes other than alignment. It has neither of the colours that stand for the two powers."""
 
 # Lengths in inches.
 _PANEL_HEIGHT = 3.4
@@ -141,9 +146,10 @@ def _draw_heatmaps(
     height = _PANEL_HEIGHT if n_rows == 1 else 0.7 * _PANEL_HEIGHT
     row_height = _PANEL_TITLE_HEIGHT + height + _X_AXIS_HEIGHT
     runs = format_count(results.manifest.replicates, "run")
+    cells = f"Each cell is the mean of {runs}.{_describe_defaults(results)}"
     layout = FigureLayout(
         title=_format_title(results, panels, (y_axis, x_axis)),
-        subtitle=f"{format_sweep_title(results, None)} Each cell is the mean of {runs}.{_describe_defaults(results)}",
+        subtitle=f"{format_sweep_title(results, None)} {cells} {NOT_A_FORECAST}",
         source=results.format_source_note(),
         height=n_rows * row_height,
     )
@@ -155,9 +161,8 @@ def _draw_heatmaps(
     outcome = panels[0].outcome
     factor, _ = get_axis_multiplier_and_unit(outcome.outcome)
     low, high = limits
-    colours = ScalarMappable(
-        Normalize(factor * low, factor * high if high > low else factor * low + 1), HEATMAP_COLOURS
-    )
+    scale = Normalize(factor * low, factor * high if high > low else factor * low + 1)
+    colours = ScalarMappable(scale, _choose_colours(outcome.outcome, scale))
     finer = outcome.choose_extra_decimals(limits)
 
     for index, panel in enumerate(panels):
@@ -165,7 +170,7 @@ def _draw_heatmaps(
         top = row * row_height + _PANEL_TITLE_HEIGHT
         axes = layout.add_axes(top, height, left + column * (width + _PANEL_GAP), width)
         set_subplot_title(axes, _name_panel(results, panel), 0)
-        image = axes.imshow(factor * panel.means, HEATMAP_COLOURS, origin="lower", aspect="auto")
+        image = axes.imshow(factor * panel.means, colours.get_cmap(), origin="lower", aspect="auto")
         image.set_norm(colours.norm)
         image.set_gid(f"{FIXED_COLOUR_ID}-{index}")
         _write_cell_values(axes, panel, colours, finer, (width, height))
@@ -186,6 +191,14 @@ def _draw_heatmaps(
     bar.set_label(wrap_label(label, int(14 * height)), size=9.5, color=TEXT_COLOUR, labelpad=6)
     bar_axes.spines[:].set_visible(False)
     return layout.figure
+
+
+def _choose_colours(outcome: Outcome, scale: Normalize) -> Colormap:
+    """Return the colours along a scale. An alignment has the colour that it has on the maps."""
+    if not is_alignment(outcome):
+        return HEATMAP_COLOURS
+    values = np.nan_to_num(scale.inverse(np.linspace(0, 1, HEATMAP_COLOURS.N)))
+    return ListedColormap([alignment_colour(value) for value in values.tolist()])
 
 
 def _describe_defaults(results: StudyResults) -> str:
@@ -256,7 +269,7 @@ def _add_cell_tooltips(axes: Axes, panel: _HeatmapPanel, x_axis: SweepGridAxis, 
 def _describe_period(results: StudyResults, outcome: Outcome) -> str:
     """Return the years over which an outcome is summed, which its label does not give. Empty for other outcomes."""
     years = find_common_year_range(results.manifest)
-    if years is None or outcome.when != "sum" or outcome.until is not None:
+    if years is None or outcome.when != "sum" or outcome.until is not None or outcome.name in SUMMARY_LABELS:
         return ""
     return f"{years[0]}\N{EN DASH}{years[1]}"
 

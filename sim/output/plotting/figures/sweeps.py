@@ -15,7 +15,6 @@ from matplotlib.ticker import MaxNLocator
 
 from sim.common.schema.outcomes import Outcome
 from sim.common.utils.formatting import (
-    append_unit_to_label,
     format_axis_value,
     format_interval,
     format_outcome_difference,
@@ -31,7 +30,6 @@ from sim.output.plotting.charts import (
     format_value_axis,
     make_scenario_legend_line,
 )
-from sim.output.plotting.differences import find_limits_around_zero, format_signed_tick
 from sim.output.plotting.figures.panels import (
     BAR_LABEL_WIDTH,
     MAX_BARS,
@@ -45,6 +43,7 @@ from sim.output.plotting.figures.panels import (
     style_horizontal_bar_axes,
 )
 from sim.output.plotting.figures.sweep_heatmaps import has_heatmap
+from sim.output.plotting.figures.sweep_panels import draw_sweep_summary
 from sim.output.plotting.style import (
     MUTED_COLOUR,
     TEXT_COLOUR,
@@ -53,11 +52,10 @@ from sim.output.plotting.style import (
     scenario_style,
     wrap_label,
 )
-from sim.output.text.phrases import is_significant_row
+from sim.output.summary.sweep import NOT_A_FORECAST, has_sweep_summary
 from sim.scenario.description import label_parameter_in_sentence, label_parameter_with_unit
 from sim.studies.analysis.results import Row, StudyResults, dataframe_to_dicts
-from sim.studies.sweeps.differences import list_compared_scenarios
-from sim.studies.sweeps.grid import read_sweep_grid
+from sim.studies.sweeps.labels import relabel_outcome
 from sim.studies.sweeps.outcomes import SweptOutcome, select_outcomes_to_draw, select_shown_outcomes
 from sim.studies.sweeps.unswept import find_unswept_value
 
@@ -92,7 +90,9 @@ def plot_largest_sweep_effects(results: StudyResults) -> dict[str, Figure]:
         legend=_build_bar_legend(results),
     )
     for name, axes in panels.items():
-        _draw_effect_bars(axes, results, results.outcomes[name], effects[name], names)
+        _draw_effect_bars(
+            axes, results, relabel_outcome(results.manifest, results.outcomes[name]), effects[name], names
+        )
     return {"effects": figure}
 
 
@@ -147,51 +147,28 @@ def _draw_effect_bars(
 
 
 class _SweepResponseCurve(NamedTuple):
-    """An outcome as a function of one dimension, which is identified by its number.
-
-    With `is_difference`, the curve is the paired difference of each scenario from the first.
-    """
+    """An outcome as a function of one dimension, which is identified by its number."""
 
     outcome: SweptOutcome
     dimension: int
-    is_difference: bool = False
-
-    def list_scenarios(self, results: StudyResults) -> Sequence[str]:
-        """Return the scenarios that have a line."""
-        if self.is_difference:
-            return list_compared_scenarios(results, self.outcome)
-        return self.outcome.list_scenarios(results)
-
-    @property
-    def axis_label(self) -> str:
-        """The label of the y axis."""
-        if not self.is_difference:
-            return self.outcome.label_with_unit
-        unit = "points" if self.outcome.outcome.display == "percent" else self.outcome.unit
-        return append_unit_to_label(f"Paired difference: {self.outcome.label}", unit)
 
 
 def plot_main_response_curves(
     results: StudyResults, *, outcome: str | None = None, countries: Sequence[str] = ()
 ) -> dict[str, Figure]:
-    """Draw the main outcome, or the one given, against the one or two dimensions that affect it most."""
+    """Draw the summary of a grid. In other designs, draw an outcome against the dimensions that affect it most."""
+    if has_sweep_summary(results):
+        selected = select_outcomes_to_draw(results, outcome, countries) if outcome or countries else []
+        return {"response": draw_sweep_summary(results, selected)}
     if not _has_response_curves(results):
         return {}
     outcomes = select_outcomes_to_draw(results, outcome, countries)
     responses = [response for shown in outcomes for response in _select_main_responses(results, shown)]
-    if not responses:
-        return {}
-    if len(results.rows("dimensions")) == 1 and "points" in results.tables:
-        comparable = [shown for shown in outcomes if list_compared_scenarios(results, shown)]
-        if not comparable and outcome is None and not countries:  # the baseline has no pact
-            all_shown, _ = select_shown_outcomes(results)
-            comparable = [shown for shown in all_shown if list_compared_scenarios(results, shown)][:1]
-        responses += [_SweepResponseCurve(shown, 1, is_difference=True) for shown in comparable]
-    return {"response": _draw_response_panels(results, responses)}
+    return {"response": _draw_response_panels(results, responses)} if responses else {}
 
 
 def plot_extra_response_curves(results: StudyResults) -> dict[str, Figure]:
-    """Draw the largest of the significant responses that `plot_main_response_curves` does not show."""
+    """Draw the largest of the significant responses, apart from those of the main outcome."""
     if not _has_response_curves(results):
         return {}
     outcomes, _ = select_shown_outcomes(results)
@@ -218,27 +195,11 @@ def _select_main_responses(results: StudyResults, outcome: SweptOutcome) -> list
 
 
 def _read_response_rows(results: StudyResults, response: _SweepResponseCurve) -> pd.DataFrame:
-    """Return the rows of the `responses` table for a curve. A grid of one dimension has a row for every point."""
-    rows = [row for row in response.outcome.select_rows(results, "responses") if row["number"] == response.dimension]
-    points = response.outcome.select_rows(results, "summary")
-    if response.is_difference:
-        points = [{**row, "mean": row["difference"]} for row in response.outcome.select_rows(results, "differences")]
-    grid = read_sweep_grid(results)
-    if grid is not None and len(grid.axes) == 1 and points and "ci_low" in points[0]:
-        (axis,) = grid.axes  # the `responses` table puts many values into bins
-        levels = [axis.level_indices[row["point"]] for row in points]
-        if axis.values:
-            rows = [
-                {**row, "level": level + 1, "value": "", "middle": axis.values[level]}
-                for row, level in zip(points, levels, strict=True)
-            ]
-        elif response.is_difference:
-            rows = [
-                {**row, "level": level + 1, "value": axis.labels[level], "middle": np.nan}
-                for row, level in zip(points, levels, strict=True)
-            ]
-    scenarios = response.list_scenarios(results)
-    return pd.DataFrame([row for row in rows if row["scenario"] in scenarios])
+    """Return the rows of the `responses` table for a curve."""
+    rows = response.outcome.select_frame(results, "responses")
+    return rows[
+        (rows["number"] == response.dimension) & rows["scenario"].isin(response.outcome.list_scenarios(results))
+    ]
 
 
 def _draw_response_panels(results: StudyResults, responses: Sequence[_SweepResponseCurve]) -> Figure:
@@ -251,7 +212,7 @@ def _draw_response_panels(results: StudyResults, responses: Sequence[_SweepRespo
         name = label_parameter_with_unit(results.manifest, dimensions[response.dimension])
         x_labels.append(wrap_label(capitalize_first(name), max_label_length))
     height = 1.9 if len(responses) > 2 else 2.8
-    y_labels = [wrap_label(response.axis_label, int(15 * height)) for response in responses]
+    y_labels = [wrap_label(response.outcome.label_with_unit, int(15 * height)) for response in responses]
 
     first = responses[0]
     averaged = "runs" if len(dimensions) == 1 else "runs and over the other parameters"
@@ -260,10 +221,7 @@ def _draw_response_panels(results: StudyResults, responses: Sequence[_SweepRespo
     drawn_scenarios = {scenario for rows in curves.values() for scenario in rows["scenario"]}
     title = _format_response_title(results, first, dimensions[first.dimension], curves[first])
     subtitle = f"{format_sweep_title(results, None)} Mean over {averaged}, and its 90% confidence interval."
-    if (difference := first._replace(is_difference=True)) in curves:
-        title = _format_difference_title(results, difference, dimensions[first.dimension], curves[difference])
-    if any(response.is_difference for response in responses):
-        subtitle += f" Differences are from {results.scenario_title(results.scenarios[0])}, in the same runs."
+    subtitle += f" {NOT_A_FORECAST}"
     figure, panels = create_subplot_grid(
         title=title,
         subtitle=subtitle,
@@ -277,13 +235,9 @@ def _draw_response_panels(results: StudyResults, responses: Sequence[_SweepRespo
     for axes, response, x_label, y_label in zip(panels, responses, x_labels, y_labels, strict=True):
         rows = curves[response]
         categories = list(rows[rows["value"] != ""].sort_values("level")["value"].drop_duplicates())
-        for scenario in response.list_scenarios(results):
+        for scenario in response.outcome.list_scenarios(results):
             _draw_response_curve(axes, results, response, scenario, rows, categorical=bool(categories))
-        same_quantity = [
-            curves[other]
-            for other in responses
-            if (other.outcome.outcome, other.is_difference) == (response.outcome.outcome, response.is_difference)
-        ]
+        same_quantity = [curves[other] for other in responses if other.outcome.outcome == response.outcome.outcome]
         _format_response_y_axis(axes, response, y_label, pd.concat(same_quantity))
         if not categories:
             _mark_unswept_value(axes, results, dimensions[response.dimension])
@@ -303,13 +257,12 @@ def _draw_response_curve(
     """Draw one scenario's response: a line with a band, or dots with error bars if the dimension is categorical."""
     rows = rows[rows["scenario"] == scenario].sort_values("level")
     outcome = response.outcome.outcome
-    format_value = format_outcome_difference if response.is_difference else format_outcome_value
-    label = f"Difference in {outcome.label}" if response.is_difference else outcome.label
+    subject = f"{outcome.label}, {results.scenario_title(scenario)}"
     tooltips = []
     for row in dataframe_to_dicts(rows):
         setting = row["value"] or format_axis_value(float(row["middle"]))
-        value, low, high = (format_value(outcome, row[column]) for column in ("mean", "ci_low", "ci_high"))
-        tooltips.append(f"{label}, {results.scenario_title(scenario)}, at {setting}: {value} ({low} to {high})")
+        value, low, high = (format_outcome_value(outcome, row[column]) for column in ("mean", "ci_low", "ci_high"))
+        tooltips.append(f"{subject}, at {setting}: {value} ({low} to {high})")
 
     factor, _ = get_axis_multiplier_and_unit(outcome)
     mean = factor * rows["mean"]
@@ -331,18 +284,13 @@ def _format_response_y_axis(axes: Axes, response: _SweepResponseCurve, label: st
     bottom = float(np.nanmin(values))
     top = float(np.nanmax(values))
     outcome = response.outcome.outcome
-    if response.is_difference:
-        bottom, top = find_limits_around_zero((bottom, top), min_span=0, padding=0)
-        axes.axhline(0, color=TEXT_COLOUR, linewidth=0.8)
-    elif 0 < bottom < top / 2:
+    if 0 < bottom < top / 2:
         bottom = 0.0
     padding = 0.03 * ((top - bottom) or 1.0)
     factor, _ = get_axis_multiplier_and_unit(outcome)
     ceiling = max(top, outcome.bounds[1])  # a stored outcome has lost its formula, so it may exceed its column
     axes.set_ylim(factor * (bottom - padding), factor * min(top + 2 * padding, ceiling + padding))
     format_value_axis(axes, ticks=6)
-    if response.is_difference:
-        axes.yaxis.set_major_formatter(format_signed_tick)
     axes.set_ylabel(label, labelpad=4, color=TEXT_COLOUR, size=8.5)
 
 
@@ -358,28 +306,6 @@ def _mark_unswept_value(axes: Axes, results: StudyResults, dimension: Row) -> No
     position = (max(usual.low, left) if is_left else min(usual.high, right), 1)
     style = {"xycoords": ("data", "axes fraction"), "ha": "left" if is_left else "right", "va": "top", "size": 8}
     add_text_annotation(axes, usual.label, position, (3 if is_left else -3, -1), **style)
-
-
-def _format_difference_title(
-    results: StudyResults, response: _SweepResponseCurve, dimension: Row, rows: pd.DataFrame
-) -> str:
-    """State the range of the paired difference of the scenario that differs most, or that it is not significant."""
-    records = dataframe_to_dicts(rows)
-    scenario = max(records, key=lambda row: (is_significant_row(row), abs(row["mean"])))["scenario"]
-    own = sorted((row for row in records if row["scenario"] == scenario), key=lambda row: row["level"])
-    outcome = response.outcome.outcome
-    subject = f"{response.outcome.label}: {results.scenario_title(scenario)}"
-    baseline = results.scenario_title(results.scenarios[0])
-    name = label_parameter_in_sentence(results.manifest, dimension)
-    if not any(map(is_significant_row, own)):
-        return f"{subject} does not differ significantly from {baseline} at any value of {name}"
-    means = [row["mean"] for row in own]
-    start, end = (format_outcome_difference(outcome, value) for value in (min(means), max(means)))
-    unit = " points" if outcome.display == "percent" else ""
-    size = start if start == end else f"{start} to {end}"
-    changes_sign = any(row["ci_low"] > 0 for row in own) and any(row["ci_high"] < 0 for row in own)
-    ending = f"; the sign depends on {name}" if changes_sign else f" over the range of {name}"
-    return f"{subject} differs from {baseline} by {size}{unit}{ending}"
 
 
 def _format_response_x_axis(axes: Axes, label: str, categories: Sequence[str], values: pd.Series[float]) -> None:

@@ -20,7 +20,7 @@ from sim.errors import InputError
 from sim.output.plotting.charts import (
     make_scenario_legend_line,
 )
-from sim.output.plotting.panel_grid import MAX_PANELS, YearlyPanelGrid, count_grid_columns
+from sim.output.plotting.panel_grid import MAX_PANELS, PanelGrid, build_year_axis, count_grid_columns
 from sim.output.plotting.quantities import YearlyQuantity
 from sim.output.plotting.style import SCENARIO_COLOURS, scenario_colour, scenario_style
 from sim.output.plotting.tooltips import add_point_tooltips
@@ -72,13 +72,13 @@ def plot_yearly_levels(results: StudyResults, quantity: YearlyQuantity, countrie
     if empty:
         sentences.append(f"It is always zero in {format_count(len(empty), 'other country', 'other countries')}.")
     sentences += list_study_caveats(results.manifest, [ScopedOutcome(quantity.definition, members=tuple(scopes))])
-    grid = YearlyPanelGrid(
+    grid = PanelGrid(
         results,
         _format_title(results, quantity, scopes),
         " ".join(filter(None, sentences)),
-        len(paths),
+        {"": len(paths)},
+        build_year_axis(results.years),
         _build_legend(results, quantity, has_imposed_pact=bool(imposed)),
-        has_end_labels=True,
     )
     for start in range(0, len(scopes), n_columns):
         row_scopes = scopes[start : start + n_columns]
@@ -205,7 +205,7 @@ def _build_legend(results: StudyResults, quantity: YearlyQuantity, *, has_impose
         label = f"{results.scenario_title(scenario, _MAX_LEGEND_LABEL_LENGTH)}, mean"
         handles.append(make_scenario_legend_line(label, scenario_style(index), **_get_line_style(results, index)))
     if has_imposed_pact:
-        handles.append(Line2D([], [], label="If the pact is imposed, mean", **_IMPOSED_STYLE))
+        handles.append(Line2D([], [], label="If all join, mean", **_IMPOSED_STYLE))
     if not _has_bands(results):
         return handles
     band = "90% CI" if quantity.is_share_of_runs or quantity.is_count else "Middle 90% of runs"
@@ -271,7 +271,7 @@ def _draw_imposed_pact(axes: Axes, quantity: YearlyQuantity, path: pd.DataFrame,
     axes.plot(years, means, **_IMPOSED_STYLE)
     texts = [format_fixed_decimals(mean, quantity.decimals) for mean in means.tolist()]
     tooltips = [
-        f"{name}, pact imposed, {format_year(year)}: {text}" for year, text in zip(years.tolist(), texts, strict=True)
+        f"{name}, if all join, {format_year(year)}: {text}" for year, text in zip(years.tolist(), texts, strict=True)
     ]
     add_point_tooltips(axes, years, means, tooltips)
     return texts[-1], float(means[-1]), _IMPOSED_STYLE["color"]

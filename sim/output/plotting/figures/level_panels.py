@@ -1,0 +1,193 @@
+"""The layout of `alignment.png` and of a sweep's `response.png`: a panel for each country, all on one scale."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+
+import numpy as np
+from matplotlib.axes import Axes
+from matplotlib.figure import Figure
+from numpy.typing import NDArray
+
+from sim.common.schema.outcomes import Outcome
+from sim.common.utils.formatting import SMALLEST_MOVE, format_outcome_value
+from sim.output.plotting.charts import add_text_annotation, make_scenario_legend_line
+from sim.output.plotting.differences import choose_direction_colour
+from sim.output.plotting.panel_grid import MAX_PANELS, PanelAxis, PanelGrid, PanelScale
+from sim.output.plotting.style import (
+    GAIN_COLOUR,
+    LOSS_COLOUR,
+    MUTED_COLOUR,
+    TEXT_COLOUR,
+    ScenarioStyle,
+    darken_for_text,
+    scenario_style,
+)
+from sim.output.plotting.tooltips import add_point_tooltips
+from sim.output.summary.model import Change
+from sim.studies.analysis.results import StudyResults
+
+_PAIR_COLOURS = ("#9aa0a6", TEXT_COLOUR)
+_MAX_LABELLED_LINES = 4
+_MAX_MARKED_VALUES = 12
+_MAX_TOOLTIPS_PER_LINE = 50
+_LOWEST_SHOWN_ALIGNMENT = -0.5
+_ALIGNMENT_COLUMNS = ("alignment", "side")
+
+
+@dataclass(frozen=True)
+class LevelPanel:
+    """The levels of an outcome along the x axis.
+
+    Attributes:
+        title: The name of the country or of the outcome.
+        outcome: Says how the values are formatted.
+        values: Shape (lines, positions). Missing values are NaN.
+        change: The paired change that is written beside the title, if any.
+        country: The code of the country, if the panel shows one.
+        least_top: The y axis reaches at least this value.
+    """
+
+    title: str
+    outcome: Outcome
+    values: NDArray[np.float64]
+    change: Change | None = None
+    country: str = ""
+    least_top: float = 0.0
+
+    @property
+    def factor(self) -> int:
+        """Converts the values to the unit of the y axis."""
+        return 100 if self.outcome.display == "percent" else 1
+
+    def format(self, value: float) -> str:
+        """Format a value without its unit."""
+        return format_outcome_value(self.outcome, value).removesuffix("%")
+
+
+def is_alignment(outcome: Outcome) -> bool:
+    """Return whether an outcome is a position between the challenger and the hub."""
+    return outcome.column in _ALIGNMENT_COLUMNS and outcome.bounds == (-1, 1)
+
+
+def choose_scenario_styles(count: int) -> list[ScenarioStyle]:
+    """Return the styles of some scenarios' lines. One or two avoid blue and orange, which stand for the powers."""
+    if count > len(_PAIR_COLOURS):
+        return [scenario_style(position) for position in range(count)]
+    return [scenario_style(0)._replace(colour=colour) for colour in _PAIR_COLOURS[-count:]]
+
+
+def select_most_changed(panels: Sequence[LevelPanel]) -> tuple[list[LevelPanel], str]:
+    """Return the panels of as many countries as a figure has room for, and a sentence if some are left out."""
+    by_change = sorted(panels, key=lambda panel: -np.ptp(np.nan_to_num(panel.values)))
+    kept = {panel.country for panel in by_change[:MAX_PANELS]}
+    note = f"The {MAX_PANELS} of {len(panels)} countries that move most are shown." if len(panels) > MAX_PANELS else ""
+    return [panel for panel in panels if panel.country in kept], note
+
+
+def draw_level_panels(
+    results: StudyResults,
+    title: str,
+    subtitle: str,
+    across: PanelAxis,
+    lines: Sequence[tuple[str, ScenarioStyle]],
+    sections: Mapping[str, Sequence[LevelPanel]],
+) -> Figure:
+    """Draw panels below headings. Those of a section that show the same outcome share their scale.
+
+    Args:
+        results: The study.
+        title: States the finding.
+        subtitle: Explains how to read the figure.
+        across: The x axis of every panel.
+        lines: The name and the style of each line.
+        sections: The panels, by heading.
+    """
+    legend = [make_scenario_legend_line(name, style) for name, style in lines] if len(lines) > 1 else []
+    sizes = {heading: len(panels) for heading, panels in sections.items() if panels}
+    grid = PanelGrid(results, title, subtitle, sizes, across, legend)
+    own_scale: PanelScale = "zero" if len(lines) <= _MAX_LABELLED_LINES else "own"
+    for heading, panels in sections.items():
+        is_shared = len({panel.outcome.name for panel in panels}) == 1
+        for index, panel in enumerate(panels):
+            limits = _find_limits(panels if is_shared else [panel])
+            caption = _build_caption(panel) if is_shared else None
+            scale: PanelScale = "row" if is_shared else own_scale
+            axes = grid.add_panel(index, panel.title, limits, heading, caption=caption, scale=scale)
+            _draw_lines(axes, panel, across, lines)
+            _label_ends(grid, axes, panel, [style.colour for _, style in lines])
+        if all(panel.country for panel in panels):
+            _label_rows_by_posture(grid, results, heading, panels)
+    return grid.figure
+
+
+def _find_limits(panels: Sequence[LevelPanel]) -> tuple[float, float]:
+    """Return limits that include zero, so that a small effect looks small."""
+    values = np.nan_to_num(np.concatenate([panel.factor * panel.values.ravel() for panel in panels]))
+    low = min(0.0, float(values.min()))
+    high = max(0.0, float(values.max()))
+    if is_alignment(panels[0].outcome):
+        return min(_LOWEST_SHOWN_ALIGNMENT, low - 0.05), 1.0
+    return 1.1 * low, max(high + 0.3 * ((high - low) or 1.0), panels[0].least_top)
+
+
+def _draw_lines(axes: Axes, panel: LevelPanel, across: PanelAxis, lines: Sequence[tuple[str, ScenarioStyle]]) -> None:
+    """Draw the lines. A single line of alignment is filled in the colour of the power that it is closer to."""
+    x = np.asarray(across.positions)
+    axes.hlines(0, *across.limits, color=MUTED_COLOUR, linewidth=0.7, clip_on=False, zorder=1)
+    stride = math.ceil(len(x) / _MAX_TOOLTIPS_PER_LINE)
+    for (name, style), values in zip(lines, panel.values, strict=True):
+        y = panel.factor * values
+        marker = "o" if len(x) <= _MAX_MARKED_VALUES or not across.is_ordered else ""
+        look = {"linestyle": style.linestyle, "markersize": 2.2}
+        if not across.is_ordered:  # nothing lies between two names
+            look = {"linestyle": "none", "markersize": 4.5, "markerfacecolor": "white" if style.dashes else None}
+        axes.plot(x, y, color=style.colour, linewidth=1.5, marker=marker, clip_on=False, **look)
+        subject = f"{panel.title}, {name}" if len(lines) > 1 else panel.title
+        points = zip(across.labels[::stride], values[::stride].tolist(), strict=True)
+        tooltips = [f"{subject}, {label}: {panel.format(value)}" for label, value in points]
+        add_point_tooltips(axes, x[::stride], y[::stride], tooltips)
+
+    if len(lines) > 1 or not is_alignment(panel.outcome):
+        return
+    (y,) = panel.values
+    for side, colour in ((y >= 0, GAIN_COLOUR), (y < 0, LOSS_COLOUR)):
+        if side.any() and across.is_ordered:
+            axes.fill_between(x, y, where=side, interpolate=True, color=colour, alpha=0.3, linewidth=0)
+        elif side.any():
+            axes.bar(x[side], y[side], width=0.6, color=colour, alpha=0.3, linewidth=0)
+
+
+def _label_ends(grid: PanelGrid, axes: Axes, panel: LevelPanel, colours: Sequence[str]) -> None:
+    """Write the last value of each line, and the first value of a single line that is not one of alignment."""
+    if len(colours) > _MAX_LABELLED_LINES:
+        return
+    ends = []
+    for value, colour in zip(panel.values[:, -1].tolist(), colours, strict=True):
+        if not math.isnan(value):
+            ends.append((panel.format(value), panel.factor * value, darken_for_text(colour)))
+    if ends:
+        grid.label_line_ends(axes, ends[::-1])  # equal labels take the colour of the line on top
+    start = float(panel.values[0, 0])
+    if len(colours) == 1 and not is_alignment(panel.outcome) and not math.isnan(start):
+        add_text_annotation(axes, panel.format(start), (axes.get_xlim()[0], panel.factor * start), (0, 8), size=8)
+
+
+def _build_caption(panel: LevelPanel) -> tuple[str, str] | None:
+    """Return a panel's change and its colour, which is blue for a move towards the hub and orange for one away."""
+    change = panel.change
+    if change is None:
+        return None
+    is_move = is_alignment(panel.outcome) and change.is_clear and round(abs(change.difference), 2) >= SMALLEST_MOVE
+    return change.text, darken_for_text(choose_direction_colour(change.difference, is_significant=is_move))
+
+
+def _label_rows_by_posture(grid: PanelGrid, results: StudyResults, heading: str, panels: Sequence[LevelPanel]) -> None:
+    """Name each of several rows of countries by their posture in the base year, if every row has just one."""
+    observed = results.manifest.facts.countries
+    postures = [observed[panel.country].posture if panel.country in observed else "" for panel in panels]
+    rows = [set(postures[start : start + grid.n_columns]) for start in range(0, len(panels), grid.n_columns)]
+    if len(rows) > 1 and all(len(row) == 1 and "" not in row for row in rows):
+        grid.label_rows(heading, [f"{results.posture_label(row.pop())}\nat the start" for row in rows])

@@ -1,0 +1,140 @@
+"""The figure of a grid's summary: each country's final alignment and the region's outcomes along its first factor."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from itertools import pairwise
+
+import numpy as np
+from matplotlib.figure import Figure
+
+from sim.common.schema.outcomes import ALL
+from sim.common.utils.formatting import format_outcome_value_pair
+from sim.output.plotting.colours import blend_colours
+from sim.output.plotting.figures.level_panels import (
+    LevelPanel,
+    choose_scenario_styles,
+    draw_level_panels,
+    select_most_changed,
+)
+from sim.output.plotting.figures.panels import format_sweep_title
+from sim.output.plotting.panel_grid import PanelAxis
+from sim.output.plotting.style import ScenarioStyle, scenario_style
+from sim.output.summary.model import UNCLEAR_MARK
+from sim.output.summary.rows import SIDES
+from sim.output.summary.sweep import build_sweep_summary
+from sim.output.summary.sweep_model import Cell, SweepRow, SweepSummary, select_evenly
+from sim.output.text.sweep_grid import UNCLEAR_NOTE
+from sim.studies.analysis.results import StudyResults
+from sim.studies.sweeps.outcomes import SweptOutcome
+
+_MAX_LINES = 6
+_MAX_SCENARIO_LINES = 24
+_N_REGIONAL_PANELS = 4
+_MAX_NAMED_TICKS = 6
+_TICK_CHARACTERS = 18
+"""Number of characters that fit below a narrow panel."""
+
+_VALUE_COLOURS = ("#c29fdb", "#2d1245")
+"""For the lowest and the highest value of a second dimension."""
+
+_SCENARIO_DASHES = ((), (3.0, 1.2), (1.0, 1.0))
+"""Tell the scenarios apart, starting with the last, if the colours stand for a second dimension."""
+
+
+def draw_sweep_summary(results: StudyResults, selected: Sequence[SweptOutcome] = ()) -> Figure:
+    """Draw the countries and the main outcomes of a grid, or only the selected outcomes."""
+    summary = build_sweep_summary(results, selected)
+    is_by_scenario = len(summary.factors) == 2 and len(results.scenarios) > 1
+    lines = summary.select_lines(_MAX_SCENARIO_LINES if is_by_scenario else _MAX_LINES)
+    countries, omission = select_most_changed(
+        [_build_panel(summary, row, row.label, lines) for row in summary.countries]
+    )
+    rows = summary.select_outcomes(_N_REGIONAL_PANELS)
+    if len(selected) > 1 and rows:  # one outcome in several countries
+        heading = SweptOutcome(selected[0].outcome).label_with_unit
+        outcomes = [_build_panel(summary, row, row.selected.scope_name, lines) for row in rows]
+    else:
+        is_regional = all(row.selected.scope == ALL for row in rows)
+        heading = "" if selected else "The region" if is_regional else "Other outcomes"
+        outcomes = [_build_panel(summary, row, row.label, lines) for row in rows]
+
+    changes = [panel.change.text for panel in (countries or outcomes) if panel.change and (countries or selected)]
+    sentences = [*summary.findings[1:], format_sweep_title(results, None), omission]
+    if len(summary.factors) > 1 and not is_by_scenario:
+        sentences.append(f"Colours: {summary.factors[1].title}.")
+    if len(lines) < summary.count_lines():
+        sentences.append(f"{len(lines)} of {summary.count_lines():,} lines are shown.")
+    if changes:
+        sentences.append("Beside each name: the change across its panel.")
+    if any(text.endswith(UNCLEAR_MARK) for text in changes):
+        sentences.append(UNCLEAR_NOTE)
+    return draw_level_panels(
+        results,
+        _format_title(results, summary, rows if selected else ()),
+        " ".join(filter(None, [*sentences, *summary.notes])),
+        _build_axis(summary),
+        list(zip(map(summary.name_line, lines), _choose_styles(summary, lines), strict=True)),
+        {summary.alignment_heading: countries, heading: outcomes},
+    )
+
+
+def _format_title(results: StudyResults, summary: SweepSummary, selected: Sequence[SweepRow]) -> str:
+    """Say who moves, or give the range of the selected outcomes."""
+    if summary.findings:
+        return summary.findings[0].removesuffix(".")
+    subject = summary.across.span if len(summary.across) > 1 else str(results.manifest.options["title"])
+    means = np.array([row.means for row in selected]).ravel()
+    means = means[~np.isnan(means)]
+    if not len(means):
+        return subject
+    outcome = selected[0].selected
+    label = outcome.label if len(selected) == 1 else outcome.outcome.label
+    low, high = format_outcome_value_pair(outcome.outcome, float(means.min()), float(means.max()))
+    return f"{subject}. {label}: {f'{low} at every point' if low == high else f'between {low} and {high}'}"
+
+
+def _build_panel(summary: SweepSummary, row: SweepRow, title: str, lines: Sequence[Cell]) -> LevelPanel:
+    selected = row.selected
+    has_one_change = len(summary.factors) == 1 and summary.across.has_ends
+    change = row.find_change(0, (len(summary.across) - 1,)) if has_one_change else None
+    values = np.array([np.moveaxis(row.means, 0, -1)[line] for line in lines])
+    country = selected.scope if selected.kind == "country" else ""
+    least_top = len(summary.countries) if selected.key in SIDES else 0
+    return LevelPanel(title, selected.outcome, values, change, country, least_top)
+
+
+def _build_axis(summary: SweepSummary) -> PanelAxis:
+    """Return the x axis: numbers with their two ends and their usual value, or names."""
+    factor = summary.across
+    note = f"Across each panel: {factor.title}."
+    if not factor.values:
+        levels = select_evenly(len(factor), _MAX_NAMED_TICKS)
+        lengths = [len(factor.labels[level]) for level in levels]
+        max_length = _TICK_CHARACTERS // len(levels)
+        if all(first + second <= 2 * max_length for first, second in pairwise(lengths)):
+            max_length = max(lengths)  # a long name fits between two short ones
+        ticks = {level: factor.abbreviate(max_length)[level] for level in levels}
+        note = f"Across each panel: {factor.explain_symbols(max_length, range(len(factor))) or f'{factor.title}.'}"
+        return PanelAxis(range(len(factor)), factor.labels, note, named_ticks=ticks)
+    usual = factor.usual
+    if usual is None or usual.high < factor.values[0] or usual.low > factor.values[-1]:
+        return PanelAxis(factor.values, factor.labels, note)
+    return PanelAxis(factor.values, factor.labels, f"{note} Grey: {usual.label}.", band=(usual.low, usual.high))
+
+
+def _choose_styles(summary: SweepSummary, lines: Sequence[Cell]) -> list[ScenarioStyle]:
+    """Colour the lines by the second factor, and dash them by the third."""
+    if len(summary.factors) == 1:
+        return choose_scenario_styles(1)
+    levels = sorted({line[0] for line in lines})
+    styles = choose_scenario_styles(len(levels))
+    if summary.factors[1].values:
+        shades = np.linspace(0, 1, len(levels)).tolist()
+        styles = [scenario_style(0)._replace(colour=blend_colours(*_VALUE_COLOURS, shade)) for shade in shades]
+    chosen = [styles[levels.index(line[0])] for line in lines]
+    if len(summary.factors) == 2:
+        return chosen
+    scenarios = sorted({line[1] for line in lines}, reverse=True)
+    dashes = [_SCENARIO_DASHES[scenarios.index(line[1])] for line in lines]
+    return [style._replace(dashes=pattern) for style, pattern in zip(chosen, dashes, strict=True)]

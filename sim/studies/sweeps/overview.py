@@ -1,0 +1,44 @@
+"""The overview of a sweep: what it measures for its screen and its figure, whatever outcomes it lists.
+
+These values have tables of their own, so that `worlds`, and the analyses that read it, hold only the listed outcomes.
+"""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from sim.common.schema.outcome_catalogue import get_custom_outcomes
+from sim.common.schema.outcome_labels import SUMMARY_LABELS
+from sim.common.schema.outcomes import ALL
+
+if TYPE_CHECKING:
+    from sim.studies.sweeps.plan import SweepPlan
+
+ALIGNMENT = "alignment.end"
+PACT_IN_TEN_YEARS = "pact_in_force.ten_years"
+PACT_EVER = "pact_in_force.ever"
+
+OVERVIEW_TABLES = {"summary": "overview", "responses": "overview_responses", "effects": "overview_effects"}
+"""The table of the overview that corresponds to each table of the listed outcomes."""
+
+CHANGES_TABLE = "overview_changes"
+
+SCENARIO_NUMBER = 0
+"""Stands for the scenario where `CHANGES_TABLE` has the number of a dimension."""
+
+COLUMN_PREFIX = "overview:"
+"""Marks the overview's columns in a unit of work."""
+
+
+def list_overview_keys(plan: SweepPlan) -> list[tuple[str, str]]:
+    """Return the outcome and the scope of each value of the overview, sorted. A ranking measures everything anyway."""
+    if plan.ranking is not None:
+        return []
+    names = [ALIGNMENT, PACT_EVER, *SUMMARY_LABELS]
+    if plan.years is None:
+        names.append(PACT_IN_TEN_YEARS)
+    keys = [(name, ALL) for name in names]
+    countries = set.intersection(*(set(base["include"]) for base in plan.bases.values()))
+    keys += [(ALIGNMENT, code) for code in countries]
+    redefined = get_custom_outcomes()
+    return sorted((name, scope) for name, scope in keys if name not in redefined)

@@ -1,0 +1,234 @@
+"""The screen, `summary.md` and the figure of a grid agree with its tables, and its tables with separate runs."""
+
+from __future__ import annotations
+
+import re
+from dataclasses import replace
+
+import numpy as np
+import pytest
+from legible import RenderedFigure
+from matplotlib.colors import to_hex
+from scipy import stats
+
+import sim
+from sim.output.plotting.colours import alignment_colour, parse_hex_colour
+from sim.output.plotting.style import use_figure_style
+from sim.output.summary.sweep_model import SweepFactor, SweepRow
+from sim.output.summary.sweep_moves import describe_moves
+from sim.output.text.sweep_page import build_sweep_page, render_sweep_summary
+from sim.output.text.terminal_page import lay_out_page
+from sim.studies.analysis.results import StudyResults
+from sim.studies.sweeps.outcomes import SweptOutcome
+
+RUNS = 30
+T_QUANTILE = 1.699  # 95%, with 29 degrees of freedom
+SHORT = {"horizon.end": 2031}
+REGION = {
+    "Pact forms by 2031, %": ("pact_in_force.ten_years", 100),
+    "Countries with the US in 2031": ("hub_countries.end", 1),
+    "Defenders win a clash, %": ("flashpoint_deterrence.mean", 100),
+    "Crises by 2031": ("crises.sum", 1),
+}
+
+
+@pytest.fixture(scope="module")
+def one_way() -> sim.Sweep:
+    """The values are not in order, so the first point is not the first column."""
+    return sim.sweep("asian_nato", vary={"tariff": [50, 0, 25]}, replicates=RUNS, sets=SHORT, workers=1)
+
+
+@pytest.fixture(scope="module")
+def two_scenarios() -> sim.Sweep:
+    return sim.sweep("status_quo", "asian_nato", vary={"tariff": [0, 25, 50]}, replicates=RUNS, sets=SHORT, workers=1)
+
+
+@pytest.fixture(scope="module")
+def two_way() -> sim.Sweep:
+    vary = {"Japan.posture": ["ally", "hedge", "accommodate"], "all.trust_in_us*": [0.5, 1, 1.5]}
+    return sim.sweep("status_quo", vary=vary, outcome="trust", replicates=4, sets=SHORT, workers=1)
+
+
+def lay_out(results: StudyResults) -> list[str]:
+    return [line.text for line in lay_out_page(build_sweep_page(results))]
+
+
+def read_cells(lines: list[str], label: str) -> list[str]:
+    (line,) = (line.strip() for line in lines if line.strip().startswith(f"{label} ") and ":" not in line)
+    return line.removeprefix(label).replace("\N{MINUS SIGN}", "-").split()
+
+
+def assert_printed(cells: list[str], values) -> None:
+    for cell, value in zip(cells, values, strict=True):
+        digits = cell.rstrip("?")
+        assert float(digits) == pytest.approx(value, abs=0.501 * 10 ** -len(digits.partition(".")[2]))
+
+
+def read_means(sweep: sim.Sweep, outcome: str, scope: str = "all", scenario: str | None = None) -> np.ndarray:
+    """Return the stored means in the order of the tariff."""
+    rows = sweep.table("overview").merge(sweep.table("points"), on="point").sort_values("policies.tariff.rate")
+    scenario = scenario or sweep.scenarios[0]
+    return rows[(rows["outcome"] == outcome) & (rows["scope"] == scope) & (rows["scenario"] == scenario)]["mean"].values
+
+
+def list_rows(sweep: sim.Sweep) -> dict[str, tuple[str, str, int]]:
+    countries = {country.name: ("alignment.end", code, 1) for code, country in sweep.manifest.facts.countries.items()}
+    return countries | {label: (name, "all", factor) for label, (name, factor) in REGION.items()}
+
+
+def assert_is_legible(figure) -> None:
+    with use_figure_style():
+        rendered = RenderedFigure(figure)
+    assert rendered.cut_off == rendered.covered == []
+
+
+def test_stored_alignments_and_changes_equal_those_of_separate_runs(one_way: sim.Sweep) -> None:
+    ends = []
+    for tariff in (0, 50):
+        run = sim.run("asian_nato", sets={"tariff": tariff, **SHORT}, replicates=RUNS, workers=1)
+        final = run.table("countries").query("year == 2031")
+        ends.append(final.pivot(index="replicate", columns="country", values="alignment"))
+    changes = one_way.table("overview_changes").query("point == 0 and outcome == 'alignment.end'").set_index("scope")
+    for code in ends[0]:
+        means = read_means(one_way, "alignment.end", code)
+        assert means[[0, -1]] == pytest.approx([end[code].mean() for end in ends], abs=1e-6)
+        interval = stats.ttest_rel(ends[1][code], ends[0][code]).confidence_interval(0.9)
+        assert changes.loc[code, ["ci_low", "ci_high"]].tolist() == pytest.approx(list(interval), abs=1e-4)
+
+
+def test_countries_stay_out_of_the_listed_outcomes_but_can_be_asked_for(one_way: sim.Sweep) -> None:
+    assert not [name for name in (*one_way.table("worlds"), *one_way.to_frame()) if "VNM" in name]
+    assert all(set(one_way.table(name)["scope"]) == {"all"} for name in ("summary", "responses", "effects"))
+    means = read_means(one_way, "alignment.end", "VNM")
+    assert one_way.to_frame("alignment.Vietnam").sort_values("tariff")["mean"].tolist() == means.tolist()
+    assert one_way.effects("alignment", of="Vietnam")["difference"].item() == pytest.approx(means[-1] - means[0])
+    (panel,) = one_way.figure("response", outcome="alignment.Vietnam").axes
+    np.testing.assert_allclose(panel.lines[0].get_ydata(), means)
+    with pytest.raises(sim.InputError, match=r"did not measure trust\.mean\.VNM"):
+        one_way.to_frame("trust.Vietnam")
+
+
+def test_screen_page_and_figure_show_the_stored_means(one_way: sim.Sweep) -> None:
+    screen = lay_out(one_way.material)
+    page = [line.replace("|", " ") for line in render_sweep_summary(one_way.material).splitlines()]
+    page = page[: next(index for index, line in enumerate(page) if "What is varied" in line)]
+    figure = one_way.figure("response")
+    panels = {" ".join(axes.get_title(loc="left").split()): axes for axes in figure.axes}
+    assert len(panels) == 16
+    assert len({axes.get_ylim() for axes in figure.axes[:12]}) == 1
+    for label, (outcome, scope, factor) in list_rows(one_way).items():
+        means = factor * read_means(one_way, outcome, scope)
+        cells = read_cells(screen, label)
+        assert_printed(cells, [*means, means[-1] - means[0]])
+        assert read_cells(page, label) == cells
+        np.testing.assert_allclose(panels[label].lines[0].get_xydata(), np.column_stack([[0, 25, 50], means]))
+        texts = [text.get_text().replace("\N{MINUS SIGN}", "-") for text in panels[label].texts]
+        assert {cells[2], cells[0 if scope == "all" else 3]} <= set(texts)
+    assert_is_legible(figure)
+
+
+def test_title_counts_the_clear_moves(one_way: sim.Sweep) -> None:
+    changes = one_way.table("overview_changes").query("point == 0 and outcome == 'alignment.end' and scope != 'all'")
+    count = len(changes.query("ci_high < 0 and difference < -0.015"))
+    title = f"US tariff from 0 to 50%: {count} countries move away from the US"
+    assert f"{title}." in lay_out(one_way.material)
+    assert one_way.figure("response").texts[0].get_text().replace("\n", " ") == title
+
+
+def test_scenarios_give_the_lines_and_their_paired_difference_is_marked_if_unclear(two_scenarios: sim.Sweep) -> None:
+    screen = lay_out(two_scenarios.material)
+    assert len(screen) <= 35
+    assert max(map(len, screen)) <= 80
+    panels = {" ".join(axes.get_title(loc="left").split()): axes for axes in two_scenarios.figure("response").axes}
+    worlds = two_scenarios.table("worlds").set_index(["scenario", "point", "replicate"]).sort_index()
+    for label, (outcome, scope, factor) in list_rows(two_scenarios).items():
+        before, after = (factor * read_means(two_scenarios, outcome, scope, name) for name in two_scenarios.scenarios)
+        cells = read_cells(screen, label)
+        assert_printed(cells, np.concatenate([before[[0, -1]], after[[0, -1]], (after - before)[[0, -1]]]))
+        np.testing.assert_allclose([line.get_ydata() for line in panels[label].lines], [before, after])
+
+    for point, cell in zip((0, 2), read_cells(screen, "Crises by 2031")[4:], strict=True):
+        differences = worlds["crises.sum"]["asian_nato", point] - worlds["crises.sum"]["status_quo", point]
+        is_unclear = differences.any() and abs(differences.mean()) < T_QUANTILE * differences.sem()
+        assert cell.endswith("?") == is_unclear
+
+
+@pytest.mark.parametrize(("low", "mark"), [(-0.3, "?"), (0.01, "")])
+def test_change_is_marked_if_its_interval_includes_zero(one_way: sim.Sweep, low: float, mark: str) -> None:
+    changes = one_way.table("overview_changes").assign(difference=0.1, ci_low=low, ci_high=0.2 - low)
+    results = replace(one_way.material, tables={**one_way.material.tables, "overview_changes": changes})
+    screen = lay_out(results)
+    assert read_cells(screen, "Japan")[-1] == f"+0.10{mark}"
+    assert ("? marks a change that may be noise." in screen) == bool(mark)
+    finding = "no country moves clearly" if mark else "12 countries move closer to the US"
+    assert f"US tariff from 0 to 50%: {finding}." in screen
+
+
+def test_names_run_across_and_factors_give_the_lines(two_way: sim.Sweep) -> None:
+    frame = two_way.to_frame("alignment.Japan")
+    means = frame.pivot(index=frame.columns[2], columns=frame.columns[1], values="mean")[
+        ["ally", "hedge", "accommodate"]
+    ]
+    figure = two_way.figure("response")
+    (japan,) = (axes for axes in figure.axes if axes.get_title(loc="left") == "Japan")
+    np.testing.assert_allclose([line.get_ydata() for line in japan.lines], means)
+    assert [text.get_text() for text in figure.legends[0].get_texts()] == ["×0.5", "×1", "×1.5"]  # noqa: RUF001
+    assert figure.axes[-1].get_title(loc="left") == "Trust in the US"
+    assert_is_legible(figure)
+
+    screen = lay_out(two_way.material)
+    assert max(map(len, screen)) <= 80
+    names = re.findall("ally|hedge|accommodate", next(line for line in screen if re.match("Japan's posture  ", line)))
+    factors = re.findall(r"×([\d.]+) -", "\n".join(screen))  # noqa: RUF001
+    per_block = len(names) // len(factors)
+    cells = [means.loc[float(factors[index // per_block]), name] for index, name in enumerate(names)]
+    assert_printed(read_cells([line for line in screen if line.startswith("  ")], "Japan"), cells)
+
+
+def test_heat_map_of_alignment_has_the_colours_of_the_maps(two_way: sim.Sweep) -> None:
+    (image,) = two_way.figure("heatmap", outcome="alignment.Japan").axes[0].images
+    for value in image.get_clim():
+        assert parse_hex_colour(to_hex(image.to_rgba(value))) == parse_hex_colour(alignment_colour(value))
+
+
+def test_sweep_that_lists_its_outcomes_still_shows_the_countries() -> None:
+    base = {"extends": "status_quo", "name": "wider", "add": ["KHM"], "horizon": {"end": 2028}}
+    sweep = sim.run_sweep({"base": base, "levers": {"tariff": [0, 50]}, "outcomes": ["trust"]}, replicates=2, workers=1)
+    assert list(sweep.table("worlds"))[3:] == ["trust.mean"]
+    screen = lay_out(sweep.material)
+    assert_printed(read_cells(screen, "Cambodia")[:2], read_means(sweep, "alignment.end", "KHM"))
+    assert_printed(read_cells(screen, "Crises by 2028")[:2], read_means(sweep, "crises.sum"))
+    assert_printed(read_cells(screen, "Trust in the US")[:2], sweep.table("summary")["mean"])
+
+
+def test_older_sweep_shows_its_regional_outcomes(one_way: sim.Sweep) -> None:
+    tables = {name: table for name, table in one_way.material.tables.items() if not name.startswith("overview")}
+    screen = lay_out(replace(one_way.material, tables=tables))
+    assert not [line for line in screen if "Japan" in line or "move" in line]
+    for label in REGION:
+        assert read_cells(screen, label) == read_cells(lay_out(one_way.material), label)
+
+
+@pytest.mark.parametrize(
+    ("lines", "margin", "expected"),
+    [
+        ([[0.1, 0.2, 0.3]], 0.01, "Japan moves closer to the US"),
+        ([[0.2, 0.1, 0.0]], 0.01, "Japan moves closer to the US and then away"),
+        ([[-0.2, -0.3, -0.1]], 0.01, "Japan moves away from the US and then closer"),
+        ([[0.2, -0.2, 0.0]], 0.01, "Japan moves either way"),
+        ([[0.2, 0.3, 0.27]], 0.03, "Japan moves closer to the US"),  # the fall may be noise
+        ([[0.1, 0.15, 0.02]], 0.07, "Japan can move closer to the US"),  # but not clearly at the end
+        ([[0.1, 0.1, 0.1]], 0.2, "no clear move by Japan"),
+        ([[0.0, 0.0, 0.01]], 0.001, "no clear move by Japan"),
+        ([[0.0, 0.0, 0.0], [0.0, -0.1, -0.2]], 0.01, "Japan can move away from the US"),
+        ([[0.0, 0.1, 0.2], [0.0, -0.1, -0.2]], 0.01, "Japan moves either way"),
+    ],
+)
+def test_moves_are_judged_by_all_values(
+    one_way: sim.Sweep, lines: list[list[float]], margin: float, expected: str
+) -> None:
+    differences = np.array([[np.nan, *line] for line in lines]).T
+    changes = np.array([[differences, differences - margin, differences + margin]])
+    row = SweepRow(SweptOutcome(one_way.material.outcomes["alignment.end"]), "Japan", differences, changes)
+    factor = SweepFactor(1, "Tariff", ["0", "1", "2", "3"], [0, 1, 2, 3], "")
+    assert describe_moves(one_way.material, [row], 0, factor) == expected
