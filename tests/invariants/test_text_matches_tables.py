@@ -25,7 +25,6 @@ from sentence_checks import (
 from summary_checks import SCENARIO_FILES, check_summary, simulate_with_parent
 
 import sim
-from sim.cli.footer import format_study_footer
 from sim.common.storage.publishing import write_study
 from sim.common.storage.studies import open_study
 from sim.common.utils.text_table import TextTable
@@ -39,13 +38,13 @@ from sim.output.text.sweep_page import build_sweep_page, render_sweep_summary
 from sim.output.text.sweep_tables import tabulate_strongest_effects
 from sim.output.text.terminal_page import lay_out_page
 from sim.pipeline import simulate as simulation
-from sim.pipeline.question import find_registered_question
 from sim.scenario.catalogue import list_sweeps
 from sim.scenario.models import Scenario
 from sim.studies.analysis.loader import analyse_stored_worlds
 from sim.studies.analysis.results import StudyResults
 from sim.studies.simulation.request import RunRequest
 from sim.studies.simulation.tables import build_draws_and_failures_tables, build_yearly_tables
+from sim.studies.sweeps.labels import relabel_outcome
 
 WORLDS = 24
 SWEEP_FILES = {entry.name: entry.path for entry in list_sweeps()}
@@ -385,10 +384,9 @@ def test_figures_keep_totals_apart_from_their_parts(evidence: Evidence, tmp_path
 
 def find_outcome(material: StudyResults, title: str) -> tuple[str, float]:
     """Return the outcome with whose label a title begins, and the factor by which it is printed."""
-    names = [
-        name for name in set(material.tables["effects"]["outcome"]) if title.startswith(material.outcomes[name].label)
-    ]
-    name = max(names, key=lambda name: len(material.outcomes[name].label))
+    measured = set(material.tables["effects"]["outcome"])
+    labels = {name: relabel_outcome(material.manifest, material.outcomes[name]).label for name in measured}
+    name = max((name for name in measured if title.startswith(labels[name])), key=lambda name: len(labels[name]))
     return name, 100 if material.outcomes[name].display == "percent" else 1
 
 
@@ -436,27 +434,9 @@ def check_heatmap_title(material: StudyResults, title: str) -> Problems:
             yield f"the means are {curve.to_dict()}: {title}"
 
 
-def check_difference_title(material: StudyResults, title: str) -> Problems:
-    name, factor = find_outcome(material, title)
-    scenario = next(name for name in material.scenarios if f": {material.scenario_title(name)} d" in title)
-    rows = select_outcome(material, "differences", name)
-    rows = rows[rows["scenario"] == scenario]
-    is_higher, is_lower = (rows["ci_low"] > 0).any(), (rows["ci_high"] < 0).any()
-    stated = re.search(rf" by ({NUMBER})(?: to ({NUMBER}))?", title)
-    if bool(stated) != (is_higher or is_lower) or ("the sign depends" in title) != (is_higher and is_lower):
-        yield f"other differences are significant: {title}"
-    elif stated:
-        low, high = factor * rows["difference"].min(), factor * rows["difference"].max()
-        if not (rounds_to(stated[1], low) and rounds_to(stated[2] or stated[1], high)):
-            yield f"the differences range from {low} to {high}: {title}"
-
-
 def check_response_title(material: StudyResults, title: str) -> Problems:
     """The title gives the range of a curve, and says "most" only of the dimension with the largest effect."""
     name, factor = find_outcome(material, title)
-    if "differ" in title:
-        yield from check_difference_title(material, title)
-        return
     stated = re.search(r": from ([^\s%]+)%? to (\S+?)%?, (?:depending( most)? on|with no significant trend)", title)
     assert stated is not None
     low, high = sorted(stated.group(1, 2), key=lambda text: float(text.lstrip("<>")))
@@ -487,6 +467,8 @@ def find_sweep_problems(material: StudyResults) -> list[str]:
         "heatmap": check_heatmap_title, "response": check_response_title, "responses": check_response_title,
         "effects": check_effects_title,
     }  # fmt: skip
+    if "summary" in material.tables:  # the figure of a flat grid is checked in test_sweep_summary.py
+        del title_checks["response"]
     for name, check_title in title_checks.items():
         if heading := read_heading(draw_figure_by_name, name, material):
             texts.append(heading[0])
@@ -520,7 +502,7 @@ def test_sweep_text_with_large_values_small_effects_and_a_short_horizon() -> Non
     assert find_sweep_problems(material) == []
     assert read_heading(draw_figure_by_name, "heatmap", material) is not None
     assert set(material.tables["effects"]["to"]) == {"12345", "0.52"}
-    assert "Pact in force by 2030" in render_sweep_summary(material)
+    assert "Pact forms by 2030" in render_sweep_summary(material)
 
 
 @pytest.mark.sample(2)
@@ -528,32 +510,11 @@ def test_sweep_text_with_large_values_small_effects_and_a_short_horizon() -> Non
 def test_sweep_of_two_scenarios_shows_their_paired_difference(vary: dict[str, str]) -> None:
     options: dict[str, Any] = {"outcome": "trust", "sets": ["horizon.end=2029"], "replicates": 10, "workers": 1}
     sweep = sim.sweep("status_quo", "us_retreat", vary=vary, **options)
-    heading = read_heading(draw_figure_by_name, "response", sweep.material)
-    assert heading is not None
-    assert list(check_difference_title(sweep.material, heading[0])) == []
     rows = select_outcome(sweep.material, "differences", "trust.mean")
-    printed = [
-        match[1]
-        for match in re.finditer(rf" ({NUMBER})(?: \[.*\])?$", str(sweep).replace("\N{MINUS SIGN}", "-"), re.MULTILINE)
-    ]
+    (line,) = (line for line in map(normalise, str(sweep).splitlines()) if line.startswith("Trust in the US"))
+    printed = [text.rstrip("?") for text in line.split()[-2:]]
     assert all(rounds_to(text, value) for text, value in zip(printed, rows["difference"], strict=True))
-    _, panel = sweep.figure("response").axes
-    assert any(np.allclose(line.get_ydata(), rows["difference"]) for line in panel.lines)
-    assert any("in the base year" in text.get_text() for text in panel.texts) == ("tariff" in vary)
-
-
-def test_response_figure_is_described_as_one_outcome(tmp_path: Path) -> None:
-    settings = {
-        "base": {"extends": "status_quo", "name": "short", "horizon": {"end": 2028}},
-        "levers": {"countries.all.hub_trust": [0.2, 0.8]},
-        "design": {"type": "grid"},
-    }
-    sweep = sim.run_sweep(settings, replicates=8, workers=1, results=tmp_path)
-    assert sweep.path is not None
-    assert len(sweep.figure("response").axes) == 1
-    (line,) = (
-        line
-        for line in format_study_footer(find_registered_question("sweep"), sweep.path, sweep.manifest)
-        if "response.png" in line
-    )
-    assert "one outcome" in line
+    figure = sweep.figure("response")
+    before, after = (line.get_ydata() for line in figure.axes[-1].lines)
+    assert np.allclose(after - before, rows["difference"])
+    assert any("% in 2026" in text.get_text() for text in figure.texts) == ("tariff" in vary)
