@@ -60,7 +60,7 @@ _UTILITY_TERM_MEANINGS = {
     "market": "the hub's market",
     "demands": "defence costs",
     "home": "domestic politics",
-    "unexplained": "the baseline residual",
+    "unexplained": "what the model does not explain",
 }
 
 UTILITY_COLUMNS: Mapping[str, str] = MappingProxyType({term: f"utility_{term}" for term in _UTILITY_TERM_MEANINGS})
@@ -119,7 +119,7 @@ RUN_TABLES = _index_by_name(
         ),
         define_required_float_column(
             "attack_risk",
-            "annual probability that the challenger invades it, excluding wars imposed by the scenario",
+            "annual probability that the challenger invades it, excluding scripted wars",
             "probability",
             0,
             1,
@@ -284,7 +284,7 @@ RUN_TABLES = _index_by_name(
         define_required_float_column("hazard", "crisis hazard", "per_year", 0),
         define_integer_column("severity", "worst crisis of the step: 0 none, 1 minor, 2 serious, 3 war", 0, 3),
         define_fraction_column(
-            "expected_wars", "probability of a war in the step; 1 if the scenario imposes one", added_later=True
+            "expected_wars", "probability of a war in the step; 1 if the scenario scripts one", added_later=True
         ),
         define_boolean_column("helped", "the hub helped in that crisis", legacy=True),
     ),
@@ -490,7 +490,7 @@ SIGN_ERROR_RATE = 0.05
 
 _REVERSAL_COLUMNS = (
     SCENARIO,
-    define_text_column("basis", "'all' runs, those that end with a pact ('formed'), or with the pact 'imposed'"),
+    define_text_column("basis", "'all' runs, those that end with a pact ('formed'), or if all join ('imposed')"),
     OUTCOME,
     define_text_column("scope", "all, or the country meant"),
     define_float_column("difference", "mean over paired runs", "outcome"),
@@ -1063,7 +1063,7 @@ PACT_TABLES = _index_by_name(
     ),
     define_table(
         "pact_reversals",
-        "whether the sign of an imposed pact's effect on a main outcome holds across the sampled parameters",
+        "whether the sign of a pact's effect on a main outcome, if all join, holds across the sampled parameters",
         "scenario basis outcome scope",
         *_REVERSAL_COLUMNS,
     ),

@@ -14,21 +14,23 @@ pactsim brief results/compare-*:
   - 'In # the United States offers Australia, Japan and the Philippines a pact in which an attack on one is an attack
     on all.'
   - '**The pact forms by # in # of # runs. Too few runs to tell who moves.**'
-  - 'It needs all # to ratify. Willing in # (main obstacle): Australia # of # (trade with China), Japan # of # (article
-    #), Philippines # of #, the US # of # (America First).'
-  - '| Alignment in # (China #, the US #) | Status quo | Change if offered | Change if imposed |'
-  - '| --- | ---: | ---: | ---: |'
-  - '| Mean of unconquered countries | # | #? | #? |'
-  - '| Countries with the US in # | # | # | # |'
-  - '| Countries with China in # | # | # | # |'
-  - '| Defenders win a clash, mean to #, % | # | #? | # |'
-  - '| Crises by # | # | #? | #? |'
-  - '| Expected wars by # | # | #? | #? |'
-  - '| Defence spending, mean to #, % of GDP | # | #? | # |'
-  - '| Nuclear-armed countries in # | # | # | # |'
-  - '| Added economic loss by #, % of a year''s GDP | | # | #? |'
-  - 'Only # runs: too few to trust these results; use at least #. Means of all runs; ? marks a change that may be
-    noise. This is not a forecast.'
+  - 'It needs all # and the US. Willing in # (main obstacle): Australia # of # (trade with China), Japan # of #
+    (article #), Philippines # of #, the US # of # (America First).'
+  - '| The region | Status quo | Asian NATO | Effect | If all join |'
+  - '| --- | ---: | ---: | ---: | ---: |'
+  - '| Mean alignment of unconquered countries | # | # | #? | #? |'
+  - '| Countries with the US in # | # | # | # | # |'
+  - '| Countries with China in # | # | # | # | # |'
+  - '| Defenders win a clash, % | # | # | #? | # |'
+  - '| Crises by # | # | # | #? | #? |'
+  - '| Expected wars by # | # | # | #? | #? |'
+  - '| Defence spending, % of GDP | # | # | #? | # |'
+  - '| Nuclear-armed countries in # | # | # | # | # |'
+  - '| Economic loss by #, % of a year''s GDP | | | # | #? |'
+  - '| Taiwan conquered by #, % | # | # | # | # |'
+  - 'If all join: every invited country is a member, against the same scenario without a pact. Only # runs: too
+    few to trust these results; use at least #. Means of all runs; ? marks a change that may be noise. This is not
+    a forecast.'
   - '## What would change the answer'
   - These runs show no assumption that reverses a change; more runs might.
   - '## Limitations'

@@ -18,7 +18,8 @@ pactsim story --no-figures:
   - 'One possible future: in #, # countries side with the US and # with China'
   - 'This is run # of “US retreat” (seed #, replicate # in the tables). It is the'
   - 'most typical of # runs: closest to the medians of years with a pact, wars,'
-  - crises, moves, final sides, nuclear states and trust.
+  - crises, moves, chance moves, final sides, nuclear states and trust. Only these
+  - 'totals are typical: a single move in it may be rare.'
   - 'Changed: horizon.end: # -> #'
   - '# Trust in the United States falls in the region.'
   - '# The United States withdraws half its troops from Japan and South Korea.'
