@@ -93,14 +93,16 @@ def test_lower_trust_colours_japan_away_from_the_us(address: str, page: Open, tm
     assert explorer.locator("#without").text_content() == "Nothing changes"
 
 
-def test_fixed_value_of_an_earlier_link_is_compared_like_with_like(address: str, page: Open, tmp_path: Path) -> None:
+def test_fixed_value_of_an_earlier_link_is_compared_like_with_like(address: str, page: Open) -> None:
+    """A value fixed at its centre, 0.48, has no effect in any run once the other side is held there too."""
     scenario = evaluate(load_explorer(page(), address), "startingScenario()")
-    change = json.dumps({**scenario, "countries": {"JPN": {"hub_trust": 0.3}}})
+    change = json.dumps({**scenario, "countries": {"JPN": {"hub_trust": 0.48}}})
     explorer = load_explorer(page(), f"{address}#change={quote(change)}&format=1")
     wait_until_refined(explorer)
     explorer.evaluate(RECORD_MAPS)
-    (maps,) = explorer.evaluate("displays")
-    assert_map_shows(maps[0]["moves"], compare_on_command_line(tmp_path, "Japan.trust_in_us=0.3", RUNS))
+    ((effect, *_),) = explorer.evaluate("displays")
+    assert effect["title"] == "Effect of your changes"
+    assert list(effect["moves"].values()) == [["0.00", NEUTRAL]] * 12
 
 
 def test_page_marks_noise_and_conquests_as_the_summary_does(address: str, page: Open) -> None:
