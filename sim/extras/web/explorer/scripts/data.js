@@ -15,11 +15,30 @@ export const MIN_RUNS_FOR_SHARE = 20;
 export const data = /** @type {PageData} */ ({});
 
 /**
- * Return the bytes that a `<script type="text/plain">` element holds. `templates/unpack-script.js` has the decoder.
+ * Decode base 85: five characters for four bytes, from "(" to "~" without "<" and ">".
+ * @param {string} text
+ */
+function decodeBase85(text) {
+  const words = new DataView(new ArrayBuffer(4 * Math.ceil(text.length / 5)));
+  for (let start = 0; start < text.length; start += 5) {
+    let word = 0;
+    for (let index = start; index < start + 5; index++) {
+      // A short last group is padded with the highest digit.
+      const code = index < text.length ? text.charCodeAt(index) : 126;
+      const digit = code - 40 - Number(code > 60) - Number(code > 62);
+      word = 85 * word + digit;
+    }
+    words.setUint32((4 * start) / 5, word);
+  }
+  return new Uint8Array(words.buffer, 0, Math.floor((4 * text.length) / 5));
+}
+
+/**
+ * Return the bytes that a `<script type="text/plain">` element holds.
  * @param {string} id
  */
 export function readEmbeddedBytes(id) {
-  return window.pactsimDecodeBase85(byId(id).textContent ?? "");
+  return decodeBase85(byId(id).textContent ?? "");
 }
 
 /**

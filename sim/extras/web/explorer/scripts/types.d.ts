@@ -1,12 +1,5 @@
 /** The data that Python sends to the explorer, and the explorer's own state. */
 
-declare global {
-  interface Window {
-    /** Defined by `templates/unpack-script.js`, before the page's script runs. */
-    pactsimDecodeBase85: (text: string) => Uint8Array<ArrayBuffer>;
-  }
-}
-
 /** A sentence or phrase: a template with `{gaps}`, and their values. See `sim/common/utils/messages.py`. */
 export interface Message {
   template: string;

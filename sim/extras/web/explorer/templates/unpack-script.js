@@ -1,7 +1,7 @@
 /** Decompress and run the page's script, which is stored at a third of its size. `page.py` compresses it. */
 
 /**
- * Decode base 85: five characters for four bytes, from "(" to "~" without "<" and ">".
+ * Decode base 85, as `scripts/data.js` does. That module is part of what must be decoded here.
  * @param {string} text
  */
 function decodeBase85(text) {
@@ -18,9 +18,6 @@ function decodeBase85(text) {
   }
   return new Uint8Array(words.buffer, 0, Math.floor((4 * text.length) / 5));
 }
-
-// The script needs it too, for the page's data and its model.
-window.pactsimDecodeBase85 = decodeBase85;
 
 const bytes = decodeBase85(document.getElementById("script")?.textContent ?? "");
 const stream = new Blob([bytes]).stream().pipeThrough(new DecompressionStream("deflate"));
