@@ -236,7 +236,7 @@ def test_decided_choices_get_no_utility_reason() -> None:
     scenario = {"extends": "asian_nato", "policies": [tokyo, taipei]}
     answer = sim.answer({"scenario": scenario, "worlds": 50})
     votes = {vote["country"]: vote for vote in answer["votes"]}
-    assert (votes["JPN"]["signs"], votes["JPN"]["because"]) == (0, "the scenario imposes it")
+    assert (votes["JPN"]["signs"], votes["JPN"]["because"]) == (0, "the scenario sets it")
     assert any("Japan 0% (set by the scenario)" in line for line in answer["say"]["lines"])
     assert answer["why"][1][answer["countries"].index("JPN")] is None
     assert answer["why"][1][answer["countries"].index("KOR")] is not None

@@ -66,7 +66,7 @@ _REFUSAL_REASONS = translatable(
 
 
 def is_voluntary_refusal(vote: Row) -> bool:
-    """Return whether a country refuses a pact by its own choice, and not because the scenario imposes it."""
+    """Return whether a country refuses a pact by its own choice, and not because the scenario sets it."""
     return vote["payment"] is not None and not math.isnan(vote["payment"])
 
 
@@ -79,7 +79,7 @@ def describe_refusal_reason(results: StudyResults, vote: Row, most: int = 2) -> 
         most: Maximum number of domestic obstacles to name.
     """
     if not is_voluntary_refusal(vote):
-        return Message("the scenario imposes it")
+        return Message("the scenario sets it")
     worst_term = min(PACT_TERMS, key=lambda term: float(vote[term]))
     reason = Message(_REFUSAL_REASONS[worst_term], **get_great_power_names(results))
     if worst_term == "home":
