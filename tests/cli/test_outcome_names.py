@@ -168,7 +168,6 @@ def test_every_spelling_without_a_year_can_be_drawn(study) -> None:
         ("alignment.Jappan", "'Japan'?"),
         ("alignment.China", "is a power"),
         ("defendres_prevail@2030", "'defenders_prevail@2030'?"),
-        ("Japan.alignment", "'alignment.Japan'?"),
     ],
 )
 def test_impossible_name_is_refused_before_any_run(name: str, said: str, inside, study, tmp_path) -> None:

@@ -21,7 +21,7 @@ def test_less_trade_with_china_helps_but_does_not_suffice() -> None:
     pact = study.difference("pact")
     assert pact.low > 0
     assert pact.level_b < 0.5
-    assert re.search(r"Australia \d+% \(defence costs\), Japan \d+% \(article 9\)", " ".join(str(study).split()))
+    assert re.search(r"Australia \d+% defence costs Japan \d+% article 9", " ".join(str(study).split()))
 
 
 def test_the_wider_invitation_about_doubles_the_chance() -> None:

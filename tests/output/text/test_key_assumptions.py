@@ -59,7 +59,7 @@ def test_ends_match_the_stored_draws_and_runs(pact: sim.Comparison) -> None:
 def test_assumptions_appear_in_every_output(pact: sim.Comparison) -> None:
     results = pact.material
     for text in (str(pact), build_brief(results).markdown()):
-        assert re.search(r"The chance is \d+% to \d+% as “.*” varies", text)
+        assert re.search(r"“.*” alone makes the chance \d+% to \d+%", text)
     for text in (format_study_summary_markdown(results), str(study_to_dict(results))):
         assert "parameters.readiness" in text
 

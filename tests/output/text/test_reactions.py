@@ -219,7 +219,9 @@ def test_conditional_pact_has_no_first_vote_and_is_counted_to_the_end() -> None:
 
 def test_conditional_war_has_no_year_even_if_most_runs_share_it() -> None:
     study = sim.run(define("{type: war, flashpoints: [taiwan], when: year >= 2028}"), replicates=20, **SHORT)
-    assert build_summary(study.material).wars == ()
+    (war,) = build_summary(study.material).wars
+    assert war.sentences[0].startswith("Taiwan is unconquered in 2032 in ")
+    assert war.sentences[1] == "It is attacked in 100% of runs."
 
 
 def test_scripted_crisis_is_no_war() -> None:

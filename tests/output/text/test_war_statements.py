@@ -50,7 +50,7 @@ def test_crises_that_a_conquest_ends_are_no_finding():
     assert study.material.comparison_rows("expected_wars.sum", "falls")["all"]["ci_high"] < 0
     text = " ".join(str(study).split())
     assert "scripted ones" not in text  # a conquest is no war
-    assert "Its crises end, which is no gain" in text
+    assert "A conquered country's crises end, which is no gain" in text
     assert "more wars" not in text
 
 
