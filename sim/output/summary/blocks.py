@@ -42,7 +42,7 @@ def tabulate_countries(summary: ScenarioSummary, format_change: ChangeFormat = _
     """Tabulate each country's posture, its alignment at the start and the end, and the effects on it."""
     standings = [standing for group in summary.standings for standing in group]
     headers = ["Country", f"Likeliest posture in {summary.last_year}", "Runs"]
-    headers += [f"Alignment in {summary.first_year}", f"Alignment in {summary.last_year}"]
+    headers += [f"{summary.alignment.quantity} in {year}" for year in (summary.first_year, summary.last_year)]
     headers += [column.heading for column in summary.columns]
     headers += [cost.label for cost in standings[0].costs]
 

@@ -80,7 +80,7 @@ def build_summary(results: StudyResults, scenario: str | None = None) -> Scenari
         reversal_sentence=reversal_sentence,
         caveats=tuple(_list_caveats(results, scenario)),
         notes=_list_notes(results, scenario, bases),
-        legend=_write_legend(results, scenario, bases),
+        legend=_write_legend(results, scenario, bases, alignment.quantity),
     )
 
 
@@ -129,9 +129,9 @@ def _list_notes(results: StudyResults, scenario: str, bases: Sequence[str]) -> t
     return (*notes, Message("Means of all runs, without a baseline to show a cause. This is not a forecast."))
 
 
-def _write_legend(results: StudyResults, scenario: str, bases: Sequence[str]) -> tuple[str, ...]:
+def _write_legend(results: StudyResults, scenario: str, bases: Sequence[str], quantity: str) -> tuple[str, ...]:
     """Explain the table of the standings. The page does not show it, so the lines are not translatable."""
-    scale = results.insert_power_names(f"Alignment: {MINUS}1 is {{challenger}} or conquered, +1 {{hub}}.")
+    scale = results.insert_power_names(f"{quantity}: {MINUS}1 is {{challenger}} or conquered, +1 {{hub}}.")
     period = f"by {results.last_year}" if ECONOMIC_LOSS in list_cost_outcomes(results) else "yearly"
     if results.is_comparison:
         lines = [f"{scale} Effect: against the baseline."]

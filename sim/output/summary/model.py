@@ -106,11 +106,13 @@ class Alignment:
     """Where the countries stand in the last year, from -1 (the challenger) to +1 (the hub).
 
     Attributes:
+        quantity: "Alignment", or "Side" for an older study that has only the side of each country's posture.
         heading: The quantity, its year and its scale.
         countries: A row for each country, by its posture in the base year, from the hub's side to the challenger's.
         mean: The mean of the countries.
     """
 
+    quantity: str
     heading: str
     countries: tuple[SummaryRow, ...]
     mean: SummaryRow | None

@@ -59,6 +59,7 @@ def build_alignment(results: StudyResults, scenario: str) -> Alignment:
     codes = _sort_countries(results)
     rows = [_build_row(results, scenario, outcome, code, results.manifest.country(code)) for code in codes]
     return Alignment(
+        quantity="Alignment" if has_alignment else "Side",
         heading=heading,
         countries=tuple(filter(None, rows)),
         mean=_build_row(

@@ -51,7 +51,7 @@ def lay_out_screen_table(summary: ScenarioSummary) -> ScreenTable:
     # In the first line, one heading spans the columns on alignment.
     top, middle, bottom = zip(*headings, strict=True)
     n_spanned = 2 + len(summary.columns)
-    banner = " Alignment ".center(len(grid.join([""] * n_spanned)) - grid.gap, _RULE)
+    banner = f" {summary.alignment.quantity} ".center(len(grid.join([""] * n_spanned)) - grid.gap, _RULE)
     header = [
         grid.join_labels("", "Likeliest") + " " * grid.gap + banner + grid.join(top[n_spanned:], n_spanned),
         grid.join_labels("", posture_heading) + grid.join(middle),

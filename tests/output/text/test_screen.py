@@ -231,6 +231,13 @@ def test_older_study_shows_what_its_tables_allow(pact: sim.Comparison) -> None:
     assert not any(line.startswith("Countries with") for line in lines)
 
 
+def test_study_without_alignment_calls_its_numbers_sides(pact: sim.Comparison) -> None:
+    tables = {name: pact.material.frame(name).query("outcome != 'alignment.end'") for name in ("levels", "comparison")}
+    text = read_text(with_tables(pact.material, **tables))
+    assert "\N{BOX DRAWINGS LIGHT HORIZONTAL} Side " in text
+    assert "Alignment" not in text
+
+
 @pytest.mark.slow
 def test_older_study_of_many_scenarios_is_shown_as_a_matrix() -> None:
     results = sim.compare("status_quo", "us_retreat", "hub_exit", sets=[SHORT], replicates=4, workers=1).material
