@@ -10,9 +10,8 @@ from typing import NamedTuple
 from sim.common.parsing.scalars import is_fraction_unit, is_percent_unit
 from sim.common.schema.condition_names import YEAR, RunValue, StepValue
 from sim.common.schema.conditions import IS_FALSE, IS_TRUE, Combination, Condition, ValueTest
+from sim.common.schema.outcomes import SIDE_COLUMNS
 from sim.common.utils.formatting import join_words
-
-_SIDE_COLUMNS = ("side", "alignment", "cooperation")
 
 _SMALLEST_LIKELY_PERCENTAGE = {
     "export_share": 1.0,
@@ -138,7 +137,7 @@ def _is_hub_in_other_war(test: ValueTest, condition: Condition, setting: Conditi
 def _is_mean_with_conquered(test: ValueTest, condition: Condition, setting: ConditionSetting) -> Doubt | None:
     units = test.value.units
     conquerable = [code for code in units if code in setting.conquerable]
-    if not (_reads(test, *_SIDE_COLUMNS) and len(units) > 1 and conquerable):
+    if not (_reads(test, *SIDE_COLUMNS) and len(units) > 1 and conquerable):
         return None
     if any(_reads(other, "fallen") for other in condition.iter_tests()):
         return None

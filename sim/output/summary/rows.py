@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 
+from sim.common.schema.builtin_outcomes import CONQUERED_AT_END
 from sim.common.schema.outcome_labels import CONQUEST_LABEL, label_summary_outcome
 from sim.common.schema.outcome_resolver import ScopedOutcome
 from sim.common.schema.outcomes import ALL, FIRST_YEARS, Outcome
@@ -21,8 +22,6 @@ ALIGNMENT = "alignment.end"
 ECONOMIC_LOSS = "economic_loss.sum"
 MEMBERS = "members.end"
 TRADE_LOSS = "trade_loss.mean"
-
-_CONQUERED = "conquered.end"
 
 SIDES = ("hub_countries.end", "challenger_countries.end")
 
@@ -99,7 +98,7 @@ def build_outcome_rows(results: StudyResults, scenario: str) -> tuple[SummaryRow
 
 def build_conquest_rows(results: StudyResults, scenario: str) -> tuple[SummaryRow, ...]:
     """Build a row for each country that is at risk of conquest, or whose conquest a scenario scripts."""
-    if _CONQUERED in _list_custom_names(results):
+    if CONQUERED_AT_END.name in _list_custom_names(results):
         return ()
     at_risk: set[str] = set()
     for name in (results.scenarios[0], scenario):
@@ -107,7 +106,7 @@ def build_conquest_rows(results: StudyResults, scenario: str) -> tuple[SummaryRo
         at_risk.update(code for code, row in risks.items() if row["mean"] > 0)
         at_risk.update(list_imposed_conquests(results.manifest.scenarios[name]))
 
-    outcome = replace(results.outcomes[_CONQUERED], display="percent", decimals=1)
+    outcome = replace(results.outcomes[CONQUERED_AT_END.name], display="percent", decimals=1)
     rows = []
     for code in sorted(at_risk):
         label = Message(CONQUEST_LABEL, country=results.manifest.country(code), year=results.last_year)

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from itertools import groupby
 
+from sim.common.schema.builtin_outcomes import CONQUERED_AT_END
 from sim.common.schema.tables import CONQUERED
 from sim.output.summary.model import Alignment, Standing, SummaryRow
 from sim.output.summary.rows import build_builtin_rows, list_cost_outcomes
@@ -62,7 +63,7 @@ def read_final_posture_shares(results: StudyResults, scenario: str) -> dict[str,
     """Return the share of runs in which each country ends in each posture."""
     shares: dict[str, dict[str, float]] = {code: {} for code in results.countries}
     for posture in results.postures:
-        outcome = "conquered.end" if posture == CONQUERED else f"posture.{posture}.end"
+        outcome = CONQUERED_AT_END.name if posture == CONQUERED else f"posture.{posture}.end"
         rows = results.level_rows(scenario, outcome, "country")
         for code, by_posture in shares.items():
             by_posture[posture] = float(rows[code]["mean"]) if code in rows else 0.0
