@@ -58,8 +58,10 @@ pactsim claims C011 C015 --replicates 4 --workers 1 --no-figures --results plain
   - follows from the model's parameters, many of which are assumptions, not what is
   - true.
   - Rust
-  - claim expected result [#% CI] verdict
-  - 'C011 Pact in force by #: lower # pt [−#, #] undecided'
+  - claim question, and what is expected result [#% CI] verdict
+  - C011 Do higher US tariffs make the pact less undecided
+  - likely?
+  - 'Pact in force by #: lower # pt [−#, #]'
   - C015 It is a trade figure, which is in the not tested
   - evidence.
   - author supported assumed contradicted depends undecided not tested

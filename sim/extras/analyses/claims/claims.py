@@ -152,13 +152,11 @@ def evaluate_essay_claims(
         data=data,
     )
 
-    # The saved page always has the full tables. The terminal shows either narrower ones or the --why details.
+    # The saved page always has the full tables. The terminal shows either the verdicts or the --why details.
     if why:
         details = _describe_claims(entries, evidence, scoreboard)
     else:
-        verdict_tables = scoreboard.format_verdict_tables(include_untested=bool(ids))
-        details = [table.drop_columns("question") for table in verdict_tables]
-        details += [count_table, _READING_GUIDE]
+        details = [*scoreboard.format_verdict_tables(include_untested=bool(ids)), count_table, _READING_GUIDE]
     return replace(full_answer, details=[*opening, *details], pages={PAGE: full_answer.to_markdown()})
 
 

@@ -160,7 +160,7 @@ class ClaimScoreboard:
 
     def format_verdict_tables(self, *, include_untested: bool = False) -> list[TextTable]:
         """Tabulate the results and verdicts, with one table per author."""
-        headers = ("claim", "question", "expected", RESULT_HEADER, "verdict")
+        headers = ("claim", "question, and what is expected", RESULT_HEADER, "verdict")
         tables = []
         for author in self.count_verdicts_by_author():
             rows: list[tuple[str, ...]] = []
@@ -172,7 +172,7 @@ class ClaimScoreboard:
                     styles += [_VERDICT_STYLES.get(judged.verdict.kind, "")] * len(claim_rows)
             for entry in self.untested:
                 if include_untested and self._get_author(entry.claim) == author:
-                    rows.append((self._label_claim(entry.claim), "", entry.why, "", NOT_TESTED))
+                    rows.append((self._label_claim(entry.claim), entry.why, "", NOT_TESTED))
                     styles.append("faint")
             if rows:
                 tables.append(TextTable(headers, rows, author, row_styles=styles))
@@ -183,17 +183,14 @@ class ClaimScoreboard:
         return f"{claim.id} ({claim.speaker})" if is_reported(self.evidence, claim) else claim.id
 
     def _format_verdict_rows(self, judged: ExperimentWithVerdict) -> list[tuple[str, ...]]:
-        """Format a row per finding and one for any reversal. The first names the claim and the verdict."""
+        """Format a row with the question and the verdict, one per finding, and one for any reversal."""
         experiment = judged.experiment
-        rows: list[tuple[str, ...]] = []
-        for finding in judged.findings:
-            cells = (self.describe_expectation(finding), self.format_result(finding))
-            if rows:
-                rows.append(("", "", *cells, ""))
-            else:
-                rows.append((self._label_claim(experiment.claim), experiment.question, *cells, judged.verdict.kind))
+        rows: list[tuple[str, ...]] = [
+            (self._label_claim(experiment.claim), experiment.question, "", judged.verdict.kind)
+        ]
+        rows += [("", self.describe_expectation(one), self.format_result(one), "") for one in judged.findings]
         if judged.verdict.reversal is not None:
-            rows.append(("", "", self.describe_reversal(judged.deciding, judged.verdict.reversal), "", ""))
+            rows.append(("", self.describe_reversal(judged.deciding, judged.verdict.reversal), "", ""))
         return rows
 
     def describe_expectation(self, finding: ClaimPredictionTestResult) -> str:

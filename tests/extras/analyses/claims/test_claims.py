@@ -275,6 +275,14 @@ def test_reported_view_counts_for_no_author(tmp_path: Path, capsys: pytest.Captu
     assert "| C114 (Optimists) |" in (Path(output["path"]) / "scoreboard.md").read_text(encoding="utf-8")
 
 
+def test_terminal_states_the_question_beside_its_verdict(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+    lines = run_claims(capsys, tmp_path, "C047").splitlines()
+    first = next(line for line in lines if line.startswith("C047"))
+    assert first.split()[1:4] == ["Do", "today's", "groupings"]
+    assert first.split()[-1] in ("supported", "undecided", "contradicted")
+    assert "Defenders prevail, end: higher" in " ".join(lines)
+
+
 @pytest.mark.slow
 def test_one_side_of_the_debate_gets_its_answer_and_the_legend(
     tmp_path: Path, capsys: pytest.CaptureFixture[str]
