@@ -11,7 +11,7 @@ from numpy.typing import NDArray
 
 from sim.common.schema.outcomes import ALL
 from sim.common.utils.formatting import MINUS, append_unit_to_label, join_words
-from sim.output.summary.build import warn_of_few_runs
+from sim.output.summary.build import MIN_RELIABLE_RUNS, warn_of_few_runs
 from sim.output.summary.policies import get_pact_formation_outcome, has_pact
 from sim.output.summary.rows import build_alignment, build_outcome_rows, build_side_rows, list_cost_outcomes
 from sim.output.summary.sweep_model import SweepFactor, SweepRow, SweepSummary
@@ -58,7 +58,9 @@ def build_sweep_summary(results: StudyResults, selected: Sequence[SweptOutcome] 
     findings = []
     for position, factor in enumerate(reader.factors):
         if countries and len(factor) > 1:
-            findings.append(f"{factor.span}: {describe_moves(results, countries, position, factor)}.")
+            moves = describe_moves(results, countries, position, factor)
+            chance = _describe_change_in_pact(results, reader.factors, outcomes)
+            findings.append(f"{factor.span}: {'; '.join(filter(None, [moves, chance]))}.")
     notes = [*warn_of_few_runs(results), _MEANS_NOTE]
     if "overview" not in results.tables and not countries and not selected:
         notes.insert(0, "An older version made this sweep; run it again to see each country.")
@@ -72,6 +74,21 @@ def build_sweep_summary(results: StudyResults, selected: Sequence[SweptOutcome] 
         outcomes=tuple(outcomes),
         notes=tuple(notes),
     )
+
+
+def _describe_change_in_pact(
+    results: StudyResults, factors: Sequence[SweepFactor], outcomes: Sequence[SweepRow]
+) -> str:
+    """State the pact's chance at the two ends of the only factor. Empty unless it differs clearly."""
+    row = next((row for row in outcomes if row.selected.key in (PACT_IN_TEN_YEARS, PACT_EVER)), None)
+    if row is None or len(factors) > 1 or not factors[0].has_ends or results.manifest.replicates < MIN_RELIABLE_RUNS:
+        return ""
+    end = (len(factors[0]) - 1,)
+    change = row.find_change(0, end)
+    first, last = row.format_level((0,)), row.format_level(end)
+    if change is None or not change.is_clear or first == last:
+        return ""
+    return f"the pact's chance {'rises' if change.difference > 0 else 'falls'} from {first}% to {last}%"
 
 
 # --- Which rows ---

@@ -131,8 +131,30 @@ def test_title_counts_the_clear_moves(one_way: sim.Sweep) -> None:
     changes = one_way.table("overview_changes").query("point == 0 and outcome == 'alignment.end' and scope != 'all'")
     count = len(changes.query("ci_high < 0 and difference < -0.015"))
     title = f"US tariff from 0 to 50%: {count} countries move away from the US"
-    assert f"{title}." in lay_out(one_way.material)
-    assert one_way.figure("response").texts[0].get_text().replace("\n", " ") == title
+    assert title in " ".join(lay_out(one_way.material))
+    assert one_way.figure("response").texts[0].get_text().replace("\n", " ").startswith(title)
+
+
+@pytest.mark.parametrize(
+    ("last", "half_width", "end"),
+    [
+        (0.01, 0.1, "; the pact's chance falls from 17% to 1%"),
+        (0.40, 0.1, "; the pact's chance rises from 17% to 40%"),
+        (0.01, 0.2, ""),
+        (0.172, 0.001, ""),
+    ],
+)
+def test_title_states_a_clear_change_in_the_chance_of_the_pact(
+    one_way: sim.Sweep, last: float, half_width: float, end: str
+) -> None:
+    means, changes = one_way.table("summary").copy(), one_way.table("overview_changes").copy()
+    is_chance = means["outcome"] == "pact_in_force.ten_years"
+    means.loc[is_chance, "mean"] = np.where(means["point"][is_chance] == 0, last, 0.17)
+    interval = [last - 0.17 + step * half_width for step in (0, -1, 1)]
+    changes.loc[changes["outcome"] == "pact_in_force.ten_years", ["difference", "ci_low", "ci_high"]] = interval
+    tables = {**one_way.material.tables, "summary": means, "overview_changes": changes}
+    text = " ".join(" ".join(lay_out(replace(one_way.material, tables=tables))).split())
+    assert f"move away from the US{end}. " in text
 
 
 def test_scenarios_give_the_lines_and_their_paired_difference_is_marked_if_unclear(two_scenarios: sim.Sweep) -> None:
@@ -161,7 +183,7 @@ def test_change_is_marked_if_its_interval_includes_zero(one_way: sim.Sweep, low:
     assert read_cells(screen, "Japan")[-1] == f"+0.10{mark}"
     assert ("? marks a change that may be noise." in screen) == bool(mark)
     finding = "no country moves clearly" if mark else "12 countries move closer to the US"
-    assert f"US tariff from 0 to 50%: {finding}." in screen
+    assert f"US tariff from 0 to 50%: {finding}" in " ".join(screen)
 
 
 def test_names_run_across_and_factors_give_the_lines(two_way: sim.Sweep) -> None:
