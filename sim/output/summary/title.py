@@ -8,8 +8,9 @@ from sim.common.schema.tables import ALL_RUNS, IF_IMPOSED
 from sim.common.utils.formatting import SMALLEST_MOVE
 from sim.common.utils.messages import Message, join_list, join_semicolons, join_sentences, make_sentence
 from sim.output.summary.build import MIN_RELIABLE_RUNS
-from sim.output.summary.model import Change, ScenarioSummary
+from sim.output.summary.model import Change, ScenarioSummary, SummaryRow
 from sim.output.summary.policies import is_pact_the_only_change
+from sim.output.summary.rows import ECONOMIC_LOSS, rounds_to_zero
 from sim.output.text.phrases import format_country_name, get_great_power_names
 from sim.studies.analysis.results import StudyResults
 
@@ -17,6 +18,9 @@ PACT_MOVES_NOTE = Message("A pact's members move by definition; its effect on ou
 
 _SLIGHT_MOVE = 0.1
 _MAX_NAMED_COUNTRIES = 3
+
+_LARGE_LOSS = 1.0
+"""An economic loss, in % of a year's GDP, beside which "no country moves" would read as "no effect"."""
 
 _MIN_SHARE_OF_CONQUEST = 0.4
 """Ratio of the change in conquests to that in alignment from which conquest, a move of about 1.5, explains most."""
@@ -77,6 +81,41 @@ def describe_alignment(results: StudyResults, summary: ScenarioSummary) -> str:
         "no other country moves clearly" if conquests else "no country moves clearly"
     )
     return make_sentence(text)
+
+
+def qualify_moves(summary: ScenarioSummary) -> list[str]:
+    """Return sentences on what the table of the countries shows, although `describe_alignment` leaves it out."""
+    if summary.baseline is None or summary.runs < MIN_RELIABLE_RUNS:
+        return []
+    moves = find_moves(summary)
+    sentences = []
+    if any(_has_visible_effect(row) for row in summary.alignment.countries if row.scope not in moves):
+        sentences.append(f"Effects under {SMALLEST_MOVE} are not counted.")
+    if not moves and (loss := _describe_largest_loss(summary)):
+        sentences.append(loss)
+    return sentences
+
+
+def _has_visible_effect(row: SummaryRow) -> bool:
+    change = row.changes.get(ALL_RUNS)
+    return change is not None and change.is_clear and not rounds_to_zero(row.outcome, change.difference)
+
+
+def _describe_largest_loss(summary: ScenarioSummary) -> str:
+    """Name the country with the largest economic loss. Empty if that loss is small or may be noise."""
+    losses = {}
+    for group in summary.standings:
+        for standing in group:
+            for cost in standing.costs:
+                if cost.outcome.name == ECONOMIC_LOSS:
+                    losses[standing.alignment.label] = cost.changes[ALL_RUNS]
+    if not losses:
+        return ""
+    country = max(losses, key=lambda name: losses[name].difference)
+    loss = losses[country]
+    if not loss.is_clear or loss.difference < _LARGE_LOSS:
+        return ""
+    return f"Largest economic loss: {country}, {loss.text.removeprefix('+')}% of a year's GDP."
 
 
 def find_moves(summary: ScenarioSummary, basis: str = ALL_RUNS) -> dict[str, Change]:

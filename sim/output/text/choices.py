@@ -190,7 +190,7 @@ def _describe_response_to_offer(results: StudyResults, choice: ChoiceKey) -> lis
         if len(worlds) < MIN_RUNS_FOR_SHARE:
             return [f"The {agreement} is on offer to it in {len(worlds)} of the runs, too few to say whether it signs."]
         sentences.append(f"The {agreement} is on offer to it in {share}; what follows on signing concerns these runs.")
-    sentences.append(_describe_willingness_to_sign(results, country, agreement, float(refused.mean())))
+    sentences.append(_describe_willingness_to_sign(results, country, agreement, float((~refused).mean())))
     if not refused.any():
         return sentences
 
@@ -203,11 +203,11 @@ def _describe_response_to_offer(results: StudyResults, choice: ChoiceKey) -> lis
     return [*sentences, f"The main obstacle is {reason}; {payment} would reverse half of the refusals."]
 
 
-def _describe_willingness_to_sign(results: StudyResults, country: str, agreement: str, refusal_share: float) -> str:
+def _describe_willingness_to_sign(results: StudyResults, country: str, agreement: str, share: float) -> str:
     """State how often a country is willing to sign and how often it refuses, so that neither reads as certain."""
     name = format_country_name(results, country)
-    sentence = f"Offered the {agreement}, {name} is willing to sign in {format_run_share(1 - refusal_share)}"
-    if 0 < refusal_share < 1:
+    sentence = f"Offered the {agreement}, {name} is willing to sign in {format_run_share(share)}"
+    if 0 < share < 1:
         sentence += " and refuses in the rest"
     return f"{sentence}."
 

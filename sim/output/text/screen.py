@@ -15,7 +15,7 @@ from sim.common.utils.text_table import TextTable
 from sim.output.summary.build import build_summary
 from sim.output.summary.model import UNCLEAR_MARK, Pact, ScenarioSummary
 from sim.output.summary.shares import format_share
-from sim.output.summary.title import describe_alignment
+from sim.output.summary.title import describe_alignment, qualify_moves
 from sim.output.text.compact_layout import StyledLine, lay_out_table, wrap_lines
 from sim.output.text.screen_table import ZERO_MARK, lay_out_screen_table, list_screen_rows
 from sim.studies.analysis.results import StudyResults
@@ -62,7 +62,7 @@ def lay_out_findings(results: StudyResults, summary: ScenarioSummary) -> list[St
     if summary.pact:
         finding, short_finding = _tabulate_votes(summary.pact, summary.runs), _describe_votes(summary.pact)
     else:
-        finding = short_finding = _wrap([describe_alignment(results, summary)])
+        finding = short_finding = _wrap([" ".join([describe_alignment(results, summary), *qualify_moves(summary)])])
     capability = _wrap([summary.capability_sentence])
 
     # On a full screen, the votes become a sentence, and then the reversal is left to the details.

@@ -312,6 +312,7 @@ def build_pact_tables(results: StudyResults, scenario: str) -> list[TextTable]:
         return []
     return [
         _build_pact_votes_table(results, scenario),
+        _build_pact_utility_table(results, scenario),
         build_pact_terms_table(results, scenario),
         _build_pact_effects_table(results, scenario),
     ]
@@ -327,24 +328,32 @@ def list_relevant_pact_vote_terms(votes: Sequence[Row]) -> list[str]:
 
 
 def _build_pact_votes_table(results: StudyResults, scenario: str) -> TextTable:
-    """Tabulate how often each invited country is willing to sign, and what each utility term adds to signing."""
+    """Tabulate how often each invited country is willing to sign, and how often it joins."""
+    rows = []
+    for vote in results.scenario_rows("pact_votes", scenario):
+        shares = [format_percent(vote["signs"]), format_percent(vote["joins"])]
+        rows.append((results.manifest.country(vote["country"]), *shares, format_fixed_decimals(vote["payment"])))
+
+    _, deadline = get_pact_formation_outcome(results, scenario)
+    headers = ("Country", "Willing to sign at first", f"Member in {deadline}", "Payment needed")
+    note = (
+        "Percentages are of runs. A willing country signs only if enough others are willing too. "
+        "Payment needed: what would reverse half of its refusals, in % of GDP a year."
+    )
+    return TextTable(headers, rows, "Who would sign the pact", note)
+
+
+def _build_pact_utility_table(results: StudyResults, scenario: str) -> TextTable:
+    """Tabulate what each utility term adds to signing, for each invited country."""
     votes = results.scenario_rows("pact_votes", scenario)
     terms = list_relevant_pact_vote_terms(votes)
     rows = []
     for vote in votes:
-        country = results.manifest.country(vote["country"])
-        shares = [format_percent(vote["signs"]), format_percent(vote["joins"])]
         utilities = [format_signed(vote[column]) for column in (*terms, "worth")]
-        rows.append((country, *shares, *utilities, format_fixed_decimals(vote["payment"])))
+        rows.append((results.manifest.country(vote["country"]), *utilities))
 
-    _, deadline = get_pact_formation_outcome(results, scenario)
-    term_labels = [results.term_label(term) for term in terms]
-    headers = ("Country", "Willing to sign at first", f"Member in {deadline}", *term_labels, "Net", "Payment needed")
-    note = (
-        "Percentages are of runs. A willing country signs only if enough others are willing too. Utility is relative "
-        "to the country's current posture, if all who are still willing sign too. "
-        "Payment needed: what would reverse half of its refusals."
-    )
+    headers = ("Country", *map(results.term_label, terms), "Net")
+    note = "Utility is relative to the country's current posture, if all who are still willing sign too."
     return TextTable(headers, rows, "Utility of signing the pact, % of GDP a year", note)
 
 

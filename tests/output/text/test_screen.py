@@ -16,6 +16,7 @@ from sim.api.display import render_rich_as_text
 from sim.common.schema.tables import PACT_TERMS
 from sim.evidence.loader import Evidence
 from sim.output.summary.build import build_summary
+from sim.output.summary.rows import ECONOMIC_LOSS
 from sim.output.summary.standings import find_likeliest_posture
 from sim.output.text.compact_layout import wrap_lines
 from sim.output.text.screen import lay_out_opening
@@ -69,6 +70,11 @@ def pact() -> sim.Comparison:
 @pytest.fixture(scope="module")
 def tweak() -> StudyResults:
     return sim.compare("asian_nato", "asian_nato", sets=["B:pact.quorum=2", SHORT], **SMALL).material
+
+
+@pytest.fixture(scope="module")
+def controls() -> StudyResults:
+    return sim.compare("status_quo", "supplies_cut", sets=[SHORT], **SMALL).material
 
 
 def test_comparison_has_its_parts_in_order(pact: sim.Comparison) -> None:
@@ -153,6 +159,48 @@ def test_unclear_change_is_marked(pact: sim.Comparison, difference: float, half_
         difference=difference, ci_low=difference - half_width, ci_high=difference + half_width
     )
     assert find_cells(list_lines(with_tables(pact.material, comparison=table)), "Crises by")[1] == text
+
+
+def with_effects(results: StudyResults, effects: dict[tuple[str, str], tuple[float, float]]) -> StudyResults:
+    """Give some outcomes of some countries a difference and half an interval, and all others no difference."""
+    table = results.frame("comparison").assign(difference=0.0, ci_low=0.0, ci_high=0.0)
+    for (outcome, code), (difference, half_width) in effects.items():
+        rows = (table["outcome"] == outcome) & (table["scope"] == code)
+        assert rows.any()
+        table.loc[rows, ["difference", "ci_low", "ci_high"]] = [difference + step * half_width for step in (0, -1, 1)]
+    return with_tables(results, comparison=table)
+
+
+@pytest.mark.parametrize(
+    ("difference", "half_width", "is_stated"),
+    [(-0.012, 0.005, True), (-0.012, 0.02, False), (-0.003, 0.001, False), (-0.016, 0.005, False)],
+)
+def test_headline_states_its_threshold_if_the_table_shows_a_smaller_effect(
+    controls: StudyResults, difference: float, half_width: float, is_stated: bool
+) -> None:
+    effects = {("alignment.end", "JPN"): (-0.2, 0.01), ("alignment.end", "VNM"): (difference, half_width)}
+    text = read_text(with_effects(controls, effects))
+    assert ("away from the US. Effects under 0.02 are not counted." in text) == is_stated
+
+
+@pytest.mark.parametrize(
+    ("loss", "move", "is_stated"),
+    [((4.24, 0.1), 0.0, True), ((4.24, 5.0), 0.0, False), ((0.4, 0.1), 0.0, False), ((4.24, 0.1), -0.2, False)],
+)
+def test_headline_states_a_large_loss_if_nobody_moves(
+    controls: StudyResults, loss: tuple[float, float], move: float, is_stated: bool
+) -> None:
+    effects = {(ECONOMIC_LOSS, "KOR"): loss, (ECONOMIC_LOSS, "JPN"): (0.3, 0.1), ("alignment.end", "KOR"): (move, 0.01)}
+    text = read_text(with_effects(controls, effects))
+    assert ("Largest economic loss" in text) == is_stated
+    assert ("clearly. Largest economic loss: South Korea, 4.2% of a year's GDP." in text) == is_stated
+
+
+def test_votes_under_a_threat_are_tabulated_without_breaking_words() -> None:
+    study = sim.compare("status_quo", "pact_under_threat", sets=[SHORT], **SMALL)
+    text = "\n".join(list_lines(study.material, details=True))
+    words = text.partition("Utility of signing the pact")[2].partition("Utility is relative")[0].split()
+    assert {"Country", "Australia", "Philippines", "security", "domestic", "announced"} <= set(words)
 
 
 @pytest.mark.parametrize(("runs", "is_stated"), [(100, True), (99, False)])
