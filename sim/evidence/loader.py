@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import json
 import pickle
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, replace
 from functools import cache, cached_property, lru_cache
 from pathlib import Path
@@ -15,6 +15,7 @@ from typing import Any, Protocol, TypeVar
 
 from sim.common.parsing.files import display_path
 from sim.common.parsing.yaml_tree import yaml_node_from_data
+from sim.common.schema.parameter_names import to_stored_parameter_name
 from sim.common.utils.hashing import hash_folder
 from sim.errors import InputError, InputProblem, SourceLocation
 from sim.evidence.custom_actors import add_custom_entries_to_evidence, select_custom_actor_entries
@@ -256,7 +257,7 @@ def read_evidence(root: Path, problems: list[InputProblem]) -> Evidence:
         upgraded = complete_legacy_evidence_coefficients(
             upgraded.coefficients, builtin.law, display_path(root), problems
         )
-    notes = upgraded.warnings + posture_notes
+    notes = upgraded.warnings + posture_notes + _warn_about_hidden_parameters(root, definitions)
     if is_copy and not (root / PROJECTIONS_FILE).exists():
         projections = builtin.projections
         notes += (f"{display_path(root)} has no {PROJECTIONS_FILE}; the built-in projections are used",)
@@ -283,6 +284,15 @@ def read_evidence(root: Path, problems: list[InputProblem]) -> Evidence:
     if problems:
         return evidence
     return reader.add_short_countries(evidence)
+
+
+def _warn_about_hidden_parameters(root: Path, names: Iterable[str]) -> tuple[str, ...]:
+    """Warn of each parameter that has the name of an alias, because scenarios cannot set it."""
+    return tuple(
+        f"{display_path(root)} defines {name}, which in scenarios and options means {stored}; rename it to set it there"
+        for name in names
+        if (stored := to_stored_parameter_name(name)) != name
+    )
 
 
 def read_past_evidence_edition(today: Evidence, year: int, problems: list[InputProblem]) -> Evidence:

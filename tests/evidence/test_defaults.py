@@ -5,8 +5,10 @@ from __future__ import annotations
 import shutil
 from pathlib import Path
 
+import numpy as np
 import pytest
 
+import sim
 from sim.errors import InputError
 from sim.evidence import paths
 from sim.evidence.loader import Evidence, load_evidence
@@ -76,6 +78,26 @@ def test_default_is_silent_if_the_parameter_says_so(tmp_path: Path) -> None:
     mine = load_evidence(copy_seeds(tmp_path / "mine", definition))
     assert mine.countries["JPN"].parameters["cyber"].value == 0.2
     assert mine.notes == ()
+
+
+def test_own_parameter_with_the_name_of_an_alias_keeps_its_value_on_agents(tmp_path: Path) -> None:
+    fields = "unit: share, meaning: exposure, mechanism: threat, default: 0.2, warn_if_missing: false"
+    folder = copy_seeds(tmp_path / "mine", f"import_dependence: {{{fields}}}\n")
+    (note,) = load_evidence(folder).notes
+    assert "defines import_dependence, which in scenarios and options means imports_challenger; rename it" in note
+
+    seen = []
+
+    class Importer(sim.Country):
+        def step(self) -> None:
+            if self.name == "JPN":
+                seen.extend([self.import_dependence, self.get_parameter("import_dependence")])
+                self.set_parameter("import_dependence", 0.4)
+                seen.extend([self.import_dependence, self.get_parameter("imports_challenger")])
+
+    sets = {"draws": "central", "horizon.end": 2027}
+    sim.run("status_quo", seeds=folder, country=Importer, sets=sets, replicates=1, workers=1)
+    assert [np.asarray(value).item() for value in seen[:4]] == [0.2, 0.2, 0.4, 4.2]
 
 
 def test_edition_has_no_imports_and_no_warning(evidence: Evidence) -> None:

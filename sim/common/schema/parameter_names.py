@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 
 PARAMETER_ALIASES: Mapping[str, str] = {
     "trust_in_us": "hub_trust",
@@ -40,8 +40,13 @@ SEARCH_WORDS: Mapping[tuple[str, ...], tuple[str, ...]] = {
 _ALIASES_BY_STORED_NAME = {stored: alias for alias, stored in PARAMETER_ALIASES.items()}
 
 
-def to_stored_parameter_name(name: str) -> str:
-    """Return the stored name of a country parameter: `trust_in_us` becomes `hub_trust`. Other names are unchanged."""
+def to_stored_parameter_name(name: str, defined: Collection[str] = ()) -> str:
+    """Return the stored name of a country parameter: `trust_in_us` becomes `hub_trust`. Other names are unchanged.
+
+    An alias gives way to a parameter of the same name among those that are `defined`.
+    """
+    if name in defined:
+        return name
     key = name.casefold()
     return PARAMETER_ALIASES.get(key) or OTHER_SPELLINGS.get(key, name)
 
