@@ -152,7 +152,7 @@ def evaluate_essay_claims(
         data=data,
     )
 
-    # The saved page always has the full tables. The terminal shows either the verdicts or the --why details.
+    # --why changes only what the terminal shows. The saved page always has the verdicts.
     if why:
         details = _describe_claims(entries, evidence, scoreboard)
     else:
