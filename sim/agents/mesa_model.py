@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable
 from functools import cached_property
-from typing import Any, NoReturn
+from typing import Any, NamedTuple, NoReturn
 
 import numpy as np
 from mesa.model import Model
@@ -47,7 +47,16 @@ from sim.model.numerics import Flags, Floats, Ints, select_by_posture
 from sim.model.parameters import ParameterValues
 from sim.model.recorder import ALL_COLUMNS, RecordedColumns
 from sim.model.subset import Subset
+from sim.model.utility import PRICE_TERMS
 from sim.model.world_policies import WorldPolicies
+
+
+class _Assessment(NamedTuple):
+    """What a country's `see` returned, and the utilities that its `weigh` made of it; shape (postures, worlds)."""
+
+    country: Country
+    seen: object
+    utilities: Floats
 
 
 class MesaBatchModel(BatchModel, Model):  # type: ignore[misc]
@@ -71,6 +80,7 @@ class MesaBatchModel(BatchModel, Model):  # type: ignore[misc]
 
     visible_conditions: Conditions
     _sim_proposals: Ints | None = None  # for all countries, while they are being asked
+    _sim_perceived_prices: Floats  # under the views that `weigh` received for `utility`; of the same shape
     proposed: Ints
 
     def __init__(
@@ -275,46 +285,52 @@ class MesaBatchModel(BatchModel, Model):  # type: ignore[misc]
     def update_utilities(self, conditions: Conditions, changed: Subset | None = None) -> None:
         """Adopt new conditions and compute the utility of every posture, using the rule's own if it has any."""
         super().update_utilities(conditions, changed)
+        if changed is None and self.has_custom_utility:
+            self._sim_perceived_prices = np.empty(self.utility.shape)
 
-        # A rule may read state that has moved on, so the other worlds must keep the utilities that they have.
+        # A rule may read state that has moved on, so the other worlds must keep the values that they have.
         worlds = slice(None) if changed is None or changed.worlds is None else changed.worlds
-        for index, utilities in enumerate(self._compute_custom_utilities(conditions)):
-            self.utility[:, index, worlds] = np.broadcast_to(utilities, (len(utilities), self.worlds))[:, worlds]
+        for country, seen, utilities in self._compute_custom_utilities(conditions):
+            shape = (len(utilities), self.worlds)
+            prices = np.broadcast_to(self._sim_sum_seen_prices(country, seen), shape)
+            self._sim_perceived_prices[:, country.index, worlds] = prices[:, worlds]
+            self.utility[:, country.index, worlds] = np.broadcast_to(utilities, shape)[:, worlds]
+
+    def _sim_sum_seen_prices(self, country: Country, seen: object) -> Floats:
+        """Return the sum of the `PRICE_TERMS` under what a country's `see` returned; shape (postures, worlds)."""
+        # A rule with its own `weigh` may see an object that only it can read.
+        if overrides_method(self.rule, "see") and type(seen) is Conditions:
+            return country._sim_sum_terms(seen, PRICE_TERMS)
+        return super()._sim_sum_prices()[:, country.index]
 
     def compute_utility(self, conditions: Conditions, posture: Ints | int, countries: Ints | None = None) -> Floats:
         """Compute the utility of one posture per country and world, using the rule's own utilities if it has any."""
         utility = super().compute_utility(conditions, posture, countries)
         postures = np.broadcast_to(posture, utility.shape)
-        for index, utilities in enumerate(self._compute_custom_utilities(conditions)):
+        for index, (_, _, utilities) in enumerate(self._compute_custom_utilities(conditions)):
             utility[index] = select_by_posture(utilities[:, None], postures[index : index + 1])[0]
         return utility
 
-    def _sim_sum_perceived_terms(self, names: Sequence[str]) -> Floats:
-        """Return the sum of some terms of the utility, under the conditions that the rule's `see` returns."""
-        if not overrides_method(self.rule, "see"):
-            return super()._sim_sum_perceived_terms(names)
-        self.visible_conditions = self.conditions
-        (view,) = self.views
+    def _sim_sum_prices(self) -> Floats:
+        """Return the sum of the `PRICE_TERMS` under the conditions that the rule's `see` returned."""
+        if self.has_custom_utility:
+            return self._sim_perceived_prices
+        return super()._sim_sum_prices()
 
-        def sum_terms(country: Country) -> Floats:
-            return country._sim_sum_terms(country.see(), names)
-
-        by_country: list[Floats] = [view.rule_context.call(sum_terms, country) for country in view.countries]
-        return np.stack(by_country, axis=1)
-
-    def _compute_custom_utilities(self, conditions: Conditions) -> list[Floats]:
-        """Return the rule's utilities for each country, of shape (postures, worlds); none if it has no own ones."""
+    def _compute_custom_utilities(self, conditions: Conditions) -> list[_Assessment]:
+        """Call the rule's `see` and `weigh` once for each country. Return nothing if it overrides neither."""
         self.visible_conditions = conditions
         if not self.has_custom_utility:
             return []
         (view,) = self.views
 
-        def weigh(country: Country) -> Floats:
-            utilities = country.weigh(country.see())
+        def weigh(country: Country) -> _Assessment:
+            seen = country.see()
+            utilities = country.weigh(seen)
             if utilities is None:
                 utilities = country.worth
-            utilities = unwrap_rule_result(utilities, view.rule_context)
-            return np.asarray(utilities, dtype=np.float64).reshape(len(self.posture_names), -1)
+            utilities = np.asarray(unwrap_rule_result(utilities, view.rule_context), dtype=np.float64)
+            return _Assessment(country, seen, utilities.reshape(len(self.posture_names), -1))
 
         # How often postures are weighed depends on the whole batch, so a rule must not remember anything here.
         agent_state = self._save_agent_state()
