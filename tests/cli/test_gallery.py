@@ -84,3 +84,13 @@ def test_every_gallery_part_is_committed() -> None:
         for pattern, target in files.items():
             last = target if Path(target).suffix else f"{target}{pattern.rsplit('/', 1)[-1]}"
             assert [*RESULTS.glob(last)], (name, last)
+
+
+def test_retired_part_is_accepted_and_names_what_replaced_it(tmp_path, inside, monkeypatch):
+    monkeypatch.setitem(GALLERY_PARTS, "claims", ("claims C015", {"scoreboard.md": "claims/"}))
+    for words in (["debate"], ["debate", "--check"], ["claims", "debate"]):
+        said = inside("gallery", *words, "--results", "mine")
+        assert said.code == 0, said.err
+        assert "scoreboard" in said.err
+        assert "discover --debate" in said.err
+    assert [path.name for path in (tmp_path / "mine").iterdir()] == ["claims"]
