@@ -36,9 +36,9 @@ def _show_help_or_run_cli(args: list[str]) -> int:
         return 0
 
     _tune_interpreter_for_cli()
-    from sim.common.utils.interrupts import track_keyboard_interrupts
+    from sim.common.utils.interrupts import interrupt_on_hang_up, track_keyboard_interrupts
 
-    with track_keyboard_interrupts():
+    with track_keyboard_interrupts(), interrupt_on_hang_up():
         from sim.cli.app import run_cli_app
 
         return run_cli_app(args)

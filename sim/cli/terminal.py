@@ -10,7 +10,7 @@ import os
 import select
 import sys
 from collections.abc import Callable, Iterable
-from contextlib import redirect_stdout
+from contextlib import redirect_stderr, redirect_stdout
 from functools import cache
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, TextIO, cast
@@ -44,50 +44,79 @@ _ASCII_SUBSTITUTES = {
 }
 
 
-class _BrokenPipeAwareWriter:
-    """Wraps a stream so that a closed pipe raises `BrokenPipeError` on Windows too, which reports EINVAL instead."""
+class _StreamWrapper:
+    """Passes text on to a stream, and its errors to `_handle_error`."""
 
     def __init__(self, stream: TextIO) -> None:
         self._stream = stream
-        self.is_broken = False
 
     def __getattr__(self, name: str) -> Any:
         return getattr(self._stream, name)
 
-    def write(self, text: str) -> Any:
-        return self._call(self._stream.write, text)
+    def write(self, text: str) -> int:
+        try:
+            self._stream.write(text)
+        except OSError as error:
+            self._handle_error(error)
+        return len(text)
 
     def flush(self) -> None:
-        self._call(self._stream.flush)
-
-    def _call(self, method: Callable[..., Any], *args: str) -> Any:
         try:
-            return method(*args)
+            self._stream.flush()
         except OSError as error:
-            if error.errno != errno.EINVAL:
-                raise
-            self.is_broken = True
-            raise BrokenPipeError(errno.EPIPE, os.strerror(errno.EPIPE)) from error
+            self._handle_error(error)
+
+    def _handle_error(self, error: OSError) -> None:
+        raise error
+
+
+class _BrokenPipeAwareWriter(_StreamWrapper):
+    """Makes a closed pipe raise `BrokenPipeError` on Windows too, which reports EINVAL instead."""
+
+    is_broken = False
+
+    def _handle_error(self, error: OSError) -> None:
+        if error.errno != errno.EINVAL:
+            raise error
+        self.is_broken = True
+        raise BrokenPipeError(errno.EPIPE, os.strerror(errno.EPIPE)) from error
+
+
+class _TerminalWriter(_StreamWrapper):
+    """Discards the output once the terminal is closed, so that the study can still be saved."""
+
+    def _handle_error(self, error: OSError) -> None:
+        if error.errno != errno.EIO and sys.platform != "win32":  # a closed console gives various errors
+            raise error
+        _discard_output(self._stream)
 
 
 def run_tolerating_broken_pipe(action: Callable[[], int]) -> int:
-    """Run `action` and return its exit code, tolerating a closed pipe (as with `head`) and a limited encoding."""
+    """Run `action` and return its exit code, tolerating a closed pipe or terminal and a limited encoding."""
     codecs.register_error(_ASCII_FALLBACK, _replace_unencodable_characters)
     for stream in (sys.stdout, sys.stderr):
         if hasattr(stream, "reconfigure"):
             stream.reconfigure(errors=_ASCII_FALLBACK)
-    stdout = _BrokenPipeAwareWriter(sys.stdout)
+    pipe = _BrokenPipeAwareWriter(sys.stdout)
+    stdout = _TerminalWriter(sys.stdout) if sys.stdout.isatty() else pipe
+    stderr = _TerminalWriter(sys.stderr) if sys.stderr.isatty() else sys.stderr
     try:
-        with redirect_stdout(sys.stdout if sys.stdout.isatty() else cast(TextIO, stdout)):
+        with redirect_stdout(cast(TextIO, stdout)), redirect_stderr(cast(TextIO, stderr)):
             exit_code = action()
             sys.stdout.flush()
     except BrokenPipeError:
-        if not (stdout.is_broken or _is_pipe_closed(sys.stdout) or _is_pipe_closed(sys.stderr)):
+        if not (pipe.is_broken or _is_pipe_closed(sys.stdout) or _is_pipe_closed(sys.stderr)):
             raise  # the broken pipe leads to a worker process
-        # Discard buffered output, which Python would otherwise fail to flush at exit.
-        os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())
+        _discard_output(sys.stdout)
         return EXIT_OK
     return exit_code
+
+
+def _discard_output(stream: TextIO) -> None:
+    """Send a stream to the null device, including its buffered text, which Python would fail to flush at exit."""
+    null_device = os.open(os.devnull, os.O_WRONLY)
+    os.dup2(null_device, stream.fileno())
+    os.close(null_device)
 
 
 def _replace_unencodable_characters(error: UnicodeError) -> tuple[str, int]:

@@ -1,4 +1,4 @@
-"""Reliable handling of Ctrl-C in the main process and its workers."""
+"""Reliable handling of Ctrl-C and of a closed terminal, in the main process and its workers."""
 
 from __future__ import annotations
 
@@ -8,6 +8,11 @@ import threading
 from collections.abc import Iterator
 from contextlib import contextmanager
 from types import FrameType
+
+HANG_UP: signal.Signals = getattr(signal, "SIGHUP", signal.SIGTERM)
+"""The signal of a closed terminal. Windows has none, so `_signal_closed_console` raises one that is unused there."""
+
+_CTRL_CLOSE_EVENT = 2
 
 _interrupted = False
 
@@ -42,6 +47,58 @@ def track_keyboard_interrupts() -> Iterator[None]:
             signal.signal(signal.SIGINT, previous_handler)
 
 
+@contextmanager
+def interrupt_on_hang_up() -> Iterator[None]:
+    """Pass the signal of a closed terminal to the handler of Ctrl-C, unless it is ignored, as under `nohup`."""
+    if not _is_main_thread() or signal.getsignal(HANG_UP) != signal.SIG_DFL:
+        yield
+        return
+
+    def handle_hang_up(number: int, frame: FrameType | None) -> None:
+        signal.signal(number, signal.SIG_IGN)  # the shell and the system each send one
+        handler = signal.getsignal(signal.SIGINT)
+        if callable(handler):
+            handler(number, frame)
+
+    signal.signal(HANG_UP, handle_hang_up)
+    try:
+        with _signal_closed_console():
+            yield
+    finally:
+        signal.signal(HANG_UP, signal.SIG_DFL)
+
+
+@contextmanager
+def _signal_closed_console() -> Iterator[None]:
+    """On Windows, raise `HANG_UP` when the console is closed, and use the five seconds that the system then waits."""
+    if sys.platform != "win32":
+        yield
+        return
+    import ctypes
+
+    block_ended = threading.Event()
+
+    def handle_event(event: int) -> bool:
+        if event == _CTRL_CLOSE_EVENT:
+            signal.raise_signal(HANG_UP)
+            block_ended.wait()  # the process is killed as soon as this function returns
+        return False
+
+    handler = ctypes.WINFUNCTYPE(ctypes.c_int, ctypes.c_ulong)(handle_event)
+    ctypes.windll.kernel32.SetConsoleCtrlHandler(handler, True)
+    try:
+        yield
+    finally:
+        block_ended.set()
+        ctypes.windll.kernel32.SetConsoleCtrlHandler(handler, False)
+
+
+def ignore_terminal_signals() -> None:
+    """Make a worker leave Ctrl-C and a closed terminal to the main process."""
+    signal.signal(signal.SIGINT, signal.SIG_IGN)
+    signal.signal(HANG_UP, signal.SIG_IGN)
+
+
 def stop_if_interrupted() -> None:
     """Raise `KeyboardInterrupt` if a Ctrl-C was recorded. Call this between steps of work and before saving."""
     if _interrupted:
@@ -65,7 +122,7 @@ def shield_from_interrupts(*, spawns: bool = True) -> Iterator[None]:
     if _is_main_thread():
         previous_handler = signal.signal(signal.SIGINT, lambda number, frame: received.append(number))
     try:
-        with _block_sigint(spawns=spawns):
+        with _block_terminal_signals(spawns=spawns):
             yield
     finally:
         if previous_handler is not None:
@@ -75,18 +132,19 @@ def shield_from_interrupts(*, spawns: bool = True) -> Iterator[None]:
 
 
 @contextmanager
-def _block_sigint(*, spawns: bool) -> Iterator[None]:
-    """Block SIGINT in this thread and in everything it starts, on systems with signal masks."""
+def _block_terminal_signals(*, spawns: bool) -> Iterator[None]:
+    """Block SIGINT and SIGHUP in this thread and in everything it starts, on systems with signal masks."""
     if sys.platform == "win32" or not hasattr(signal, "pthread_sigmask"):
         yield
         return
-    if spawns:
-        from multiprocessing import resource_tracker
-
-        # Starting the tracker unblocks SIGINT in the calling thread, so it must be running first.
-        resource_tracker.ensure_running()
-    previous_mask = signal.pthread_sigmask(signal.SIG_BLOCK, {signal.SIGINT})
+    previous_mask = signal.pthread_sigmask(signal.SIG_BLOCK, {signal.SIGHUP})
     try:
+        if spawns:
+            from multiprocessing import resource_tracker
+
+            # Starting the tracker unblocks SIGINT in the calling thread, so it must be running first.
+            resource_tracker.ensure_running()
+        signal.pthread_sigmask(signal.SIG_BLOCK, {signal.SIGINT})
         yield
     finally:
         signal.pthread_sigmask(signal.SIG_SETMASK, previous_mask)

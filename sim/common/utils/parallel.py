@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import ast
 import os
-import signal
 import sys
 import threading
 from collections.abc import Callable, Iterable, Iterator, Sequence
@@ -13,7 +12,7 @@ from functools import cache
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, TypeVar
 
-from sim.common.utils.interrupts import shield_from_interrupts
+from sim.common.utils.interrupts import ignore_terminal_signals, shield_from_interrupts
 from sim.errors import RunFailed, log_warning
 
 if TYPE_CHECKING:
@@ -100,7 +99,7 @@ def initialise_worker_process(initializer: Callable[..., object], initargs: Sequ
     """Make a worker ignore Ctrl-C and exit with its parent, then call the initializer."""
     from multiprocessing import parent_process
 
-    signal.signal(signal.SIGINT, signal.SIG_IGN)
+    ignore_terminal_signals()
     sys.stdout = sys.__stdout__  # a forked worker inherits the redirection of a progress bar
     sys.stderr = sys.__stderr__
     parent = parent_process()

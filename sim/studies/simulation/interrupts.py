@@ -57,6 +57,8 @@ class DeferredInterrupt:
             self._deferring = True
 
     def _handle_interrupt(self, signal_number: int, frame: FrameType | None) -> None:
+        if self.requested and signal_number != signal.SIGINT:
+            return  # closing the terminal after Ctrl-C is no request to discard the results
         is_repeated = self.requested
         self.requested = True
         if is_repeated or not self._deferring:
