@@ -48,7 +48,15 @@ from sim.evidence.loader import Evidence, get_builtin_evidence
 from sim.evidence.records import ALL_COUNTRIES, ALLIES
 from sim.evidence.what_if import WHAT_IF, apply_what_if_values_to_evidence
 from sim.policy.base import CONDITION_KEYWORDS, TIMING_FIELDS, DisplayNames, Policy, get_condition
-from sim.policy.builtin import Decision, FormalPact, Minilateral, is_announced, offers_pact, registry
+from sim.policy.builtin import (
+    Decision,
+    FormalPact,
+    Minilateral,
+    find_stored_policy_class,
+    is_announced,
+    offers_pact,
+    registry,
+)
 from sim.policy.levers import Levers, TimeGrid
 from sim.scenario.ineffective.context import IneffectiveSettingContext
 from sim.scenario.lookup import get_scenario_entry
@@ -339,14 +347,22 @@ def _enumerate_policies(resolved: Mapping[str, Any]) -> Iterator[tuple[int, Poli
         lost_all_countries = any(entry[key] and not remaining for key, remaining in lists.items())
         if lost_all_countries or _is_excluded_country(entry.get("country"), included):
             continue
-        try:
-            policy = registry()[entry["type"]].model_validate(entry)
-        except (KeyError, ValidationError):  # its type is not loaded, or it was written by an older version
+        policy = _load_stored_policy(entry)
+        if policy is None:
             policy = _load_placeholder(entry, resolved)
             lists = {key: value for key, value in lists.items() if key not in TIMING_FIELDS}
         if isinstance(policy, FormalPact):
             policy = policy.model_copy(update={"quorum": policy.needed})  # it counts excluded countries too
         yield index, policy.model_copy(update=lists)
+
+
+def _load_stored_policy(entry: Mapping[str, Any]) -> Policy | None:
+    """Return a policy, or None if its type is not loaded or an older version wrote other fields."""
+    policy_class = find_stored_policy_class(entry)
+    if policy_class is not None:
+        with suppress(ValidationError):
+            return policy_class.model_validate(entry)
+    return None
 
 
 def _is_excluded_country(value: object, included: Collection[str]) -> bool:
@@ -362,8 +378,13 @@ def _find_context(resolved: Mapping[str, Any]) -> IneffectiveSettingContext | No
 def _load_scenario_context(resolved: Mapping[str, Any], evidence: Evidence) -> IneffectiveSettingContext | None:
     """Load a scenario again, without its texts and unknown policies. Return None if it is no longer valid."""
     content = {key: value for key, value in resolved.items() if key not in DESCRIPTIVE_KEYS and value != {}}
-    content["policies"] = [entry for entry in resolved["policies"] if entry["type"] in registry()]
+    content["policies"] = [entry for entry in resolved["policies"] if _is_registered(entry)]
     return _validate_content(json.dumps(content, default=str), evidence, tuple(registry().values()))
+
+
+def _is_registered(entry: Mapping[str, Any]) -> bool:
+    """Return whether loading a stored policy again would give it the class that it was simulated with."""
+    return entry["type"] in registry() and registry()[entry["type"]] is find_stored_policy_class(entry)
 
 
 @lru_cache(maxsize=8)  # every policy and every event of a story is described in the same scenario
@@ -540,7 +561,7 @@ def label_setting(
         entry = _find_policy_entry(scenario, owner)
         if entry.get("type") == "set_parameter" and field == "value":
             return label_setting(entry["parameter"], scenario, metadata, possessives)
-        policy_class = registry().get(entry.get("type", ""))
+        policy_class = find_stored_policy_class(entry)
         if policy_class and field in policy_class.numbers:
             label = replace_roles_with_power_names(policy_class.numbers[field], metadata)
             payer = _name_tariff_payers(entry, possessives)

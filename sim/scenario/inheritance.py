@@ -20,8 +20,8 @@ from sim.evidence.custom_actors import iter_added_countries
 from sim.evidence.region_builder import MAP_PARAMETERS
 from sim.evidence.what_if import split_what_ifs_from_definitions
 from sim.policy.base import list_displaced_fields
-from sim.policy.builtin import find_policy_class
-from sim.scenario.files import locate_scenario_file
+from sim.policy.builtin import find_policy_class, list_replaced_types
+from sim.scenario.files import is_built_in_scenario_file, locate_scenario_file
 from sim.scenario.lost_entries import MergeStep, describe_lost_entries
 from sim.scenario.models import DESCRIPTIVE_KEYS, MEMBERSHIP_KEYS
 from sim.scenario.table_references import link_country_files
@@ -65,8 +65,22 @@ def merge_scenario_with_ancestors(
         message = f"cannot combine scenarios that start in different years ({years})"
         raise InputError([InputProblem(extends.value_location, "extends", message)])
 
+    _reject_replaced_types(merged, layers)
     notes = (*merged.notes, *describe_lost_entries(steps))
     return replace(link_country_files(merged, layers), notes=notes)
+
+
+def _reject_replaced_types(merged: YamlNode, layers: dict[Path, YamlNode]) -> None:
+    """Raise `InputError` if a built-in scenario contributes a policy that a custom type would give another meaning."""
+    replaced = list_replaced_types()
+    policies = [policy for policy in _get_yaml_list_nodes(merged, "policies") if policy.get_text("type") in replaced]
+    kept_types = [policy.child("type") for policy in policies]
+    for file in filter(is_built_in_scenario_file, layers if policies else ()):
+        for policy in _get_yaml_list_nodes(layers[file], "policies"):
+            type_node = policy.child("type")
+            if type_node is not None and type_node in kept_types:
+                message = f"needs the built-in policy type '{type_node.value}', which yours replaces; rename yours"
+                raise InputError([InputProblem(type_node.value_location, "", message)])
 
 
 def _collect_ancestor_scenarios(

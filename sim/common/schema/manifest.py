@@ -7,12 +7,13 @@ import json
 from collections import Counter
 from collections.abc import Mapping
 from string import ascii_uppercase
-from typing import Annotated, Any, Literal
+from typing import Annotated, Any, Literal, Self
 
-from pydantic import Field, SerializerFunctionWrapHandler, model_serializer
+from pydantic import Field, SerializerFunctionWrapHandler, model_serializer, model_validator
 
 from sim.common.schema.metadata import ManifestBaseModel, StudyReferenceData
 from sim.common.schema.migrations import FORMAT_VERSION
+from sim.common.schema.stored_policies import CustomPolicyEntry
 from sim.common.utils.formatting import truncate_text
 from sim.common.utils.local_paths import make_paths_relative
 
@@ -188,6 +189,17 @@ class Manifest(ManifestBaseModel):
     tables: dict[str, ManifestTableEntry] = Field(default_factory=dict)
     missing_tables: tuple[str, ...] = ()
     generated_files: dict[str, str] = Field(default_factory=dict)
+
+    @model_validator(mode="after")
+    def _mark_custom_policies(self) -> Self:
+        """Restore what JSON does not keep: which policies have a type that a plugin defines."""
+        custom_types = {name for plugin in self.levers for name in plugin.types}
+        for scenario in self.scenarios.values() if custom_types else ():
+            policies = scenario.get("policies") or []
+            for index, policy in enumerate(policies):
+                if policy["type"] in custom_types:
+                    policies[index] = CustomPolicyEntry(policy)
+        return self
 
     @property
     def names(self) -> tuple[str, ...]:

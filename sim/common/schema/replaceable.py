@@ -1,7 +1,7 @@
 """The built-in names that a user's rule or plugin may not use, and those that it may.
 
-Never add to the reserved names. Users may already have chosen any other name, so a new built-in column or outcome
-gives way to theirs.
+Never add to the reserved names. Users may already have chosen any other name, so a new built-in column, outcome or
+policy type gives way to theirs.
 """
 
 from __future__ import annotations
@@ -30,6 +30,14 @@ RESERVED_OUTCOMES = frozenset({
     "unaligned.mean", "war_loss.sum", "wars.sum",
 })  # fmt: skip
 """Names that a custom outcome cannot have, besides those of the postures' outcomes."""
+
+RESERVED_POLICY_TYPES = frozenset({
+    "administration", "arms_and_technology", "assertiveness", "burden_demand", "coercion", "commitment",
+    "credibility_shock", "dialogue", "formal_pact", "government", "grand_bargain", "growth", "hub_exit", "inducement",
+    "institution", "minilateral", "reassurance", "regime_change", "security_guarantee", "set_parameter", "tariff",
+    "trade_access", "treaty_offer", "troop_change",
+})  # fmt: skip
+"""Names that a custom policy type cannot have. It replaces a built-in type of any other name."""
 
 REPLACEABLE_COLUMNS = frozenset(column.name for column in RUN_TABLES["countries"].columns) - RESERVED_COLUMNS
 """Columns of the table `countries` that hold a rule's values instead of the model's if the rule records them."""

@@ -5,12 +5,33 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
+from yaml.representer import Representer, SafeRepresenter
+
 from sim.common.utils.messages import Message
 
 Settings = Mapping[str, Any]
 """A resolved scenario, or one of its policies."""
 
 ANNOUNCEABLE_TYPES = ("tariff", "embargo", "export_controls")
+
+
+class CustomPolicyEntry(dict[str, Any]):
+    """The fields of a policy whose type a plugin defines. A built-in type may have the same name."""
+
+
+# It is plain data to users who write a resolved scenario as YAML.
+for _representer in (SafeRepresenter, Representer):
+    _representer.add_representer(CustomPolicyEntry, SafeRepresenter.represent_dict)
+
+
+def get_builtin_type(policy: Settings) -> str | None:
+    """Return the type of a built-in policy, or None for a custom one."""
+    return None if isinstance(policy, CustomPolicyEntry) else str(policy["type"])
+
+
+def list_builtin_policies(scenario: Settings, *types: str) -> list[Settings]:
+    """Return the policies of a scenario that have one of some built-in types."""
+    return [policy for policy in scenario.get("policies") or () if get_builtin_type(policy) in types]
 
 
 def is_conditional(policy: Settings) -> bool:
@@ -20,7 +41,7 @@ def is_conditional(policy: Settings) -> bool:
 
 def is_stored_as_announced(policy: Settings) -> bool:
     """Return whether countries foresee a policy. A custom type may give `announced` another meaning."""
-    return policy["type"] in ANNOUNCEABLE_TYPES and bool(policy.get("announced"))
+    return get_builtin_type(policy) in ANNOUNCEABLE_TYPES and bool(policy.get("announced"))
 
 
 def read_start_year(policy: Settings) -> int:
@@ -36,8 +57,7 @@ def read_first_active_year(policy: Settings, scenario: Settings) -> int:
 
 def list_wars(scenario: Settings) -> list[Settings]:
     """Return the `war` policies of a scenario, with or without a condition, except those that script only a crisis."""
-    policies = scenario.get("policies") or ()
-    return [policy for policy in policies if policy["type"] == "war" and policy.get("severity", "war") == "war"]
+    return [policy for policy in list_builtin_policies(scenario, "war") if policy.get("severity", "war") == "war"]
 
 
 def list_dated_wars(scenario: Settings, year: float) -> list[Settings]:

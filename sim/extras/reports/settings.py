@@ -15,8 +15,8 @@ from sim.common.utils.text_table import TextTable
 from sim.evidence.what_if import apply_what_if_values_to_evidence
 from sim.extras.reports.evidence import InputEvidenceRenderer
 from sim.extras.reports.markup import render_html_link
-from sim.policy.base import get_field_unit
-from sim.policy.builtin import registry
+from sim.policy.base import Policy, get_field_unit
+from sim.policy.builtin import find_stored_policy_class
 from sim.scenario.effective import is_range_entry
 from sim.studies.analysis.results import StudyResults
 
@@ -90,7 +90,9 @@ def _label_setting(
         policy, _, field_name = rest.rpartition(".")
         type_path = f"policies.{policy}.type"
         policy_type = next(settings[type_path] for settings in all_settings if type_path in settings)
-        return _label_policy_field(policy, policy_type, field_name, results.manifest.facts)
+        entries = (entry for scenario in results.manifest.scenarios.values() for entry in scenario.get("policies", ()))
+        entry = next(entry for entry in entries if entry["type"] == policy_type)
+        return _label_policy_field(policy, find_stored_policy_class(entry), field_name, results.manifest.facts)
 
     parameter = evidence.find_parameter(path)
     if parameter is None:
@@ -105,9 +107,10 @@ def _label_setting(
     return render_html_link(f"#{evidence.find_anchor(path)}", label)
 
 
-def _label_policy_field(policy: str, policy_type: str, field_name: str, metadata: StudyReferenceData) -> str:
+def _label_policy_field(
+    policy: str, policy_class: type[Policy] | None, field_name: str, metadata: StudyReferenceData
+) -> str:
     """Describe a policy's field from its class's documentation, or by name if the class is not loaded."""
-    policy_class = registry().get(policy_type)
     if field_name == "type":
         docstring = policy_class.__doc__ if policy_class is not None else None
         first_paragraph = inspect.cleandoc(docstring or "").split("\n\n")[0]

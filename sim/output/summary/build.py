@@ -4,13 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+from sim.common.schema.stored_policies import list_builtin_policies
 from sim.common.schema.tables import ALL_RUNS, IF_IMPOSED
 from sim.common.utils.formatting import MINUS, format_count
 from sim.common.utils.messages import Message, translatable
 from sim.output.summary.capability import describe_capability_after_ageing
 from sim.output.summary.model import Column, ScenarioSummary
 from sim.output.summary.pact import build_pact
-from sim.output.summary.policies import has_pact, imposes_war, is_pact_the_only_change, list_policies
+from sim.output.summary.policies import has_pact, imposes_war, is_pact_the_only_change
 from sim.output.summary.reactions import describe_reactions
 from sim.output.summary.reversals import build_reversals
 from sim.output.summary.rows import (
@@ -102,7 +103,7 @@ def _label_levels(results: StudyResults, bases: Sequence[str]) -> str:
 def _list_caveats(results: StudyResults, scenario: str) -> list[str]:
     notes: list[str] = []
     compared = (results.scenarios[0], scenario)
-    if any(policy["type"] == "war" for name in compared for policy in list_policies(results, name)):
+    if any(list_builtin_policies(results.manifest.scenarios[name], "war") for name in compared):
         notes.append(Message("Crises and wars include the scripted ones."))
     if any(imposes_war(results, name) for name in compared):
         notes.append(Message("Only an invasion has a cost."))

@@ -6,9 +6,11 @@ phrases in `sim/extras/web/explorer/words.csv`.
 
 from __future__ import annotations
 
-from typing import get_args
+from collections.abc import Iterable, Mapping
+from typing import Any, get_args
 
 from sim.common.parsing.yaml_tree import YamlNode
+from sim.common.schema.stored_policies import CustomPolicyEntry, Settings
 from sim.policy.base import CONDITION_KEYWORDS, Policy, list_timing_fields
 from sim.policy.builtin import challenger, diplomacy, government, security, settings, trade
 from sim.policy.builtin.challenger import Assertiveness, Coercion, Conquest, Embargo, ExportControls, Inducement, War
@@ -62,13 +64,16 @@ __all__ = [
     "TroopChange",
     "War",
     "find_policy_class",
+    "find_stored_policy_class",
     "get_policy_type_name",
     "holds_for_whole_steps",
     "is_announced",
     "list_accepted_fields",
+    "list_replaced_types",
     "offers_pact",
     "register_policies",
     "registry",
+    "to_stored_policy",
 ]
 
 
@@ -102,7 +107,9 @@ BUILTIN_TYPES: tuple[type[Policy], ...] = tuple(
 )
 """Every subclass of `Policy` in these modules, in the order in which they are listed to users."""
 
-_REGISTRY: dict[str, type[Policy]] = {str(get_policy_type_name(kind)): kind for kind in BUILTIN_TYPES}
+_BUILTIN_CLASSES: Mapping[str, type[Policy]] = {str(get_policy_type_name(kind)): kind for kind in BUILTIN_TYPES}
+
+_REGISTRY = dict(_BUILTIN_CLASSES)
 """The built-in and the registered policy classes, by type name."""
 
 
@@ -128,6 +135,26 @@ def find_policy_class(policy: YamlNode | None) -> type[Policy] | None:
     return _REGISTRY.get(policy.get_text("type") or "") if policy else None
 
 
-def register_policies(policy_classes: dict[str, type[Policy]]) -> None:
-    """Register custom policy classes by type name, replacing any class of the same name."""
+def to_stored_policy(policy: Policy) -> dict[str, Any]:
+    """Return a policy as an entry of a resolved scenario."""
+    fields = policy.model_dump(mode="json", exclude_none=True)
+    return fields if type(policy) in BUILTIN_TYPES else CustomPolicyEntry(fields)
+
+
+def find_stored_policy_class(policy: Settings) -> type[Policy] | None:
+    """Return the class of an entry of a resolved scenario, or None if its plugin is not loaded."""
+    registered = _REGISTRY.get(policy.get("type", ""))
+    if isinstance(policy, CustomPolicyEntry):
+        return None if registered in BUILTIN_TYPES else registered
+    return _BUILTIN_CLASSES.get(policy.get("type", ""), registered)
+
+
+def list_replaced_types() -> list[str]:
+    """List the names of the built-in policy types that a custom type has replaced."""
+    return [name for name, builtin in _BUILTIN_CLASSES.items() if _REGISTRY[name] is not builtin]
+
+
+def register_policies(policy_classes: Mapping[str, type[Policy]], restored: Iterable[str] = ()) -> None:
+    """Register custom policy classes by type name, after giving the names in `restored` back to built-in types."""
+    _REGISTRY.update({name: _BUILTIN_CLASSES[name] for name in restored if name in _BUILTIN_CLASSES})
     _REGISTRY.update(policy_classes)

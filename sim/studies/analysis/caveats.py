@@ -8,7 +8,14 @@ from typing import TYPE_CHECKING, Any
 from sim.common.schema.labels import fill_power_name_placeholders
 from sim.common.schema.manifest import Manifest
 from sim.common.schema.metadata import StudyReferenceData
-from sim.common.schema.stored_policies import Settings, is_conditional, list_wars, read_start_year
+from sim.common.schema.stored_policies import (
+    Settings,
+    get_builtin_type,
+    is_conditional,
+    list_builtin_policies,
+    list_wars,
+    read_start_year,
+)
 from sim.common.utils.formatting import join_words
 from sim.policy.base import COEFFICIENT_PATH_PREFIX
 
@@ -111,7 +118,7 @@ def list_imposed_conquests(scenario: Settings, until: int | None = None) -> list
 def _list_policies(scenario: Settings, *types: str) -> list[Settings]:
     if types == ("war",):
         return list_wars(scenario)
-    return [policy for policy in scenario.get("policies") or () if policy["type"] in types]
+    return list_builtin_policies(scenario, *types)
 
 
 # --- Utilities ---
@@ -134,7 +141,7 @@ def _explain_utility_changes(policies: Sequence[Settings], paths: Sequence[str],
     """Say why utilities cannot be compared if some policies and the values at some paths differ. May be empty."""
     paths = [*paths, *(policy.get("parameter", "") for policy in policies if policy["type"] == "set_parameter")]
     challenger_prefix = f"powers.{facts.challenger.code if facts.challenger else ''}."
-    if any(policy["type"] == "war" for policy in policies):
+    if any(get_builtin_type(policy) == "war" for policy in policies):
         return f"The scenarios differ in scripted crises or wars. Alarm lowers every posture's utility, {_NOT_WELFARE}"
     if any(map(_is_challengers_policy, policies)) or any(path.startswith(challenger_prefix) for path in paths):
         reason = "The scenarios differ in what {challenger} does. A stronger threat lowers the utility of every posture"
@@ -142,7 +149,7 @@ def _explain_utility_changes(policies: Sequence[Settings], paths: Sequence[str],
     if any(path.startswith((COEFFICIENT_PATH_PREFIX, "postures.")) for path in paths):
         return f"The scenarios differ in coefficients of the model, {_NOT_WELFARE}"
     sets_spending = any(path.startswith("countries.") and path.endswith(".defence_effort") for path in paths)
-    if sets_spending or any(policy["type"] == "decision" and policy.get("effort") for policy in policies):
+    if sets_spending or any(get_builtin_type(policy) == "decision" and policy.get("effort") for policy in policies):
         return (
             "The scenarios set defence spending differently. Utility counts the security that it buys but not its "
             f"cost, {_NOT_WELFARE}"
@@ -171,10 +178,11 @@ def _list_varied_policies(scenarios: Sequence[Settings], paths: Iterable[str]) -
         name, _, field = rest.partition(".")
         named = [policy for policy in policies if name in (policy.get("id"), policy["type"])] or [{"type": name}]
         is_amount = field in ("effort", "restraint")  # these count if they are not zero at some point
-        varied += [{**policy, field: 1} if is_amount else policy for policy in named]
+        varied += [{**policy, field: 1} if is_amount and get_builtin_type(policy) else policy for policy in named]
     return varied
 
 
 def _is_challengers_policy(policy: Settings) -> bool:
     is_restrained_by_deal = policy["type"] == "grand_bargain" and policy.get("restraint", 0) > 0
-    return policy["type"] in _CHALLENGERS_POLICIES or policy.get("power") == "challenger" or is_restrained_by_deal
+    is_own_act = get_builtin_type(policy) in _CHALLENGERS_POLICIES or policy.get("power") == "challenger"
+    return is_own_act or is_restrained_by_deal

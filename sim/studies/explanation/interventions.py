@@ -14,7 +14,7 @@ from sim.evidence.loader import Evidence
 from sim.evidence.records import country_pair_key
 from sim.model.utility import HOME_PARTS
 from sim.policy.base import Policy, get_condition
-from sim.policy.builtin import is_announced, registry
+from sim.policy.builtin import BUILTIN_TYPES, is_announced, registry
 from sim.scenario.effective import EffectiveValues
 from sim.scenario.loader import override_resolved_scenario
 from sim.scenario.models import Scenario
@@ -321,10 +321,11 @@ def _overrides_to_add_policy(
 
 
 def _find_country_policies(context: ChoiceExplanationContext, policy_type: str) -> dict[str, Policy]:
-    """Return the scenario's policies of a type that apply to the country, by their `--set` paths."""
+    """Return the scenario's policies of a built-in type that apply to the country, by their `--set` paths."""
     policies = {}
     for index, policy in enumerate(context.scenario.policies):
         countries = getattr(policy, "countries", None)
-        if policy.type == policy_type and (not countries or context.code in countries):
+        is_of_type = policy.type == policy_type and type(policy) in BUILTIN_TYPES
+        if is_of_type and (not countries or context.code in countries):
             policies[f"policies.{policy.id or index}"] = policy
     return policies

@@ -27,7 +27,7 @@ from sim.evidence.what_if import DEFINING_KEYS, apply_what_if_values_to_evidence
 from sim.model.draws import sample_parameter_values
 from sim.model.inputs import ScenarioArrays, ValueRange
 from sim.policy.base import get_field_unit, parameter_name_to_path, path_to_parameter_name
-from sim.policy.builtin import registry
+from sim.policy.builtin import find_stored_policy_class
 from sim.scenario.effective import EffectiveValue, is_range_entry
 from sim.scenario.file_schema import list_settable_parameters
 from sim.scenario.loader import scenario_from_resolved_dict
@@ -152,7 +152,7 @@ def _describe_policy_field(
 ) -> tuple[str, str]:
     """Return the unit and the meaning of a policy's field, from the first scenario that has the policy."""
     for scenario in scenarios:
-        policy_class = registry().get(get_scenario_value(scenario, f"policies.{policy}.type"))
+        policy_class = find_stored_policy_class(get_scenario_entry(scenario, f"policies.{policy}") or {})
         if policy_class is None:
             continue
         field = policy_class.model_fields.get(field_name)

@@ -39,6 +39,7 @@ from sim.model.catalog import ParameterCatalog
 from sim.model.numerics import Flags, Floats
 from sim.pipeline.question import Answer, AnswerBasis, QuestionSession
 from sim.policy.base import parameter_name_to_path
+from sim.policy.plugins import use_builtin_policy_types
 from sim.scenario.description import label_setting
 from sim.scenario.power_metadata import build_great_power_metadata
 from sim.studies.analysis.correlations import centred_unit_length_ranks, min_significant_correlation
@@ -218,6 +219,7 @@ def _bin_by_quantiles(values: Floats) -> tuple[Floats, Indices]:
     return edges, np.searchsorted(edges[1:-1], values, side="right")
 
 
+@use_builtin_policy_types()
 def compare_two_claims(
     session: QuestionSession, claim_ids: tuple[str, str], replicates: int, seed: int, min_mass: float, max_boxes: int
 ) -> Answer:

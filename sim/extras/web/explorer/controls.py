@@ -13,7 +13,6 @@ from typing import Any, NamedTuple
 from sim.common.schema.labels import build_power_name_placeholders, replace_roles_with_power_names
 from sim.common.schema.metadata import StudyReferenceData
 from sim.common.schema.parameter_names import SEARCH_WORDS, to_stored_parameter_name
-from sim.common.schema.stored_policies import ANNOUNCEABLE_TYPES
 from sim.common.utils.messages import capitalize_first, join_sentences, make_sentence
 from sim.evidence.loader import Evidence
 from sim.evidence.records import FLASHPOINT_PARAMETERS, MeasurementUnit, SourcedParameter
@@ -21,7 +20,7 @@ from sim.extras.web.endpoint import build_scenario_diff_file
 from sim.model.catalog import list_sampled_by_name
 from sim.model.inputs import list_country_parameter_names
 from sim.policy.base import Policy, list_timing_fields, parameter_name_to_path, parse_policy_example
-from sim.policy.builtin import registry
+from sim.policy.builtin import Embargo, ExportControls, Tariff, War, registry
 from sim.scenario.catalogue import group_scenarios_by_heading, list_scenarios
 from sim.scenario.description import format_display_unit, label_parameter
 from sim.scenario.file_schema import list_settable_parameters
@@ -68,7 +67,10 @@ _DEFAULT_PACT_SCENARIO = "asian_nato"
 """The scenario whose pact the pact switch adds to a scenario that has none."""
 
 _HIDDEN_FIELDS = ("type", "id")
-_FILE_ONLY_FIELDS = {"war": ("severity", "us_response"), **dict.fromkeys(ANNOUNCEABLE_TYPES, ("announced",))}
+_FILE_ONLY_FIELDS: Mapping[type[Policy], tuple[str, ...]] = {
+    War: ("severity", "us_response"),
+    **dict.fromkeys((Tariff, Embargo, ExportControls), ("announced",)),
+}
 """Fields that, like conditions and durations, are written in a scenario file and have no control."""
 
 _MIN_SLIDER_STEPS = 100
@@ -179,7 +181,7 @@ def _get_field_schemas(policy_class: type[Policy]) -> Mapping[str, Mapping[str, 
 def _build_policy_form_spec(type_name: str, policy_class: type[Policy], metadata: StudyReferenceData) -> Control:
     """Describe a policy type: its summary, the example that its form starts with, and its fields."""
     summary, _, _ = (policy_class.__doc__ or "").strip().partition("\n")
-    hidden = (*_HIDDEN_FIELDS, *list_timing_fields(policy_class), *_FILE_ONLY_FIELDS.get(type_name, ()))
+    hidden = (*_HIDDEN_FIELDS, *list_timing_fields(policy_class), *_FILE_ONLY_FIELDS.get(policy_class, ()))
     fields = []
     for name, schema in _get_field_schemas(policy_class).items():
         if name in hidden or policy_class.model_fields[name].deprecated:
