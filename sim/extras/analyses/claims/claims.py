@@ -6,6 +6,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Annotated, Any
 
+import numpy as np
 import typer
 
 from sim.common.utils.formatting import format_count, format_failed_runs_warning
@@ -42,6 +43,7 @@ from sim.extras.essays.speakers import format_document_names, is_selected_by_aut
 from sim.pipeline import options
 from sim.pipeline.options import make_cli_value_option
 from sim.pipeline.question import Answer, AnswerBasis, QuestionSession, question
+from sim.policy.plugins import use_builtin_policy_types
 
 PAGE = "scoreboard.md"
 
@@ -71,6 +73,7 @@ _CAVEAT = "A verdict says what follows from the model's parameters, many of whic
     },
     excluded_options=("sets", "levers", "tables"),
 )
+@use_builtin_policy_types()
 def evaluate_essay_claims(
     session: QuestionSession,
     ids: Annotated[
@@ -110,10 +113,6 @@ def evaluate_essay_claims(
     entries = _select_claims(evidence, load_claim_experiments(evidence), ids or [], author)
     experiments = [entry for entry in entries.values() if isinstance(entry, ClaimExperiment)]
     untested = [entry for entry in entries.values() if isinstance(entry, UntestedClaim)]
-    untested_rows = _build_untested_claim_rows(untested, evidence)
-    if not experiments:
-        details = _describe_claims(entries, evidence, scoreboard=None)
-        return Answer(_HEADING, AnswerBasis(), tables={}, details=details, data={"untested": untested_rows})
 
     sides = {RATNERS_CLAIM, JIMBOS_CLAIM} & entries.keys()
     concerns_debate = len(sides) == 2 or bool(author and sides)
@@ -123,6 +122,7 @@ def evaluate_essay_claims(
     scoreboard = ClaimScoreboard(judged, untested, runs, evidence, seed)
 
     rows = scoreboard.to_rows()
+    untested_rows = _build_untested_claim_rows(untested, evidence)
     tables = {"scoreboard": rows, "untested": untested_rows}
     data: dict[str, Any] = {
         "tally": scoreboard.count_verdicts(),
@@ -153,7 +153,7 @@ def evaluate_essay_claims(
     )
 
     # --why changes only what the terminal shows. The saved page always has the verdicts.
-    if why:
+    if why or not experiments:
         details = _describe_claims(entries, evidence, scoreboard)
     else:
         details = [*scoreboard.format_verdict_tables(include_untested=bool(ids)), count_table, _READING_GUIDE]
@@ -203,6 +203,9 @@ def _simulate_experiments(
     session: QuestionSession, experiments: Sequence[ClaimExperiment], replicates: int, seed: int
 ) -> ClaimExperimentMeasurements:
     """Simulate the scenarios of some experiments, with a progress bar and a warning about failed runs."""
+    if not experiments:
+        # A study without a simulation records one run.
+        return ClaimExperimentMeasurements(replicates=1, names=(), draws=np.empty((1, 0)))
     n_scenarios = len(collect_experiment_scenarios(experiments))
     label = f"{format_count(len(experiments), 'experiment')}, {format_count(n_scenarios, 'scenario')}"
     with session.progress_bar(n_scenarios * replicates, label) as bar:
@@ -217,7 +220,7 @@ def _collect_claim_study_inputs(
 ) -> AnswerBasis:
     """Collect the inputs that identify the study and the command that repeats it."""
     runs = scoreboard.runs
-    first_scenario, *other_scenarios = runs.scenarios.values()
+    scenarios = list(runs.scenarios.values())
 
     definitions = {}
     for judged in scoreboard.judged:
@@ -232,13 +235,13 @@ def _collect_claim_study_inputs(
     is_default = set(claim_ids) > set(scoreboard.evidence.claims)
     recorded_ids = [] if is_default else claim_ids
     return AnswerBasis(
-        scenario=first_scenario,
+        scenario=scenarios[0] if scenarios else None,
         evidence=scoreboard.evidence,
         options={"claims": recorded_ids} if recorded_ids else {},
         seed=scoreboard.seed,
         worlds=runs.replicates,
         failures=len(runs.failures),
-        other_scenarios=other_scenarios,
+        other_scenarios=scenarios[1:],
         unrecorded_options={
             "experiments": definitions,
             "untested": _build_untested_claim_rows(scoreboard.untested, scoreboard.evidence),
@@ -275,6 +278,8 @@ def _summarise_tested_claim_counts(
 ) -> str:
     """State how many claims were tested and how many were not. Theories are not counted."""
     n_tested = sum(experiment.claim.document != THEORY for experiment in experiments)
+    if not experiments:
+        return f"{format_count(len(untested), 'claim')} not tested."
     return (
         f"{format_count(n_tested, 'claim')} tested in {format_count(replicates, 'paired run')} each, "
         f"{format_count(len(untested), 'claim')} not tested. {_CAVEAT}"
@@ -297,17 +302,16 @@ def _list_untested_claims_by_reason(untested: Sequence[UntestedClaim]) -> list[s
 
 
 def _describe_claims(
-    entries: Mapping[str, ClaimEntry], evidence: Evidence, scoreboard: ClaimScoreboard | None
+    entries: Mapping[str, ClaimEntry], evidence: Evidence, scoreboard: ClaimScoreboard
 ) -> list[TextTable | str]:
-    """Describe each claim in full, in the order of `entries`. `scoreboard` is None if no claim has an experiment."""
+    """Describe each claim in full, in the order of `entries`."""
     descriptions = {
         claim_id: describe_untested_claim(entry, evidence)
         for claim_id, entry in entries.items()
         if isinstance(entry, UntestedClaim)
     }
-    if scoreboard is not None:
-        for judged in scoreboard.judged:
-            descriptions[judged.experiment.claim.id] = describe_tested_claim(judged, scoreboard)
+    for judged in scoreboard.judged:
+        descriptions[judged.experiment.claim.id] = describe_tested_claim(judged, scoreboard)
 
     blocks: list[TextTable | str] = []
     for claim_id in entries:

@@ -260,8 +260,20 @@ def test_why_option_describes_the_experiment(tmp_path: Path, capsys: pytest.Capt
         "troop_change: start 2028, change -1, countries [KOR]",
     ):  # fmt: skip
         assert fragment in text
-    assert "trade figure" in run_claims(capsys, tmp_path / "none", "C015", "--why")
-    assert not (tmp_path / "none").exists()
+    assert "trade figure" in run_claims(capsys, tmp_path, "C015", "--why")
+
+
+def test_untested_claim_has_the_keys_of_a_tested_one(tmp_path, capsys):
+    """C106 had an experiment in 0.6.0, so scripts read its keys and its study."""
+    tested = json.loads(run_claims(capsys, tmp_path, "C011", "--json"))
+    assert main(["claims", "C106", "--json", "--results", str(tmp_path)]) == 0
+    untested = json.loads(capsys.readouterr().out)
+    assert list(untested) == list(tested) == ["path", "tally", "authors", "claims", "untested"]
+    assert untested["claims"] == []
+    assert [counts["not tested"] for counts in untested["tally"].values()] == [1]
+
+    for study in (sim.open_study(untested["path"]), sim.ask("claims", ids=["C106"])):
+        assert study.table("untested")["claim"].to_list() == ["C106"]
 
 
 @pytest.mark.slow
