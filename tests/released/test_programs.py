@@ -19,7 +19,7 @@ pytestmark = pytest.mark.end_to_end
 
 HERE = Path(__file__).parent
 ROOT = HERE.parents[1]
-RELEASES = ("294b2c5", "3f86ca8", "4569bbf", "db8e6e8", "13f709c", "f1494f2")
+RELEASES = ("294b2c5", "3f86ca8", "4569bbf", "db8e6e8", "13f709c", "f1494f2", "2d100e2")
 Program = Callable[..., str]
 
 

@@ -104,6 +104,19 @@ RELEASES = {
         sweep_worlds=2200,
         sweep_outcome="crises.sum@2030",
     ),
+    "2d100e2": Release(
+        version="0.7.0",
+        law=7,
+        stored_values={
+            "compare-asian_nato-threats-1087fe05": ("comparison", "level_a", 0.8331457593788704),
+            "compare-status_quo-edited-915c6ecf": ("comparison", "level_a", 0.7857345320905248),
+            "sweep-status_quo-d8e9321c": ("overview", "mean", 0.006716135578850905),
+        },
+        run="compare-status_quo-edited-915c6ecf",
+        killed_sweep="sweep-half-f759b1cc",
+        sweep_worlds=2200,
+        sweep_outcome="hub_countries.end",
+    ),
 }  # fmt: skip
 COMMITS_BY_STUDY = {name: commit for commit, release in RELEASES.items() for name in release.stored_values}
 GAMES = ["4569bbf/pages/class_half.yaml", "4569bbf/pages/class_finished.yaml", "4569bbf/programs/monday.yaml",
