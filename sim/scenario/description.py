@@ -133,6 +133,12 @@ def get_or_generate_scenario_texts(resolved: Mapping[str, Any]) -> ScenarioDescr
     )
 
 
+def describe_policies(resolved: Mapping[str, Any]) -> str:
+    """Summarise the policies of a scenario, whatever its own texts say."""
+    dated = [(int(change.year), clause) for change, clause in list_policy_changes(resolved)]
+    return _compose_scenario_summary(dated, _describe_reactions(resolved), ())
+
+
 def list_policy_changes(
     resolved: Mapping[str, Any], events: Sequence[RunEvent] | None = None
 ) -> list[tuple[PolicyChange, str]]:
@@ -619,19 +625,19 @@ def label_varied_parameter(manifest: Manifest, row: Mapping[str, Any]) -> str:
         entry = _find_policy_entry(scenario, owner)
         return entry.get("type") == "tariff" and "countries" not in entry
 
-    varied_in = manifest.options.get("varied_in", {}).get(path)
-    scenarios = [manifest.scenarios[varied_in]] if varied_in else list(manifest.scenarios.values())
+    varied_in = manifest.locate_dimension(path)
+    scenarios = [manifest.scenarios[name] for name in varied_in]
     scenario = next(chain(filter(has_general_tariff, scenarios), filter(has_policy, scenarios)), scenarios[0])
     label = label_setting(path, scenario, metadata, possessives, str(row["meaning"]))
     if operator := manifest.options.get("operators", {}).get(path):
         label = f"{_RELATIVE_LABELS[operator]} {label}"
-    if varied_in:
-        label += f" in “{manifest.title(varied_in)}”"
+    if len(varied_in) < len(manifest.scenarios):
+        label += f" in {join_words([f'“{manifest.title(name)}”' for name in varied_in])}"
     left_out: Mapping[str, Sequence[str]] = manifest.options.get("left_out", {}).get(path, {})
     if not left_out:
         return label
     codes = dict.fromkeys(code for scenario_codes in left_out.values() for code in scenario_codes)
-    is_same = all(set(left_out.get(name, ())) == set(codes) for name in manifest.scenarios if varied_in in (None, name))
+    is_same = all(set(left_out.get(name, ())) == set(codes) for name in varied_in)
     exceptions = join_words([manifest.country(code) for code in codes], "or")
     if len(codes) > _MAX_NAMED_COUNTRIES:
         exceptions = f"{len(codes)} countries"

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
-from pathlib import Path
 from typing import Any
 
 from sim.common.schema.manifest import ManifestOverrideEntry, OverrideEffect, ValueChange
@@ -13,10 +12,11 @@ from sim.evidence.retired import VALUELESS_PARAMETERS
 from sim.policy.base import Policy, find_policy_index, get_condition
 from sim.policy.builtin import FormalPact, SetParameter, Tariff
 from sim.scenario.effective import EffectiveValue, EffectiveValues, find_drawable_parameter
-from sim.scenario.files import is_built_in_scenario_file
+from sim.scenario.loader import is_built_in_scenario
 from sim.scenario.lookup import find_evidence_value, is_relation
 from sim.scenario.models import OVERRIDE_SECTIONS, Scenario
 from sim.scenario.override_records import compare_tariff_with_baseline
+from sim.scenario.short_paths import TARIFF, build_implied_policy
 
 Differences = dict[str, tuple[ManifestOverrideEntry, ...]]
 """Entries with the baseline's value and a scenario's, by the name of that scenario."""
@@ -33,26 +33,19 @@ def build_difference_records(scenarios: Sequence[Scenario], varied: Collection[s
     before = EffectiveValues(baseline)
     records = {}
     for scenario in others:
-        if len(others) > 1 and _is_built_in(scenario) and _is_built_in(baseline):
+        if len(others) > 1 and is_built_in_scenario(scenario) and is_built_in_scenario(baseline):
             continue  # in a long list, these would crowd out the user's own changes
         after = EffectiveValues(scenario)
         entries = [*_compare_settings(before, after), *_compare_policies(baseline, scenario, varied)]
         if not (_varies_dated_value(baseline, varied) or _varies_dated_value(scenario, varied)):
             entries += _compare_dated_values(before, after)
-        if not varied and len(others) == 1:  # a sweep or a ranking does not describe added policies
+        if len(others) == 1 and not _varies_tariff(scenario, varied):  # a ranking does not describe added policies
             entries += _compare_tariffs(baseline, scenario)
         stated = dict(_iter_old_values_of_overrides(scenario))
         entries = [entry for entry in entries if entry.path not in varied and not _is_stated(entry, stated)]
         if entries:
             records[scenario.name] = tuple(entries)
     return records
-
-
-def _is_built_in(scenario: Scenario) -> bool:
-    if not scenario.files:
-        return False
-    file = Path(scenario.files[-1])  # for a mapping, that of its parent
-    return file.stem == scenario.name and is_built_in_scenario_file(file)
 
 
 def _iter_old_values_of_overrides(scenario: Scenario) -> Iterator[tuple[str, Any]]:
@@ -165,6 +158,17 @@ def _compare_tariffs(baseline: Scenario, scenario: Scenario) -> Iterator[Manifes
             effect = compare_tariff_with_baseline(policy, scenario, baseline)
             path = f"policies.{policy.id or index}"
             yield ManifestOverrideEntry(path=path, after=_dump_fields(policy), effect=effect)
+
+
+def _varies_tariff(scenario: Scenario, varied: Collection[str]) -> bool:
+    """Return whether a sweep varies or adds a tariff, so that the rates paid differ between its points."""
+    for path in varied:
+        section, _, rest = path.partition(".")
+        name = rest.partition(".")[0]
+        is_implied = (build_implied_policy(name) or {}).get("type") == TARIFF
+        if section == "policies" and (is_implied or isinstance(scenario.find_policy(name), Tariff)):
+            return True
+    return False
 
 
 def _varies_dated_value(scenario: Scenario, varied: Collection[str]) -> bool:

@@ -55,6 +55,7 @@ class UnvalidatedScenario:
         files: The files of its ancestors, the remotest first, and its own.
         file: Its own file, if it has one.
         is_inline: Whether it is part of another file. It then keeps its texts, so that a saved sweep repeats exactly.
+        reference: How the file that lists it refers to it, if there is one.
     """
 
     name: str
@@ -65,6 +66,19 @@ class UnvalidatedScenario:
     files: Sequence[Path] = ()
     file: Path | None = None
     is_inline: bool = False
+    reference: str = ""
+
+    @property
+    def written_name(self) -> str:
+        """The name that the scenario will have."""
+        return (self.tree and self.tree.get_text("name")) or self.name
+
+    @property
+    def is_built_in(self) -> bool:
+        """Whether it was read from a file that comes with Pactsim."""
+        if self.validated is not None:
+            return is_built_in_scenario(self.validated)
+        return self.file is not None and is_built_in_scenario_file(self.file)
 
     def build_scenario(self, sets: Sequence[str], evidence: Evidence) -> Scenario:
         """Apply overrides, validate the result, and record in the scenario what the overrides changed."""
@@ -99,8 +113,7 @@ class UnvalidatedScenario:
 
     def _drop_outdated_texts(self, tree: YamlNode, evidence: Evidence) -> YamlNode:
         """Remove the texts that were copied from a built-in scenario, if the copy has other settings."""
-        is_built_in = self.file is not None and is_built_in_scenario_file(self.file)
-        copied = None if is_built_in or self.validated or self.is_inline else find_copied_texts(tree)
+        copied = None if self.is_built_in or self.validated or self.is_inline else find_copied_texts(tree)
         if copied is None:
             return tree
         plain = tree.without_keys(*copied.keys)
@@ -113,6 +126,14 @@ class UnvalidatedScenario:
     def add_entries(self, tree: YamlNode) -> UnvalidatedScenario:
         """Return the draft with a tree that has further entries."""
         return replace(self, tree=tree, is_modified=True)
+
+
+def is_built_in_scenario(scenario: Scenario) -> bool:
+    """Return whether a scenario was loaded from a file that comes with Pactsim."""
+    if not scenario.files:
+        return False
+    file = Path(scenario.files[-1])  # for a mapping, that of its parent
+    return file.stem == scenario.name and is_built_in_scenario_file(file)
 
 
 def read_unvalidated_scenario(given: ScenarioSource) -> UnvalidatedScenario:
@@ -161,10 +182,15 @@ def load_scenario(given: ScenarioSource, sets: Sequence[str] = (), evidence: Evi
 def load_inline_scenario(
     tree: YamlNode, path: Path, name: str, evidence: Evidence, sets: Sequence[str] = ()
 ) -> Scenario:
-    """Load a scenario that is embedded in another file, such as a sweep or a claim experiment."""
+    """Load a scenario that is embedded in another file, such as a claim experiment."""
+    return read_inline_scenario(tree, path, name).build_scenario(sets, evidence)
+
+
+def read_inline_scenario(tree: YamlNode, path: Path, name: str) -> UnvalidatedScenario:
+    """Merge a scenario that is embedded in another file with its parents."""
     problems: list[InputProblem] = []
     merged = merge_scenario_with_ancestors(tree, path, problems)
-    return UnvalidatedScenario(name, merged, problems, is_inline=True).build_scenario(sets, evidence)
+    return UnvalidatedScenario(name, merged, problems, is_inline=True)
 
 
 def scenario_from_resolved_dict(

@@ -15,7 +15,7 @@ from sim.errors import InputError
 from sim.output.summary.blocks import tabulate_region
 from sim.output.summary.build import build_summary
 from sim.scenario.catalogue import list_scenarios
-from sim.studies.simulation.request import check_scenarios_comparable
+from sim.scenario.comparability import check_scenarios_comparable
 
 SCENARIO_FILES = {entry.name: entry.path for entry in list_scenarios()}
 REGIONAL_ROWS = [

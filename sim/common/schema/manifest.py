@@ -236,6 +236,11 @@ class Manifest(ManifestBaseModel):
         flashpoint = self.facts.flashpoints.get(name)
         return flashpoint.name if flashpoint else name.replace("_", " ").capitalize()
 
+    def locate_dimension(self, path: str) -> dict[str, str]:
+        """Return the path of a sweep's dimension in each scenario in which it is varied."""
+        only = self.options.get("varied_in", {}).get(path)
+        return self.options.get("paths", {}).get(path) or dict.fromkeys([only] if only else self.names, path)
+
     def has_hubless_pact(self, scenario: str) -> bool:
         """Return whether a scenario has a pact that the hub is not part of."""
         policies = self.scenarios.get(scenario, {}).get("policies") or ()

@@ -104,11 +104,11 @@ def _serve_dashboard_page(
     from sim.extras.web.endpoint import AnswerRequest, answer_explorer_request
     from sim.extras.web.server import ANSWER_ROUTE, DashboardServer, bind_server_to_port, serve_dashboard
     from sim.policy.plugins import load_plugins
+    from sim.scenario.comparability import check_scenarios_comparable
     from sim.scenario.country_resolvers import build_scenario_resolver
     from sim.scenario.input_warnings import describe_scenario_warnings
     from sim.scenario.reactions import reject_conditions
     from sim.scenario.study import load_and_harmonise_scenarios
-    from sim.studies.simulation.request import check_scenarios_comparable
 
     load_plugins(levers or ())
     evidence = load_evidence(seeds)

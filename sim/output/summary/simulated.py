@@ -19,8 +19,8 @@ from sim.scenario.calibration_mode import (
     describe_replaced_ranges,
     summarise_calibration_modes,
 )
-from sim.scenario.description import get_or_generate_scenario_texts
-from sim.scenario.lookup import is_relation
+from sim.scenario.description import describe_policies, get_or_generate_scenario_texts
+from sim.scenario.lookup import get_scenario_entry, is_relation
 from sim.scenario.models import OVERRIDE_SECTIONS
 from sim.studies.analysis.results import StudyResults
 
@@ -55,6 +55,23 @@ def describe_scenarios(results: StudyResults, scenario: str) -> tuple[str, ...]:
     if is_before_after(results) or not policies or policies == list_policies(results, scenario):
         return (sentence,) if sentence else ()
     return (sentence, Message("Baseline: {sentence}", sentence=_describe_scenario(results, baseline)))
+
+
+def describe_unshared_policies(manifest: Manifest) -> list[str]:
+    """Say for each scenario of a sweep what happens that is neither varied nor the same in all scenarios."""
+    lines = []
+    for name, resolved in manifest.scenarios.items():
+        paths = [manifest.locate_dimension(path).get(name, "") for path in manifest.options["dimensions"]]
+        varied = [get_scenario_entry(resolved, ".".join(path.split(".")[:2])) for path in paths if path]
+        own = []
+        for policy in resolved.get("policies") or ():
+            is_shared = all(policy in (other.get("policies") or ()) for other in manifest.scenarios.values())
+            if not is_shared and policy not in varied:
+                own.append(policy)
+        if own:
+            sentence = describe_policies({**resolved, "policies": own})
+            lines.append(f"{manifest.title(name)}: {sentence}")
+    return lines
 
 
 def _describe_scenario(results: StudyResults, scenario: str) -> str:

@@ -10,10 +10,16 @@ import numpy as np
 from numpy.typing import NDArray
 
 from sim.common.schema.outcomes import ALL
-from sim.common.utils.formatting import MINUS, append_unit_to_label, join_words
+from sim.common.utils.formatting import MINUS, SMALLEST_MOVE, append_unit_to_label, join_words
 from sim.output.summary.build import MIN_RELIABLE_RUNS, warn_of_few_runs
 from sim.output.summary.policies import get_pact_formation_outcome, has_pact
-from sim.output.summary.rows import build_alignment, build_outcome_rows, build_side_rows, list_cost_outcomes
+from sim.output.summary.rows import (
+    ECONOMIC_LOSS,
+    build_alignment,
+    build_outcome_rows,
+    build_side_rows,
+    list_cost_outcomes,
+)
 from sim.output.summary.sweep_model import SweepFactor, SweepRow, SweepSummary
 from sim.output.summary.sweep_moves import describe_moves
 from sim.studies.analysis.caveats import is_void
@@ -30,6 +36,9 @@ if TYPE_CHECKING:
 
 NOT_A_FORECAST = "This is not a forecast."
 _MEANS_NOTE = f"Means of all runs; a conquered country counts as {MINUS}1. {NOT_A_FORECAST}"
+
+_MIN_LOSS = 0.05
+"""A smaller change in the economic loss, in % of a year's GDP, would be shown as zero."""
 
 _STATISTICS = ["difference", "ci_low", "ci_high"]
 
@@ -55,6 +64,9 @@ def build_sweep_summary(results: StudyResults, selected: Sequence[SweptOutcome] 
         countries = list(_iter_country_rows(reader, outline))
         outcomes = _list_outcome_rows(reader, outline, has_countries=bool(countries))
 
+    settings = list(_describe_settings(results, reader.factors, grid))
+    if countries and not selected:
+        settings += _point_to_economic_loss(reader, countries, outcomes)
     findings = []
     for position, factor in enumerate(reader.factors):
         if countries and len(factor) > 1:
@@ -68,7 +80,7 @@ def build_sweep_summary(results: StudyResults, selected: Sequence[SweptOutcome] 
     return SweepSummary(
         factors=reader.factors,
         findings=tuple(findings),
-        settings=tuple(_describe_settings(results, reader.factors, grid)),
+        settings=tuple(settings),
         alignment_heading=f"Alignment in {name_last_year(results.manifest)} ({scale})",
         countries=tuple(countries),
         outcomes=tuple(outcomes),
@@ -89,6 +101,22 @@ def _describe_change_in_pact(
     if change is None or not change.is_clear or first == last:
         return ""
     return f"the pact's chance {'rises' if change.difference > 0 else 'falls'} from {first}% to {last}%"
+
+
+def _point_to_economic_loss(
+    reader: _RowReader, countries: Sequence[SweepRow], outcomes: Sequence[SweepRow]
+) -> Iterator[str]:
+    """Yield a sentence if no country moves but the economic loss, which has no row, changes clearly."""
+    results = reader.results
+    is_measured = (ECONOMIC_LOSS, ALL) in list_stored_keys(results)
+    if not is_measured or any(row.selected.key == ECONOMIC_LOSS for row in outcomes):
+        return
+    if any((np.abs(row.changes[:, 0]) >= SMALLEST_MOVE).any() for row in countries):
+        return
+    loss = SweptOutcome(results.outcomes[ECONOMIC_LOSS])
+    _, low, high = reader.read(loss, loss.label).changes.swapaxes(0, 1)
+    if ((low > _MIN_LOSS) | (high < -_MIN_LOSS)).any():
+        yield "The economic loss changes; to see it, add --outcome economic_loss."
 
 
 # --- Which rows ---

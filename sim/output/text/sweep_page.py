@@ -12,6 +12,7 @@ from sim.common.utils.markdown import Markdown, escape_markdown, format_markdown
 from sim.common.utils.page import Block, Section, format_markdown_list, format_markdown_page
 from sim.common.utils.text_table import TextTable
 from sim.output.summary.reactions import describe_all_reactions
+from sim.output.summary.simulated import describe_unshared_policies
 from sim.output.summary.sweep import NOT_A_FORECAST, build_sweep_summary, has_sweep_summary
 from sim.output.summary.sweep_model import SweepRow
 from sim.output.text.changes import describe_changes, list_all_changes
@@ -94,10 +95,11 @@ def _build_grid_page(results: StudyResults, *, details: bool) -> list[Section]:
 
 
 def _list_changes(results: StudyResults, *, details: bool) -> list[str]:
-    """List a sweep's overrides: all of them with `details`, and otherwise the first few."""
+    """List how a sweep's scenarios differ and its overrides: all with `details`, and otherwise the first few."""
+    policies = describe_unshared_policies(results.manifest)
     if details:
-        return list_all_changes(results.manifest)
-    changes = [f"Changed: {change}" for change in describe_changes(results)]
+        return [*policies, *list_all_changes(results.manifest)]
+    changes = [*policies, *(f"Changed: {change}" for change in describe_changes(results))]
     if len(changes) <= _MAX_LISTED_CHANGES:
         return changes
     n_listed = _MAX_LISTED_CHANGES - 1
@@ -188,7 +190,7 @@ def render_sweep_summary(results: StudyResults) -> str:
         format_markdown_heading(options["title"]),
         Markdown(f"*{escape_markdown(options['question'])}*") if options["question"] else "",
         f"{bases}: {describe_sweep_size(results)}.",
-        format_markdown_list(list_all_changes(manifest)),
+        format_markdown_list(_list_changes(results, details=True)),
         *describe_study_holds(manifest),
         *_list_result_blocks(results),
         "All points use the same random draws, so only the varied parameters cause differences. Intervals are 90% "

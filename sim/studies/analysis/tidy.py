@@ -90,9 +90,7 @@ def _build_model_input_columns(study: StoredStudy, keys: pd.DataFrame, warnings:
     operators = study.manifest.options.get("operators", {})
     for path in points:
         # A scenario keeps its own value where the design has an empty cell, or varies another scenario only.
-        is_set = points[path].notna()
-        if scenario := study.manifest.options.get("varied_in", {}).get(path):
-            is_set &= keys["scenario"] == scenario
+        is_set = points[path].notna() & keys["scenario"].isin(study.manifest.locate_dimension(str(path)))
         own_values = np.nan if path in operators else inputs.get(path, np.nan)
         inputs[path] = points[path].where(is_set, own_values)
     warnings += _warn_of_missing_values(inputs, parameters)

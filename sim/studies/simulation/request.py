@@ -1,4 +1,4 @@
-"""Describe what to simulate, and check that the scenarios can be compared."""
+"""Describe what to simulate."""
 
 from __future__ import annotations
 
@@ -6,7 +6,6 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Literal
 
-from sim.errors import InputError, InputProblem, SourceLocation
 from sim.scenario.models import Scenario
 from sim.studies.simulation.run_options import RunOptions
 
@@ -48,68 +47,3 @@ class RunRequest:
     rank: str | None = None
     show_ranks: bool = False
     skipped: Mapping[str, str] = field(default_factory=dict)
-
-
-def check_scenarios_comparable(scenarios: tuple[Scenario, ...]) -> None:
-    """Raise InputError unless the scenarios have distinct names and the same years, great powers and countries."""
-    if problem := _find_period_mismatch(scenarios):
-        raise InputError([problem])
-
-    baseline = scenarios[0]
-    problems = []
-    seen_names: set[str] = set()
-    for scenario in scenarios:
-        location = SourceLocation(scenario.name)
-        if scenario.name in seen_names:
-            message = "is listed twice with identical settings; change one, e.g. --set B:Japan.trust_in_us=0.2"
-            problems.append(InputProblem(location, "", message))
-        seen_names.add(scenario.name)
-
-        if scenario.roles != baseline.roles:
-            message = f"has different great powers from '{baseline.name}', so the two cannot be compared"
-            problems.append(InputProblem(location, "powers", message))
-        elif unmatched := set(scenario.include) ^ set(baseline.include):
-            message = (
-                f"has different countries from '{baseline.name}' ({', '.join(sorted(unmatched))}); compared scenarios "
-                "must have the same countries: use --set add+=CODE or --set drop+=CODE"
-            )
-            problems.append(InputProblem(location, "include", message))
-    if problems:
-        raise InputError(problems)
-
-
-def check_same_flashpoints(scenarios: tuple[Scenario, ...]) -> None:
-    """Raise InputError unless the scenarios have the same flashpoints, which the tables of one study require."""
-    baseline = scenarios[0]
-    problems = []
-    for scenario in scenarios[1:]:
-        if unmatched := set(scenario.evidence.flashpoints) ^ set(baseline.evidence.flashpoints):
-            message = (
-                f"has different flashpoints from '{baseline.name}' ({', '.join(sorted(unmatched))}); define each "
-                "flashpoint in all compared scenarios, with hazard: 0 where it has no crises"
-            )
-            problems.append(InputProblem(SourceLocation(scenario.name), "flashpoints", message))
-    if problems:
-        raise InputError(problems)
-
-
-def _find_period_mismatch(scenarios: tuple[Scenario, ...]) -> InputProblem | None:
-    """Return a problem that lists each scenario's period, or None if all have the same years and time step."""
-    names_by_period: dict[str, list[str]] = {}
-    for scenario in scenarios:
-        period = f"{scenario.start}-{scenario.end}"
-        if scenario.step != 1.0:
-            period += f" in steps of {scenario.step:g}"
-        names = names_by_period.setdefault(period, [])
-        if scenario.name not in names:
-            names.append(scenario.name)
-    if len(names_by_period) < 2:
-        return None
-
-    periods = "; ".join(f"{', '.join(names)}: {period}" for period, names in names_by_period.items())
-    message = f"must cover the same years to be compared ({periods})"
-    only_end_differs = len({(scenario.start, scenario.step) for scenario in scenarios}) == 1
-    if only_end_differs:
-        ends = [scenario.end for scenario in scenarios]
-        message += f"; use --until {max(ends)} to lengthen the shorter, or --until {min(ends)} to shorten the longer"
-    return InputProblem(SourceLocation("scenarios"), "", message)

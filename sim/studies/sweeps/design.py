@@ -23,9 +23,9 @@ from sim.errors import InputError, suggest_similar_name
 from sim.evidence.records import COUNTRY_GROUPS
 from sim.evidence.retired import describe_deprecated_parameter
 from sim.model.numerics import range_quantile
-from sim.policy.base import COEFFICIENT_NAME_PREFIX, find_policy_index
+from sim.policy.base import COEFFICIENT_NAME_PREFIX
 from sim.scenario.models import Scenario
-from sim.scenario.short_paths import build_implied_policy, expand_path_for_scenarios
+from sim.scenario.short_paths import expand_path_for_scenarios
 
 MAX_POINTS = 1_000_000
 DEFAULT_GRID_LEVELS = 5
@@ -105,6 +105,7 @@ class SweepDimension(BaseModel):
         countries: For a path that names a group other than all countries: the countries varied, by base scenario.
         left_out: The countries that the path names but does not vary, by base scenario.
         scenario: The name of the only base scenario in which it is varied; empty for all.
+        paths: For a field of a policy: its path in each base scenario that it reaches. Empty if that is `path` in all.
         operator: `*`, `/`, `+` or `-` if the values change the scenario's own value, as in `--set PATH*=VALUE`; empty
             if they replace it.
     """
@@ -127,12 +128,13 @@ class SweepDimension(BaseModel):
     countries: dict[str, tuple[str, ...]] = {}
     left_out: dict[str, tuple[str, ...]] = {}
     scenario: str = ""
+    paths: dict[str, str] = {}
     operator: str = ""
 
     @model_serializer(mode="wrap")
     def _omit_empty_groups(self, serialize: SerializerFunctionWrapHandler) -> dict[str, Any]:
         """Leave out empty fields that older versions lack, so that their unfinished sweeps keep their fingerprint."""
-        optional = ("countries", "left_out", "scenario", "operator")
+        optional = ("countries", "left_out", "scenario", "paths", "operator")
         return {key: value for key, value in serialize(self).items() if value or key not in optional}
 
     @property
@@ -150,19 +152,13 @@ class SweepDimension(BaseModel):
         """Whether the values are strings, booleans or lists of names."""
         return any(isinstance(value, bool | str | tuple) for value in self.values)
 
-    def is_meant_for(self, scenario_name: str) -> bool:
-        """Return whether the dimension names a base scenario, or names none."""
-        return self.scenario in ("", scenario_name)
+    def applies_to(self, scenario_name: str) -> bool:
+        """Return whether the dimension is varied in a base scenario."""
+        return scenario_name in self.paths if self.paths else self.scenario in ("", scenario_name)
 
-    def applies_to(self, scenario: Mapping[str, Any]) -> bool:
-        """Return whether the dimension is meant for a resolved scenario that has the setting or can get it."""
-        if not self.is_meant_for(scenario["name"]):
-            return False
-        section, _, rest = self.path.partition(".")
-        name, _, field = rest.partition(".")
-        if section != "policies" or not field or build_implied_policy(name):
-            return True
-        return find_policy_index(name, scenario["policies"]) is not None
+    def get_path(self, scenario_name: str) -> str:
+        """Return the path of the dimension in a base scenario, which may have its own name for a policy."""
+        return self.paths.get(scenario_name, self.path)
 
     def quantiles(self, probabilities: Floats) -> DimensionColumn:
         """Return the quantiles of the dimension's distribution at probabilities in [0, 1]."""
@@ -194,7 +190,7 @@ class SweepDimension(BaseModel):
             return np.array(texts, dtype=object)
         return np.array([np.nan if value is None else value for value in values], dtype=np.float64)
 
-    def format_override(self, cell: float | str | None) -> str | None:
+    def format_override(self, cell: float | str | None, scenario_name: str = "") -> str | None:
         """Format a cell of the dimension's column as `path=value`; None if the cell is missing."""
         if cell is None or is_missing_cell(cell):
             return None
@@ -204,12 +200,12 @@ class SweepDimension(BaseModel):
         value: DimensionValue = int(cell) if self.whole else cell
         if cell in cells:
             value = self.values[cells.index(cell)]
-        return f"{self.path}{self.operator}={json.dumps(value)}"
+        return f"{self.get_path(scenario_name)}{self.operator}={json.dumps(value)}"
 
     def list_overrides(self, cell: float | str | None, scenario: Mapping[str, Any]) -> list[str]:
         """Return the overrides that give a resolved scenario the value of a cell of the dimension's column."""
-        override = self.format_override(cell)
-        if override is None or not self.applies_to(scenario):
+        override = self.format_override(cell, scenario["name"])
+        if override is None or not self.applies_to(scenario["name"]):
             return []
         if scenario["name"] not in self.countries:
             return [override]
@@ -219,7 +215,7 @@ class SweepDimension(BaseModel):
     def list_countries(self, scenario: Mapping[str, Any]) -> Sequence[str]:
         """Return the countries of a resolved scenario that a dimension for a group varies; none for any other."""
         is_group = self.path.startswith(tuple(f"countries.{group}." for group in COUNTRY_GROUPS))
-        if not is_group or not self.is_meant_for(scenario["name"]):
+        if not is_group or not self.applies_to(scenario["name"]):
             return ()
         return self.countries.get(scenario["name"], tuple(scenario["include"]))
 

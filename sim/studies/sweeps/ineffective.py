@@ -32,6 +32,7 @@ from sim.scenario.value_warnings import (
 )
 from sim.studies.sweeps.design import DimensionColumn, SweepDesignPoints, SweepDimension, is_missing_cell
 from sim.studies.sweeps.point_scenarios import build_scenario_at_point
+from sim.studies.sweeps.reach import list_overridden_paths
 
 SAMPLED_POINTS = 8
 """Number of evenly spaced points at which settings are checked, in addition to the extremes of each policy field."""
@@ -59,8 +60,11 @@ def iter_discarded_override_warnings(
         for dimension in dimensions:
             paths = [override.path for override in base.overrides if _discards_override(dimension, override.path, base)]
             if paths:
-                is_from_group = paths[0].startswith("countries.") and paths[0] != dimension.path
-                setting = f"{'the change of' if is_from_group else '--set'} {to_display_path(paths[0])}"
+                setting = to_display_path(paths[0])
+                if paths[0] in list_overridden_paths(sets, bases):
+                    setting = f"--set {setting}"
+                else:  # it comes from a group or a country table
+                    setting = f"{base.name}: the value of {setting}"
                 others = f" and {len(paths) - 1} more" if len(paths) > 1 else ""
                 varied = to_display_path(dimension.path)
                 yield f"{setting}{others} has no effect at the points where the sweep varies {varied}"
@@ -117,11 +121,11 @@ def remove_discarded_overrides(
 
 def _discards_override(dimension: SweepDimension, path: str, base: Scenario) -> bool:
     """Return whether a dimension replaces an overridden value, directly or as that of a member of its group."""
-    if not dimension.is_meant_for(base.name):
+    if not dimension.applies_to(base.name):
         return False
     name = dimension.path.rpartition(".")[2]
     member_paths = [f"countries.{code}.{name}" for code in dimension.list_countries(base.resolved())]
-    return path in member_paths or setting_overwrites_earlier(dimension.path, path, base)
+    return path in member_paths or setting_overwrites_earlier(dimension.get_path(base.name), path, base)
 
 
 def iter_combined_value_warnings(
@@ -167,8 +171,8 @@ def iter_ineffective_dimension_warnings(
     findings = {base.name: _find_always_ineffective_settings(base, dimensions, points) for base in bases}
     for base in bases:
         for path, finding in findings[base.name].items():
-            swept = [dimension for dimension in dimensions if setting_overwrites_earlier(path, dimension.path, base)]
-            varied_in = [name for name in findings if any(dimension.is_meant_for(name) for dimension in swept)]
+            swept = [item for item in dimensions if setting_overwrites_earlier(path, item.get_path(base.name), base)]
+            varied_in = [name for name in findings if any(dimension.applies_to(name) for dimension in swept)]
             if base.name not in varied_in or all(path in findings[name] for name in varied_in):
                 yield f"{base.name}: {finding}"
         with suppress(InputError):
@@ -209,7 +213,7 @@ def _find_always_ineffective_settings(
     base: Scenario, dimensions: Sequence[SweepDimension], points: SweepDesignPoints
 ) -> dict[str, IneffectiveSetting]:
     """Return the settings that are ineffective at every checked point, by path."""
-    paths = [dimension.path for dimension in dimensions if dimension.is_meant_for(base.name)]
+    paths = [dimension.get_path(base.name) for dimension in dimensions if dimension.applies_to(base.name)]
     common: dict[str, IneffectiveSetting] | None = None
     for point in _select_points_to_check(dimensions, points):
         try:

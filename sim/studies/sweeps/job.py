@@ -291,6 +291,8 @@ def _build_sweep_manifest(plan: SweepPlan, evidence: Evidence) -> Manifest:
     }
     if varied_in := {item.path: item.scenario for item in plan.dimensions if item.scenario}:
         options["varied_in"] = varied_in
+    if paths := {item.path: item.paths for item in plan.dimensions if item.paths}:
+        options["paths"] = paths
     if operators := {item.path: item.operator for item in plan.dimensions if item.operator}:
         options["operators"] = operators
     if plan.scoped_outcomes:

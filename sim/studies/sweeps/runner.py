@@ -171,7 +171,7 @@ class SweepUnitRunner:
         """Return the parameters that recalibrate a scenario's base year, by path, with their values at the points."""
         paths: dict[str, DimensionColumn] = {}
         for dimension, column in zip(self.plan.dimensions, self.points.columns, strict=True):
-            if not dimension.recalibrates or not dimension.is_meant_for(base_name):
+            if not dimension.recalibrates or not dimension.applies_to(base_name):
                 continue
             if dimension.path.startswith(f"countries.{ALL_COUNTRIES}."):
                 parameter = dimension.path.rpartition(".")[2]
@@ -191,7 +191,7 @@ class SweepUnitRunner:
         what_ifs = {
             dimension.number: column[points]
             for dimension, column in zip(self.plan.dimensions, self.points.columns, strict=True)
-            if dimension.number is not None and not dimension.recalibrates and dimension.is_meant_for(base_name)
+            if dimension.number is not None and not dimension.recalibrates and dimension.applies_to(base_name)
         }
         variation = PerWorldOverrides(replicates, scenario_indices, what_ifs)
         batch, failures = simulate_world_batch(factory, np.arange(len(points)), recalibrated, variation=variation)

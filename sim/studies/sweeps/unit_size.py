@@ -77,7 +77,7 @@ def _needs_batch_per_value(
     """Return whether two typical values of a dimension cannot share a batch in some scenario."""
     cells = _select_two_values(column)
     for builder in builders:
-        if not dimension.applies_to(builder.resolved):
+        if not dimension.applies_to(builder.resolved["name"]):
             continue
         try:
             scenarios = tuple(builder.build(dimension.list_overrides(cell, builder.resolved)) for cell in cells)

@@ -47,6 +47,7 @@ class VaryArgument:
         path: The full path of the parameter.
         values: The text after the equals sign; None if there is none.
         location: The argument as typed, for error messages.
+        name: The path as it was typed, without a prefix or an operator.
         scenario: The name of the only scenario in which it is varied; empty for all.
         operator: The character before the equals sign of a relative change; otherwise empty.
     """
@@ -54,6 +55,7 @@ class VaryArgument:
     path: str
     values: str | None
     location: SourceLocation
+    name: str = ""
     scenario: str = ""
     operator: str = ""
 
@@ -69,7 +71,10 @@ class VaryArgument:
         if misplaced := re.fullmatch(r"\s*(?:([*/])=?|([-+])=)(.+)", values):
             corrected = f"{name}{misplaced[1] or misplaced[2]}={misplaced[3].strip()}"
             raise InputError.at(location.file, "the operator goes before the equals sign", corrected)
-        return cls(setting.path, values.strip() if equals_sign else None, location, setting.scenario, operator)
+        typed_path = name.rpartition(":")[2].strip()
+        return cls(
+            setting.path, values.strip() if equals_sign else None, location, typed_path, setting.scenario, operator
+        )
 
     def reject(self, message: str, suggestion: str | None = None) -> NoReturn:
         """Raise an `InputError` that quotes the argument."""

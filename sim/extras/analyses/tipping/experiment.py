@@ -20,6 +20,7 @@ from sim.extras.analyses.tipping.parameters import (
     parse_varied_parameter,
 )
 from sim.extras.analyses.tipping.search import TippingResponseCurve, TippingResponsePoint, find_tipping_thresholds
+from sim.scenario.comparability import check_scenarios_comparable
 from sim.scenario.models import Scenario
 from sim.scenario.paths import setting_overwrites_earlier
 from sim.studies.analysis.caveats import list_caveats
@@ -29,7 +30,6 @@ from sim.studies.simulation.factory import ModelFactory
 from sim.studies.simulation.measurement import simulate_and_measure_outcomes
 from sim.studies.simulation.output import WorldFailure
 from sim.studies.simulation.provenance import extract_evidence_for_analysis
-from sim.studies.simulation.request import check_scenarios_comparable
 
 
 class _ScenarioVariantKey(NamedTuple):

@@ -1,0 +1,77 @@
+"""Check that scenarios simulate the same years and actors, so that their results can be compared."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+
+from sim.errors import InputError, InputProblem, SourceLocation
+from sim.scenario.models import Scenario
+
+
+def check_scenarios_comparable(scenarios: Sequence[Scenario]) -> None:
+    """Raise `InputError` unless the scenarios have distinct names and the same years, great powers and countries."""
+    names = [scenario.name for scenario in scenarios]
+    check_same_scope(scenarios)
+    message = "is listed twice with identical settings; change one, e.g. --set B:Japan.trust_in_us=0.2"
+    if repeated := [name for index, name in enumerate(names) if name in names[:index]]:
+        raise InputError(InputProblem(SourceLocation(name), "", message) for name in repeated)
+
+
+def check_same_scope(scenarios: Sequence[Scenario]) -> None:
+    """Raise `InputError` unless the scenarios have the same years, great powers and countries."""
+    if problem := _find_period_mismatch(scenarios):
+        raise InputError([problem])
+    if problems := list(_iter_actor_mismatches(scenarios)):
+        raise InputError(problems)
+
+
+def check_same_flashpoints(scenarios: Sequence[Scenario]) -> None:
+    """Raise `InputError` unless the scenarios have the same flashpoints, which the tables of one study require."""
+    baseline = scenarios[0]
+    problems = []
+    for scenario in scenarios[1:]:
+        if unmatched := set(scenario.evidence.flashpoints) ^ set(baseline.evidence.flashpoints):
+            message = (
+                f"has different flashpoints from '{baseline.name}' ({', '.join(sorted(unmatched))}); define each "
+                "flashpoint in all compared scenarios, with hazard: 0 where it has no crises"
+            )
+            problems.append(InputProblem(SourceLocation(scenario.name), "flashpoints", message))
+    if problems:
+        raise InputError(problems)
+
+
+def _iter_actor_mismatches(scenarios: Sequence[Scenario]) -> Iterator[InputProblem]:
+    baseline = scenarios[0]
+    for scenario in scenarios[1:]:
+        location = SourceLocation(scenario.name)
+        if scenario.roles != baseline.roles:
+            message = f"has different great powers from '{baseline.name}', so the two cannot be compared"
+            yield InputProblem(location, "powers", message)
+        elif unmatched := set(scenario.include) ^ set(baseline.include):
+            message = (
+                f"has different countries from '{baseline.name}' ({', '.join(sorted(unmatched))}); compared scenarios "
+                "must have the same countries: use --set add+=CODE or --set drop+=CODE"
+            )
+            yield InputProblem(location, "include", message)
+
+
+def _find_period_mismatch(scenarios: Sequence[Scenario]) -> InputProblem | None:
+    """Return a problem that lists each scenario's period, or None if all have the same years and time step."""
+    names_by_period: dict[str, list[str]] = {}
+    for scenario in scenarios:
+        period = f"{scenario.start}-{scenario.end}"
+        if scenario.step != 1.0:
+            period += f" in steps of {scenario.step:g}"
+        names = names_by_period.setdefault(period, [])
+        if scenario.name not in names:
+            names.append(scenario.name)
+    if len(names_by_period) < 2:
+        return None
+
+    periods = "; ".join(f"{', '.join(names)}: {period}" for period, names in names_by_period.items())
+    message = f"must cover the same years to be compared ({periods})"
+    only_end_differs = len({(scenario.start, scenario.step) for scenario in scenarios}) == 1
+    if only_end_differs:
+        ends = [scenario.end for scenario in scenarios]
+        message += f"; use --until {max(ends)} to lengthen the shorter, or --until {min(ends)} to shorten the longer"
+    return InputProblem(SourceLocation("scenarios"), "", message)
