@@ -102,6 +102,19 @@ class ParameterValues:
         """The number of worlds."""
         return len(self.coefficients.heed)
 
+    def get(self, evidence: EvidenceArrays, full_name: str) -> Floats | float | None:
+        """Return the worlds' values of a coefficient or a parameter of an actor. None if the model never reads it."""
+        match full_name.split("."):
+            case ["law", name] if name in evidence.coefficient_ranges:
+                return np.asarray(getattr(self.coefficients, name))
+            case ["countries", code, name] if name in self.countries and code in evidence.countries:
+                return np.asarray(self.countries[name][evidence.countries.index(code)])
+            case ["flashpoints", *key, name] if name in self.flashpoints and ".".join(key) in evidence.flashpoints:
+                return np.asarray(self.flashpoints[name][evidence.flashpoints.index(".".join(key))])
+            case ["powers", code, name] if code in evidence.roles:
+                return self.powers[evidence.roles[code]].get(name)
+        return None
+
     def replace(self, evidence: EvidenceArrays, changes: ValuesByName) -> ParameterValues:
         """Return a copy with some values changed, given by full name. Names that the model never reads are ignored."""
         if not changes:

@@ -13,7 +13,7 @@ from sim.common.parsing.yaml_tree import YamlNode, yaml_node_from_data
 from sim.errors import InputProblem, SourceLocation
 from sim.evidence.loader import Evidence
 from sim.policy.base import Policy, get_condition
-from sim.policy.builtin import FormalPact, Minilateral, find_policy_class
+from sim.policy.builtin import BUILTIN_TYPES, FormalPact, Minilateral, find_policy_class
 from sim.scenario.error_messages import validate_yaml_node
 from sim.scenario.models import MAX_STEPS, Horizon, Scenario, ScenarioFileSchema, describe_year_outside_horizon
 
@@ -162,7 +162,9 @@ def _check_unique_policy_ids(entries: Sequence[_PolicyEntry]) -> Iterator[InputP
 def _check_single_pact(entries: Sequence[_PolicyEntry]) -> Iterator[InputProblem]:
     pacts = [entry for entry in entries if entry.node.get_text("type") == "formal_pact"]
     for entry in pacts[1:]:
-        yield entry.build_problem("type", f"a scenario can offer one pact, and {pacts[0].path} does")
+        pact_id = pacts[0].node.get_text("id")
+        remedy = f"change it with {{id: {pact_id}, ...}}" if pact_id else "keep one of them"
+        yield entry.build_problem("type", f"a scenario can offer one pact, and {pacts[0].path} does; {remedy}")
 
 
 def _check_exclusive_policy_fields(entries: Sequence[_PolicyEntry]) -> Iterator[InputProblem]:
@@ -189,18 +191,35 @@ def _check_policy_dates(entries: Sequence[_PolicyEntry], horizon: Horizon | Scen
 def _check_conflicting_policies(entries: Sequence[_PolicyEntry]) -> Iterator[InputProblem]:
     """Reject two policies that fix the same variable at the same time, unless the later one can take over."""
     for index, entry in enumerate(entries):
-        for earlier in entries[:index]:
-            if entry.policy is None or earlier.policy is None or _can_take_turns(entry.policy, earlier.policy):
+        for earlier_index, earlier in enumerate(entries[:index]):
+            if entry.policy is None or earlier.policy is None:
                 continue
-            if variable := _describe_policy_conflict(entry.policy, earlier.policy):
-                message = f"{earlier.path} fixes {variable} at the same time"
+            between = [other.policy for other in entries[earlier_index + 1 : index]]
+            remedy = _find_remedy_for_overlap(earlier.policy, entry.policy, between)
+            if remedy and (variable := _describe_policy_conflict(entry.policy, earlier.policy)):
+                message = f"{earlier.path} fixes {variable} at the same time; {remedy}"
                 yield InputProblem(entry.node.key_location, entry.path, message)
 
 
-def _can_take_turns(*policies: Policy) -> bool:
-    """Return whether one policy has a condition, so that the last to start holds. Nothing overrides an imposed pact."""
-    dated = [policy for policy in policies if not get_condition(policy)]
-    return len(dated) < len(policies) and not any(isinstance(policy, FormalPact) for policy in dated)
+def _find_remedy_for_overlap(first: Policy, second: Policy, between: Sequence[Policy | None]) -> str:
+    """Say how to separate two entries, given in the file's order. Empty if the one that started last can hold."""
+    dated = [policy for policy in (first, second) if not get_condition(policy)]
+    if any(isinstance(policy, FormalPact) for policy in dated):
+        return "nothing overrides an imposed pact, so change their dates or their countries"
+    if len(dated) < 2:
+        return ""
+    if first.span[0] == second.span[0]:
+        return "keep one of them, or let the one that should hold start later"
+    # Policies are applied in the order of their dates, but a custom one keeps its place in the file.
+    if _is_custom(first) or _is_custom(second):
+        return "give the earlier one an 'end'"
+    if first.span[0] > second.span[0] and any(map(_is_custom, between)):
+        return "list them in the order of their dates"
+    return ""
+
+
+def _is_custom(policy: Policy | None) -> bool:
+    return policy is not None and type(policy) not in BUILTIN_TYPES
 
 
 def _describe_policy_conflict(policy: Policy, earlier: Policy) -> str:

@@ -230,6 +230,8 @@ def _compare_dated_values(before: EffectiveValues, after: EffectiveValues) -> It
             if not isinstance(policy, SetParameter) or policy.sets_state or _find_counterpart(policy, other, own):
                 continue
             period = describe_stored_period(_dump_fields(policy))
+            if policy.years:
+                period += f", gradually until {int(policy.span[0] + policy.years)}"
             for path in policy.list_paths(own.include):
                 old, new = (_read_dated_value(path, policy.span[0], values) for values in (before, after))
                 if old != new:
@@ -237,15 +239,9 @@ def _compare_dated_values(before: EffectiveValues, after: EffectiveValues) -> It
 
 
 def _read_dated_value(path: str, year: float, values: EffectiveValues) -> float | None:
-    """Return the central value of a parameter in a year. A country's own policy precedes one for all countries."""
+    """Return the central value that a parameter has or moves towards in a year."""
     initial = _read_value(path.split("."), values)
     if not isinstance(initial, EffectiveValue):
         return None
-    number = initial.value
-    for policy in values.scenario.policies:
-        if isinstance(policy, SetParameter) and policy.span[0] <= year < policy.span[1]:
-            if policy.parameter == path:
-                return policy.value
-            if path in policy.list_paths(values.scenario.include):
-                number = policy.value
-    return number
+    target = values.find_dated_target(path, year)
+    return initial.value if target is None else target

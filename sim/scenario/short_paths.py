@@ -130,6 +130,8 @@ def _expand_bare_name(name: str, evidence: Evidence, policies: PolicyEntries) ->
     if name in TIMING_FIELDS:  # every type has these: a custom type's own comes first, then one that is set
         own = [index for index in owners if name not in list_timing_fields(registry()[policies[index]["type"]])]
         owners = own or [index for index in owners if policies[index].get(name) is not None]
+    if name == "years" and len(owners) > 1:  # `set_parameter` got this field later, and takes it from no other policy
+        owners = [index for index in owners if policies[index]["type"] != "set_parameter" or policies[index].get(name)]
     if len(owners) == 1 and (name in TIMING_FIELDS or name not in Policy.model_fields):
         return ["policies", name_policy(owners[0], policies), name]
     return []

@@ -130,6 +130,9 @@ def _continues(other: Policy, policy: Policy, end: float, grid: TimeGrid) -> boo
     if isinstance(policy, builtin.Embargo | builtin.ExportControls | builtin.Dialogue):
         return start <= end < other_end
 
+    if isinstance(policy, builtin.Tariff) and isinstance(other, builtin.Tariff) and policy.is_rival_of(other):
+        return policy.span[0] < start <= end < other_end  # a later rate has replaced it
+
     # Changes are stated from the base year. Unless the new one goes further, the end of the old one is the news.
     old, new = getattr(policy, "change", None), getattr(other, "change", None)
     if isinstance(old, float) and old:

@@ -147,7 +147,7 @@ def _reject_invalid_holds(scenario: Scenario, tree: YamlNode) -> None:
         if find_drawable_parameter(path, scenario.evidence) is None:
             message = f"'{path}' is not the full path of a parameter, such as countries.JPN.hub_trust"
             problems.append(InputProblem(location, "held", message))
-        elif any(end <= start for start, end in periods):
+        elif any(end <= start for start, end, *_ in periods):
             problems.append(InputProblem(location, "held", f"each period of {path} must end after it starts"))
     if problems:
         raise InputError(problems)

@@ -37,7 +37,7 @@ def warn_about_export_shares(scenario: Scenario) -> Iterator[str]:
     totals = {}
     for code in scenario.include:
         totals[code] = max(
-            sum(_find_value_in_year(values, dated, code, name, year) for name in _EXPORT_SHARES)
+            sum(_find_value_in_year(values, f"countries.{code}.{name}", year) for name in _EXPORT_SHARES)
             for year in (scenario.start, *(policy.span[0] for policy in dated))
         )
     excessive = {code: f"{total:.4g}%" for code, total in totals.items() if total > 100 + 1e-9}
@@ -46,13 +46,10 @@ def warn_about_export_shares(scenario: Scenario) -> Iterator[str]:
         yield f"{shares} add up to more than 100% of exports for {_list_countries(scenario, excessive)}; lower one"
 
 
-def _find_value_in_year(
-    values: EffectiveValues, policies: Iterable[SetParameter], code: str, name: str, year: float
-) -> float:
-    """Return the central value of a country's parameter at a time, after the policies that set it."""
-    in_force = {policy.parameter: policy.value for policy in policies if policy.span[0] <= year < policy.span[1]}
-    path = f"countries.{code}.{name}"
-    return in_force.get(path, in_force.get(f"countries.{ALL_COUNTRIES}.{name}", values[path].value))
+def _find_value_in_year(values: EffectiveValues, path: str, year: float) -> float:
+    """Return the central value of a parameter at a time, after the policies that set it."""
+    target = values.find_dated_target(path, year)
+    return values[path].value if target is None else target
 
 
 def warn_about_clipped_policies(scenario: Scenario) -> Iterator[str]:

@@ -12,19 +12,30 @@ from sim.model.state import INITIAL_VALUES
 
 if TYPE_CHECKING:
     from sim.model.batch import WorldBatch
+    from sim.model.inputs import ValuesByName
 
 
 def apply_parameter_changes(batch: WorldBatch) -> None:
     """Apply the parameter values that policies and custom rules set for this step."""
     batch.begin_step()
     if changed := batch.inputs.changed_settings[batch.t]:
-        batch.parameters = batch.scenario_parameters.replace(batch.inputs.evidence, batch.policy_settings[batch.t])
+        batch.parameters = batch.scenario_parameters.replace(batch.inputs.evidence, _compute_values_in_force(batch))
         if batch.t > 0:
             with log_assignments(batch, "script"):
                 _reset_state_variables(batch, changed)
     batch.apply_assigned_parameters()
     batch.update_proximity()
     batch.update_posture_table()
+
+
+def _compute_values_in_force(batch: WorldBatch) -> ValuesByName:
+    """Return the values that policies set in this step, including those that are on their way."""
+    values = dict(batch.policy_settings[batch.t])
+    for name, transition in batch.inputs.transitions[batch.t].items():
+        own_value = batch.scenario_parameters.get(batch.inputs.evidence, name)
+        if own_value is not None:
+            values[name] = transition.apply(own_value)
+    return values
 
 
 def _reset_state_variables(batch: WorldBatch, changed: Collection[str]) -> None:

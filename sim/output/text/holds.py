@@ -13,6 +13,7 @@ from sim.common.utils.messages import Message
 from sim.evidence.posture_levels import LEVELS
 from sim.output.text.changes import name_setting
 from sim.scenario.models import Scenario
+from sim.scenario.periods import get_transition_years
 from sim.studies.simulation.provenance import extract_evidence_for_analysis
 
 
@@ -26,7 +27,8 @@ def describe_holds(scenarios: Sequence[Mapping[str, Any]], facts: StudyReference
         return []
     paths = list(dict.fromkeys(path for scenario in holding for path in scenario["held"]))
     sides = Message("on both sides" if len(scenarios) == 2 else "on all sides")
-    starts = [start for scenario in holding for periods in scenario["held"].values() for start, _ in periods]
+    periods = [period for scenario in holding for held in scenario["held"].values() for period in held]
+    starts = [period[0] + get_transition_years(period) for period in periods]
     if year := int(min(starts, default=0)):
         sides = Message("{sides} from {year}", sides=sides, year=year)
     if holding[0] is scenarios[0]:

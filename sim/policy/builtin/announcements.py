@@ -14,7 +14,7 @@ def _check_has_condition(announced: bool | None, info: ValidationInfo) -> bool |
     # An invalid condition is absent from the data, and has its own error.
     lacks_condition = all(keyword in info.data and not info.data[keyword] for keyword in ("when", "while"))
     if announced and lacks_condition:
-        raise ValueError("needs a condition, such as 'when: member' or 'while: posture == hedge'")
+        raise ValueError("needs a condition, such as 'when: member' or 'while: not member'")
     return announced
 
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
-from typing import Annotated, ClassVar, Literal
+from typing import Annotated, ClassVar, Literal, NamedTuple
 
 import numpy as np
 from pydantic import AfterValidator, Field, ValidationInfo, field_validator, model_validator
@@ -26,10 +26,11 @@ from sim.policy.base import (
 )
 from sim.policy.builtin.wording import (
     GOVERNMENT,
+    RAMP_DESCRIPTION,
     format_country_names,
     get_power_names,
 )
-from sim.policy.levers import Levers, TimeGrid
+from sim.policy.levers import Floats, Levers, TimeGrid
 
 _DECISION_TEMPLATES = translatable(
     {
@@ -168,10 +169,21 @@ _TRENDS = {
 }
 """The parameters that give the base-year value of a quantity which then changes, and what the model does with them."""
 
+_STATE_PARAMETERS = (".government_orientation", ".nuclear_armed")
+
+
+class _ValueForAll(NamedTuple):
+    """An entry of `Levers.numbers` that a country gets as one of all countries."""
+
+    name: str
+    value: float
+    progress: Floats
+
 
 class SetParameter(Policy):
     """Sets a parameter to a value for a period, for example to model a constitutional amendment.
 
+    With `years`, each run moves linearly from its own value at the start to `value`, which then holds.
     After `end` the parameter returns to its previous value. Accumulated effects, such as on trust or output, remain.
     `government_orientation` and `nuclear_armed` set the country's state when the policy starts, and again when it ends.
     For GDP, age, trade dependence, trust and defence spending, it replaces the value of the base year, from which the
@@ -187,6 +199,7 @@ class SetParameter(Policy):
         Field(description="as in a scenario or after --set, such as parameters.heed or countries.JPN.duty_ceiling")
     )
     value: float = Field(json_schema_extra=unit("of the number"), description="new value, within the range of its unit")
+    years: float | None = bounded_number_field(0, 50, "years", RAMP_DESCRIPTION, None)
 
     @field_validator("value")
     @classmethod
@@ -195,6 +208,14 @@ class SetParameter(Policy):
         if limits is not None and not limits.minimum <= value <= limits.maximum:
             raise ValueError(f"{value:g} is outside {limits.minimum:g} .. {limits.maximum:g} ({limits.name})")
         return value
+
+    @field_validator("years")
+    @classmethod
+    def _check_gradual_change(cls, years: float | None, info: ValidationInfo) -> float | None:
+        parameter = info.data.get("parameter", "")
+        if years and (parameter.endswith(_STATE_PARAMETERS) or parameter.startswith("postures.")):
+            raise ValueError(f"{parameter} cannot change gradually; remove 'years', or write a policy for each step")
+        return years
 
     @property
     def trend(self) -> str:
@@ -205,7 +226,7 @@ class SetParameter(Policy):
     @property
     def sets_state(self) -> bool:
         """Whether the parameter only gives a state its value, from which the run then departs."""
-        return self.parameter.endswith((".government_orientation", ".nuclear_armed"))
+        return self.parameter.endswith(_STATE_PARAMETERS)
 
     def list_paths(self, countries: Sequence[str]) -> list[str]:
         """Return the path of the parameter, or one for each of the simulated countries if it is set for all."""
@@ -226,17 +247,21 @@ class SetParameter(Policy):
             setting=setting,
             value=f"{self.value:g}",
         )
+        if self.years:
+            start = Message("{change}, gradually until {year}", change=start, year=int(self.span[0] + self.years))
         return start, Message("{setting} returns to its previous value", setting=setting)
 
     def fixes(self) -> Fixed:
         return {f"the parameter {self.parameter}": None}
 
     def apply(self, levers: Levers, grid: TimeGrid) -> None:
-        active = grid.cover(self.span) > 0
+        progress = grid.progress(self.span, self.years or 0.0)
         name = path_to_parameter_name(self.parameter)
         section, owner, *fields = name.split(".")
         if section == "countries" and owner == ALL_COUNTRIES:
-            # Insert these first, so that a setting for a single country overrides them.
-            levers.numbers[:0] = [(f"countries.{code}.{fields[0]}", self.value, active) for code in grid.countries]
+            # These follow the earlier values for all countries, and a value for a single country overrides them.
+            position = sum(isinstance(entry, _ValueForAll) for entry in levers.numbers)
+            names = [f"countries.{code}.{fields[0]}" for code in grid.countries]
+            levers.numbers[position:position] = [_ValueForAll(name, self.value, progress) for name in names]
         else:
-            levers.numbers.append((name, self.value, active))
+            levers.numbers.append((name, self.value, progress))

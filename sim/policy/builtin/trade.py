@@ -161,7 +161,7 @@ class Tariff(Policy):
                 is_further_down = True
             if other is self or not isinstance(other, Tariff) or other.rate is None:
                 continue
-            # Two rates of the same rank overlap only where one has reacted. In a tie, the lower entry holds.
+            # Two rates of the same rank start together only where one has reacted. The lower entry then holds.
             is_later = (other.span[0], is_further_down) > (start, False)
             outranks = other.precedence > self.precedence or (is_later and self.is_rival_of(other))
             if outranks and other.span[0] < end and other.span[1] > start:

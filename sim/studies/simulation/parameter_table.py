@@ -195,7 +195,8 @@ def build_parameter_rows(factory: ModelFactory, extra_paths: Iterable[str] = ())
         first_values = _sample_ranges(factory.scenarios[0].seed, FIRST_WORLD, named_ranges)[0]
         for (path, (low, central, high)), first_value in zip(ranges.items(), first_values.tolist(), strict=True):
             name = full_names[path]
-            policy_values = [settings[name] for settings in arrays.settings if name in settings]  # one per time step
+            set_steps = [step for step, settings in enumerate(arrays.settings) if name in settings]
+            policy_values = arrays.compute_series(name, central)[set_steps].tolist() if set_steps else []
             unit, meaning = describe(path, evidence)
             rows.append(
                 {

@@ -1,0 +1,101 @@
+"""Values that change over time: a later policy takes over from an earlier one, and `set_parameter` can be gradual."""
+
+from __future__ import annotations
+
+import numpy as np
+import pytest
+
+import sim
+from sim.policy.levers import LEVER_SHAPES
+from sim.scenario.description import get_or_generate_scenario_texts
+from sim.scenario.input_warnings import describe_scenario_warnings
+from sim.studies.simulation.factory import ModelFactory
+
+OVERLAPS = {
+    "tariff": ({"rate": 20}, {"rate": 40}),
+    "administration": ({"holder": "america_first"}, {"holder": "internationalist"}),
+    "government": ({"countries": ["KOR"], "orientation": -0.7}, {"countries": ["KOR"], "orientation": 0.5}),
+    "treaty_offer": ({"countries": ["NZL"]}, {"countries": ["NZL"], "ended": True}),
+    "decision": ({"country": "JPN", "posture": "hedge"}, {"country": "JPN", "posture": "ally"}),
+    "set_parameter": ({"parameter": "all.dispute", "value": 0.2}, {"parameter": "all.dispute", "value": 0.9}),
+}
+
+
+def make_scenario(*policies, **settings):
+    return {"extends": "status_quo", "horizon": {"end": 2034}, "policies": list(policies), **settings}
+
+
+def set_japans_trust(value, start, **fields):
+    return {"type": "set_parameter", "parameter": "Japan.trust_in_us", "value": value, "start": start, **fields}
+
+
+def read_japans_trust(*policies, world=0):
+    """Return the parameter in force in each year from 2026 on."""
+    model = sim.PactModel(make_scenario(*policies), world=world)
+    (japan,) = (country for country in model.countries if country.name == "JPN")
+    values = [japan.get_parameter("trust_in_us")]
+    for _ in range(8):
+        model.step()
+        values.append(japan.get_parameter("trust_in_us"))
+    return values
+
+
+@pytest.mark.parametrize("is_reversed", [False, True], ids=["in order", "later first"])
+@pytest.mark.parametrize("kind", OVERLAPS)
+def test_later_policy_holds_while_it_is_in_force(evidence, kind, is_reversed):
+    earlier, later = ({"type": kind, **fields} for fields in OVERLAPS[kind])
+    later |= {"start": 2030, "end": 2031}
+    overlapping = [{**earlier, "start": 2027}, later]
+    written_out = [{**earlier, "start": 2027, "end": 2029}, later, {**earlier, "start": 2032}]
+    policies = (overlapping[::-1] if is_reversed else overlapping, written_out)
+    scenarios = tuple(sim.load_scenario(make_scenario(*entries)) for entries in policies)
+    actual, expected = ModelFactory(evidence, scenarios).scenario_arrays
+    assert actual.settings == expected.settings
+    for name in LEVER_SHAPES.keys() - {"new_government"}:  # the earlier government does not take office again
+        assert np.array_equal(getattr(actual.levers, name), getattr(expected.levers, name), equal_nan=True), name
+
+
+def test_end_of_a_replaced_rate_is_not_announced():
+    tariffs = (
+        {"type": "tariff", "start": 2027, "end": 2031, "rate": 20},
+        {"type": "tariff", "start": 2030, "rate": 40},
+    )
+    texts = get_or_generate_scenario_texts(sim.load_scenario(make_scenario(*tariffs)).resolved())
+    assert [year for year, _ in texts.events] == [2027, 2030]
+
+
+def test_each_run_moves_linearly_from_its_own_value():
+    own_values = set()
+    for world in (0, 1):
+        own, *values = read_japans_trust(set_japans_trust(0.1, 2028, years=4, end=2033), world=world)
+        shares = [0, 1 / 8, 3 / 8, 5 / 8, 7 / 8, 1, 1, 0]  # in the middle of each year
+        assert values == pytest.approx([own + share * (0.1 - own) for share in shares])
+        own_values.add(own)
+    assert len(own_values) == 2
+
+
+def test_gradual_change_starts_from_the_value_that_an_earlier_policy_has_reached():
+    own, *values = read_japans_trust(set_japans_trust(0.9, 2029, years=2), set_japans_trust(0.1, 2027, years=4))
+    reached = own + 3 / 8 * (0.1 - own)
+    assert values[1:5] == pytest.approx([reached, 0.75 * reached + 0.225, 0.25 * reached + 0.675, 0.9])
+
+
+def test_gradual_change_to_the_central_value_has_no_effect():
+    """The baseline loses its range as gradually, so that only the change of the central value counts."""
+    study = sim.compare(make_scenario(name="a"), make_scenario(set_japans_trust(0.48, 2027, years=5)), replicates=4)
+    trust = study.table("countries").query("country == 'JPN'").pivot(index=["replicate", "year"], columns="scenario")
+    assert trust["trust"].iloc[:, 0].equals(trust["trust"].iloc[:, 1])
+    assert trust["trust"].xs(2026, level="year").iloc[:, 0].nunique() == 4
+    assert "exact on both sides from 2032" in str(study)
+
+
+def test_value_that_changes_in_steps_gets_one_note(evidence):
+    steps = [set_japans_trust(0.45 - 0.05 * step, 2027 + step) for step in range(5)]
+    notes = describe_scenario_warnings([sim.load_scenario(make_scenario(*steps))], evidence)
+    assert sum("replaces the value of the base year" in note for note in notes) == 1
+
+
+def test_bare_years_still_means_the_only_other_policy_that_has_it():
+    access = {"type": "trade_access", "start": 2027, "change": -0.2}
+    scenario = sim.load_scenario(make_scenario(access, set_japans_trust(0.3, 2027)), ["years=3"])
+    assert [policy.years for policy in scenario.policies] == [3, None]
