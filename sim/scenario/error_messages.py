@@ -254,7 +254,7 @@ class ScenarioErrorConverter(ValidationErrorConverter):
         if reason := build_evidence_resolver(self.evidence).reasons.get(str(name)):
             return reason
         if _is_country_entry(path) and find_unique_country_code(str(name)) == name:
-            return "is not in the evidence; to add it, say which country it is 'like', and which it is 'near'"
+            return "is not in the evidence; to add it, give its 'gdp', and say which countries it is 'like' and 'near'"
         return ""
 
     def locate_error(self, node: YamlNode, error: ErrorDetails) -> SourceLocation:

@@ -52,10 +52,10 @@ def describe_unsimulated_actors(scenario: Scenario) -> Iterator[str]:
     """Yield a warning for the countries and institutions that a scenario changes although they are not in it."""
     evidence = scenario.evidence
     absent = scenario.absent(evidence.countries)
-    if len(absent) == 1:
-        yield f"{scenario.name}: {absent[0]} is not included, so its settings have no effect"
-    elif absent:
-        yield f"{scenario.name}: {', '.join(absent)} are not included, so their settings have no effect"
+    if absent:
+        problem = "is not included, so its" if len(absent) == 1 else "are not included, so their"
+        remedy = f"to include {absent[0]}, use --set add+={absent[0]}"
+        yield f"{scenario.name}: {', '.join(absent)} {problem} settings have no effect; {remedy}"
     for name in scenario.bodies():
         if name in evidence.bodies and not evidence.bodies[name].exists_in(scenario.start):
             yield f"{scenario.name}: {name} does not exist in {scenario.start}, so its settings have no effect"

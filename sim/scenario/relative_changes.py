@@ -30,6 +30,7 @@ from sim.scenario.lookup import find_entry_before_override, find_value_before_ov
 from sim.scenario.models import MEMBERSHIP_KEYS
 from sim.scenario.short_paths import TARIFF, build_implied_policy
 from sim.scenario.tree_paths import convert_override_path_to_keys, find_node_at_override_path
+from sim.scenario.unit_warnings import describe_doubtful_shift
 
 _OPERATIONS: Mapping[str, Callable[[float, float], float]] = {
     "*": operator.mul,
@@ -64,7 +65,9 @@ def resolve_relative_change(
     change = _RelativeChange(*complete_scenario_tree(tree, evidence, []), symbol, operand.data, location)
     values = change.apply(tuple(path))
     notes = change.describe_clipping()
-    if not values:
+    if doubt := describe_doubtful_shift(path, symbol, operand.data, evidence):
+        notes.append(f"{location.file} {doubt}")
+    if not values and path[0] not in MEMBERSHIP_KEYS:  # it may add a country to the scenarios that lack it
         notes.append(f"{location.file} changes nothing")
     entries = {key: replace(yaml_node_from_data(value, location), alias=operand.alias) for key, value in values.items()}
     return entries, notes

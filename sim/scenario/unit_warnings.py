@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from statistics import median
 from typing import NamedTuple
 
 from pydantic.fields import FieldInfo
 
-from sim.common.parsing.scalars import is_percent_unit
+from sim.common.parsing.scalars import coerce_scalar, is_percent_unit
 from sim.common.parsing.yaml_tree import YamlNode
 from sim.common.schema.parameter_names import to_display_path
 from sim.common.utils.formatting import attach_unit
@@ -79,6 +79,33 @@ def find_likely_unit_mistakes(tree: YamlNode, evidence: Evidence) -> Iterator[st
     for path, value, declaration, *_ in _iter_policy_fields(tree):
         if get_field_unit(declaration) == "relative" and abs(value) > MAX_PLAUSIBLE_INCREASE:
             yield f"{path} is {100 * value:g}%; write {value / 100:g} for {value:g}%"
+
+
+def describe_doubtful_shift(path: Sequence[str], symbol: str, operand: object, evidence: Evidence) -> str:
+    """Say how `+=` or `-=` reads a number that was probably meant in another unit. Empty if there is no doubt.
+
+    Args:
+        path: The parts of the full path.
+        symbol: The character before the equals sign.
+        operand: The value after it, such as 0.2 or "50%".
+        evidence: The scenario's evidence.
+    """
+    if symbol not in ("+", "-") or len(path) != 3 or path[0] != "countries" or path[2] not in evidence.definitions:
+        return ""
+    _, code, name = path
+    unit = evidence.definitions[name].unit
+    amount = coerce_scalar(operand, "float", unit)
+    if not (is_percent_unit(unit) and isinstance(amount, int | float)):
+        return ""
+    observed = {key: country.parameters[name].value for key, country in evidence.countries.items()}
+    reading = f"{'adds' if symbol == '+' else 'subtracts'} {amount:g} points"
+    if "%" in str(operand):
+        factor = 1 + amount / 100 if symbol == "+" else 1 - amount / 100
+        is_large = abs(amount) > max(LARGE_PERCENTAGE, 2 * median(map(abs, observed.values())))
+        return f"{reading}; to change the value by {amount:g}% of itself, write *={factor:g}" if is_large else ""
+    if is_too_small_for_percent(abs(amount), name, evidence) and observed.get(code, 1) >= 1:
+        return f"{reading}; write {100 * amount:g} for {100 * amount:g} points (the unit is not a fraction)"
+    return ""
 
 
 def _iter_parameter_settings(tree: YamlNode) -> Iterator[_ParameterSetting]:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Iterable
 
 import yaml
 from yaml.parser import ParserError
@@ -18,6 +19,7 @@ _QUOTED = re.compile(r""" "(?:[^"\\]|\\.)*+" | '(?:[^']|'')*+' """, re.DOTALL | 
 _TOKEN = re.compile(r"\w+|\S")
 _MISSING_SPACE = re.compile(r"(?P<key>[^\W\d][\w.-]*):(?P<value>[^\s:/]\S*)(?P<rest>\s.*)?", re.DOTALL)
 _MAX_EXCERPT_LENGTH = 40
+_SPREADSHEET_ROW = re.compile(r"[^:#\[{\t]+\t[^:#]*[^:#\s]")
 
 
 def describe_yaml_syntax_error(text: str, file: str, error: yaml.MarkedYAMLError) -> InputProblem:
@@ -61,6 +63,8 @@ def locate_and_explain_yaml_error(text: str, error: yaml.MarkedYAMLError) -> tup
     mark = error.problem_mark
     start = error.context_mark  # of the token or collection that was being read
     message = None
+    if pasted_row := _find_spreadsheet_row(text, (start, mark)):
+        return pasted_row
     if mark is not None and isinstance(error, ParserError):
         message = _explain_unexpected_token(text, mark, start)
     elif mark is not None and isinstance(error, ScannerError):
@@ -79,6 +83,19 @@ def locate_and_explain_yaml_error(text: str, error: yaml.MarkedYAMLError) -> tup
         if error.context:
             message += f" ({error.context})"
     return mark or start, f"not valid YAML: {message}"
+
+
+def _find_spreadsheet_row(text: str, marks: Iterable[yaml.Mark | None]) -> tuple[yaml.Mark, str] | None:
+    """Look for cells that are separated by tabs in the lines of some positions."""
+    lines = text.splitlines()
+    for mark in marks:
+        if mark is not None and mark.line < len(lines) and _SPREADSHEET_ROW.fullmatch(lines[mark.line].strip()):
+            row = ", ".join(cell.strip() or "n/a" for cell in lines[mark.line].strip().removeprefix("- ").split("\t"))
+            if len(row) > _MAX_EXCERPT_LENGTH:
+                row = f"{row[:_MAX_EXCERPT_LENGTH].rpartition(',')[0]}, ..."
+            advice = f"write it as - [{row}], or save the table as a file and name that under countries_file"
+            return mark, f"not valid YAML: a row from a spreadsheet needs commas and brackets; {advice}"
+    return None
 
 
 def _find_colon_without_space(text: str, mark: yaml.Mark, start: yaml.Mark | None) -> tuple[yaml.Mark, str] | None:
@@ -105,7 +122,9 @@ def _explain_unexpected_token(text: str, mark: yaml.Mark, start: yaml.Mark | Non
         return f"expected the end, {actual}" if token else None
     if start.index == mark.index:
         expected = "a value" if token else "a value or a closing bracket"
-        return f"expected {expected}, {actual}"
+        is_table_row = text[mark.index - mark.column : mark.index].lstrip().startswith("- [")
+        advice = "; write n/a for an empty cell" if token and token[0] == "," and is_table_row else ""
+        return f"expected {expected}, {actual}{advice}"
 
     opening = text[start.index]
     if opening in _CLOSING_BRACKETS:

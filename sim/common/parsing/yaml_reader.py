@@ -141,7 +141,8 @@ class _YamlNodeBuilder:
         key_location = key_location or location
         if event_type is yaml.ScalarEvent:
             self._count_node(location, len(path))
-            node = YamlNode(self._read_scalar(event, location, path), None, False, key_location, location)
+            value = self._read_scalar(event, location, path)
+            node = YamlNode(value, None, False, key_location, location, text=event.value if event.implicit[0] else "")
         else:
             self._count_node(location, len(path) + 1)
             is_list = event_type is yaml.SequenceStartEvent

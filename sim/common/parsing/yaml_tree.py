@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from typing import Any
 
 from sim.common.parsing.scalars import to_builtin_types
@@ -22,6 +22,7 @@ class YamlNode:
         value_location: The location of its value.
         notes: On the root of a scenario, warnings about how it was read.
         alias: The key as it was written, if that was an alias of the stored parameter name.
+        text: An unquoted scalar as it was written, such as `+0.1`; empty if the node does not come from YAML text.
     """
 
     value: Any
@@ -31,6 +32,7 @@ class YamlNode:
     value_location: SourceLocation
     notes: tuple[str, ...] = ()
     alias: str = ""
+    text: str = field(default="", compare=False)
 
     @property
     def is_mapping(self) -> bool:

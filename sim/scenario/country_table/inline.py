@@ -28,7 +28,9 @@ class InlineTableReader(CountryTableReader):
         if problems := [InputProblem(node.value_location, COUNTRY_TABLE, text) for node, text in _check_shape(table)]:
             raise InputError(problems)
         self._row_nodes = table.child_nodes()
-        rows = [(number, list(map(_format_cell, row))) for number, row in enumerate(table.data, start=1)]
+        rows = [
+            (number, list(map(_format_cell, row.child_nodes()))) for number, row in enumerate(self._row_nodes, start=1)
+        ]
         super().__init__(Path(table.value_location.file), scenario, rows)
 
     def _collect_known_values(self, code: str) -> list[dict[str, CountryValue]]:
@@ -53,8 +55,11 @@ class InlineTableReader(CountryTableReader):
         return COUNTRY_TABLE if self._locate(row, index).line else f"{COUNTRY_TABLE}, {self._name_row(row)}"
 
 
-def _format_cell(value: object) -> str:
-    return "" if value is None else str(value).strip()
+def _format_cell(cell: YamlNode) -> str:
+    """Return a cell as a CSV file would hold it. YAML drops a plus sign, which may have been meant as an increase."""
+    if cell.text.startswith("+"):
+        return cell.text
+    return "" if cell.data is None else str(cell.data).strip()
 
 
 def _check_shape(table: YamlNode) -> Iterator[tuple[YamlNode, str]]:

@@ -27,7 +27,7 @@ def find_idle_announcements(scenario: Scenario) -> Iterator[IneffectiveSetting]:
 
 
 def _explain_idle_announcement(reaction: Reaction, context: IneffectiveSettingContext) -> str:
-    """Return why announcing a policy changes no choice, or none of some countries; empty if it can change them."""
+    """Return why an announced policy changes no choice of some countries, or the wrong one; empty if it works."""
     codes = list_policy_countries(reaction.policy, context.grid) or []
     triggers = _list_triggering_postures(reaction, context)
     choices = [_list_choices(code, reaction, context) for code in codes]
@@ -41,11 +41,25 @@ def _explain_idle_announcement(reaction: Reaction, context: IneffectiveSettingCo
         reason = f"an embargo applies only to countries that side with {hub}, and the condition holds for none of them"
         return f"deters nobody: {reason}; export_controls apply under every posture"
 
-    can_start_at_once = reaction.keyword == "when" and find_open_steps(reaction.policy, context.grid)[1]
-    if can_start_at_once and (hit := [code for code in codes if context.starting_posture(code) in triggers]):
-        reason = "the condition holds from the start, and no posture ends a 'when'"
-        return f"has no effect on {context.name(*hit)}: {reason}; use 'while' to let a country escape it"
+    hit = [code for code in codes if context.starting_posture(code) in triggers]
+    if hit and reaction.keyword == "when":
+        advice = "and no posture ends a 'when'; use 'while' to let a country escape it"
+        if find_open_steps(reaction.policy, context.grid)[1]:
+            return f"has no effect on {context.name(*hit)}: the condition holds from the start, {advice}"
+        year = int(reaction.policy.span[0])
+        return f"does not move {context.name(*hit)} beforehand: a threat counts only from its start in {year}, {advice}"
+
+    lowest_posture = context.grid.postures[0]
+    spares_lowest = lowest_posture not in triggers and not all(map(context.sides_with_hub, triggers))
+    if isinstance(reaction.policy, builtin.Tariff) and _is_penalty(reaction.policy) and spares_lowest:
+        challenger = context.name(context.evidence.challenger.iso3)
+        advice = f"to prevent that, add 'or posture == {lowest_posture}'"
+        return f"can be escaped by siding with {challenger}, which brings no such tariff; {advice}"
     return ""
+
+
+def _is_penalty(tariff: builtin.Tariff) -> bool:
+    return bool(tariff.rate or (tariff.change or 0) > 0)
 
 
 def _list_triggering_postures(reaction: Reaction, context: IneffectiveSettingContext) -> set[str]:
