@@ -86,6 +86,8 @@ def make_changes(explorer: Any) -> list[str]:
     open_tab(explorer, "The US")
     explorer.get_by_label("if two sign").check()
     explorer.locator("#slider-tariff").press("End")
+    open_tab(explorer, "A country")
+    explorer.get_by_label("Both scenarios").check()
     explorer.locator("#slider-hub_trust").press("Home")
     wait_until_refined(explorer)
     return [
@@ -146,8 +148,7 @@ def test_exports_name_the_changes_and_the_saved_command_gives_the_same_series(
         assert text in picture
         assert text in table
 
-    # The page's baseline has a shorter horizon than the status quo, so it is saved too.
-    files = evaluate(explorer, "Object.fromEntries(formatScenarioFiles())")
+    files = evaluate(explorer, "formatScenarioFiles().then(Object.fromEntries)")
     assert download(explorer, "save").decode() == files["my_asia.yaml"]
     assert all(f"# - {sentence}" in files["my_asia.yaml"].replace("\xa0", " ") for sentence in sentences)
     monkeypatch.chdir(tmp_path)
@@ -163,7 +164,7 @@ def test_exports_name_the_changes_and_the_saved_command_gives_the_same_series(
     exported = rows.query("outcome == 'alignment' and country == 'Japan'")["value"].astype(float)
     simulated = study.table("countries").query("country == 'JPN'")
     means = simulated.groupby(["scenario", "year"], observed=True)["alignment"].mean()
-    expected = [*means["my_baseline"], *means["my_asia"]]
+    expected = [*means["status_quo"], *means["my_asia"]]
     assert list(exported) == pytest.approx(expected, abs=1e-4)
 
 
@@ -188,7 +189,7 @@ def test_text_from_a_link_stays_text_in_the_list_and_the_files(address: str, pag
     evaluate(explorer, "(state.customScenario = arg, renderChangeList())", scenario)
     assert "<b>x</b>" in read_list(explorer)[-1]
 
-    saved = evaluate(explorer, "formatScenarioFiles().get('my_asia.yaml')")
+    saved = evaluate(explorer, "formatScenarioFiles().then((files) => files.get('my_asia.yaml'))")
     assert parse_yaml(saved, "my_asia.yaml").data == scenario
     evaluate(explorer, "data.scenarios[1].label = arg", text)
     rows = list(csv.DictReader(io.StringIO(evaluate(explorer, "formatResultsCsv()"))))

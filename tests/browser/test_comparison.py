@@ -54,9 +54,9 @@ def move_slider(explorer: Any, name: str, key: str) -> None:
 
 
 def read_parameter_override(explorer: Any, name: str) -> str:
-    """Return the relative change that takes one of Japan's parameters to the position of its slider."""
+    """Return the relative change that takes one of Japan's parameters in the scenario to the position of its slider."""
     default = load_evidence().countries["JPN"].parameters[name].value
-    return f"countries.JPN.{name}+={float(explorer.locator(f'#slider-{name}').input_value()) - default:.9f}"
+    return f"B:countries.JPN.{name}+={float(explorer.locator(f'#slider-{name}').input_value()) - default:.9f}"
 
 
 def compare_on_command_line(folder: Path, scenario: str, overrides: list[str], runs: int = RUNS) -> pd.DataFrame:
@@ -163,7 +163,7 @@ def test_preview_of_a_change_without_effect_moves_nothing(explorer: Any) -> None
     stored, preview, *_ = explorer.evaluate("displays")
     assert preview["isMarked"]
     assert preview["texts"] == stored["texts"]
-    assert preview["maps"][-2:] == stored["maps"]
+    assert preview["maps"] == stored["maps"]
     for outcome, chart in stored["charts"].items():
         assert all(preview["charts"][outcome][line] == chart[line] for line in ("baseline", "scenario"))
 
@@ -175,7 +175,7 @@ def test_preview_of_a_withdrawn_pact_has_no_pact(explorer: Any) -> None:
     _, preview, *_ = explorer.evaluate("displays")
     assert preview["isMarked"]
     assert all(chart["scenario"] == chart["baseline"] for chart in preview["charts"].values())
-    _, against_baseline = preview["maps"]
+    (against_baseline,) = preview["maps"]
     assert {move["text"] for move in against_baseline.values()} == {"0.00"}
 
 
@@ -190,7 +190,7 @@ def test_only_the_latest_change_is_shown_and_compared(explorer: Any, live_study:
 
     levels = live_study.table("levels").query("scenario == 'asian_nato' and outcome == 'pact_in_force.ten_years'")
     assert f"{levels['mean'].item():.0%} without your changes" in explorer.locator("#comparison").text_content()
-    assert "Your baseline" in explorer.locator("#country thead").text_content()
+    assert "Nothing changes" in explorer.locator("#country thead").text_content()
 
 
 def test_preview_is_computed_while_the_slider_is_held_and_shown_on_release(explorer: Any) -> None:
@@ -199,7 +199,7 @@ def test_preview_is_computed_while_the_slider_is_held_and_shown_on_release(explo
     explorer.mouse.move(box["x"] + 0.1 * box["width"], box["y"] + box["height"] / 2)
 
     def is_answer(response: Any) -> bool:
-        return bool(response.request.post_data_json["assume"]) and "pending" not in response.json()
+        return "countries" in response.request.post_data_json["scenario"] and "pending" not in response.json()
 
     with explorer.expect_response(is_answer, timeout=120_000):
         explorer.mouse.down()
@@ -211,7 +211,7 @@ def test_preview_is_computed_while_the_slider_is_held_and_shown_on_release(explo
     explorer.mouse.up()
     wait_until_refined(explorer)
     assert explorer.locator(".headline").text_content() != headline
-    assert {len(request["worlds"]) for request in requests if request["assume"]} == {RUNS}
+    assert {len(request["worlds"]) for request in requests if "countries" in request["scenario"]} == {RUNS}
 
 
 def test_belief_table_stays_after_a_change_and_selects_runs(explorer: Any) -> None:
@@ -223,7 +223,7 @@ def test_belief_table_stays_after_a_change_and_selects_runs(explorer: Any) -> No
     assert explorer.locator("#unfiltered").is_visible()
 
     move_slider(explorer, "tariff", "End")
-    assert explorer.locator("#move-maps figure").count() == 3
+    assert explorer.locator("#move-maps figure").count() == 2
     assert not explorer.locator("#unfiltered").is_visible()
     assert table.text_content() == stored
     assert "without your changes" in explorer.locator("#title").text_content()

@@ -84,11 +84,10 @@ def test_controls_keep_position_and_focus_after_a_change_in_any_language(open_ex
 
 def test_on_a_phone_the_first_map_stays_in_view_above_each_slider(open_explorer: Open) -> None:
     explorer = open_explorer(390, 660)
-    explorer.locator("#move-maps").evaluate("(maps) => maps.scrollTo(1000, 0)")
     explorer.locator("#slider-hub_trust").press("PageDown")
     wait_until_refined(explorer)
     first_map = explorer.locator("#move-maps figure").first
-    assert first_map.locator("b").text_content() == "Effect of your changes"
+    assert first_map.locator("b").text_content() == "Effect as offered"
 
     explorer.evaluate("scrollTo(0, 2000)")
     for name in SLIDERS:

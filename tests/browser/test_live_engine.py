@@ -29,6 +29,10 @@ REQUESTS = [
     {"scenario": {"extends": "asian_nato", "countries": {"호주": {"hub_trust": 0.7}}}, "worlds": 50},
     {"scenario": {"extends": "asian_nato", "countries": {"JPN": {"hub_trst": 0.7}}}},
     {"scenario": "extends: status_quo\ncountry_table: [[country, trust_in_us], [Japan, 45%]]\n", "worlds": 50},
+    {
+        "scenario": {"countries": {"JPN": {"hub_trust": 0.3}}},
+        "opened": "country_table: [[country, trust_in_us], [Japan, 45%]]",
+    },
     {"scenario": "../seeds/law"},
     {"scenario": {"extends": "status_quo", "policies": [{"type": "embargo", "share": 0.3, "while": "crisis"}]}},
 ]

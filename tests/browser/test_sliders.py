@@ -6,7 +6,7 @@ import json
 from urllib.parse import quote
 
 import pytest
-from explorer_browser import evaluate, load_explorer, serve_with_native_engine, wait_until_refined
+from explorer_browser import evaluate, load_explorer, open_tab, serve_with_native_engine, wait_until_refined
 
 pytestmark = pytest.mark.browser
 
@@ -32,6 +32,9 @@ def test_slider_shifts_the_range_and_returns_to_the_default_result(address, page
 
     # The evidence has 0.48, in a range from 0.15 to 0.65.
     slider.press("ArrowLeft")
+    assert evaluate(explorer, "getAssumedValues()") == {}
+    open_tab(explorer, "A country")
+    explorer.get_by_label("Both scenarios").check()
     assert evaluate(explorer, "getAssumedValues()") == {TRUST: {"low": 0.14, "value": 0.47, "high": 0.64}}
     slider.press("Home")
     clipped = {"low": 0, "value": 0, "high": 0.17, "unclipped": [-0.33, 0, 0.17]}
@@ -64,6 +67,11 @@ def test_earlier_link_keeps_its_fixed_value(address, page):
 
     explorer.locator("#slider-hub_trust").press("ArrowLeft")
     assert evaluate(explorer, "getAssumedValues()") == {TRUST: 0.29}
+
+    open_tab(explorer, "A country")
+    assert explorer.get_by_label("Both scenarios").is_checked()
+    explorer.get_by_label("Scenario only").check()
+    assert evaluate(explorer, "[getAssumedValues(), currentScenario().countries]") == [{}, {"JPN": {"hub_trust": 0.29}}]
 
 
 def test_range_in_an_earlier_link_stays_out_of_the_baseline(address, page):

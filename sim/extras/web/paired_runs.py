@@ -1,11 +1,10 @@
 """Give the page what it needs to compare two answers run by run; see `PairedRuns` in `scripts/types.d.ts`.
 
-The page has the answers with and without the reader's changes, so their difference needs no further simulation.
+A preview adds the paired difference between two answers to the maps on display.
 """
 
 from __future__ import annotations
 
-import json
 from collections.abc import Iterable, Mapping
 from typing import Any
 
@@ -13,9 +12,6 @@ import numpy as np
 
 from sim.common.utils.statistics import CONFIDENCE_LEVEL, student_t_quantile
 from sim.model.numerics import Floats
-from sim.scenario.effective import EffectiveValues
-from sim.scenario.held_values import list_fixed_values
-from sim.scenario.models import Scenario
 from sim.studies.analysis.in_memory import InMemoryOutcomes
 from sim.studies.explanation.pact_terms import OutcomePairs
 
@@ -26,11 +22,10 @@ FinalAlignments = Mapping[str, list[float | None]]
 """By country code, the final alignment in each run, or None if the country ends conquered."""
 
 
-def serialize_paired_runs(scenario: Scenario, outcomes: InMemoryOutcomes, all_join: OutcomePairs) -> dict[str, Any]:
-    """Return the final alignments behind each map of an answer, and what its runs have in common.
+def serialize_paired_runs(outcomes: InMemoryOutcomes, all_join: OutcomePairs) -> dict[str, Any]:
+    """Return the final alignments behind each map of an answer.
 
     Args:
-        scenario: The scenario, with the holds of its comparison.
         outcomes: The outcomes of the baseline and the scenario.
         all_join: The outcomes without the scenario's pact and with it in force. Empty if those were not simulated.
     """
@@ -46,7 +41,7 @@ def serialize_paired_runs(scenario: Scenario, outcomes: InMemoryOutcomes, all_jo
 
     freedom = alignment.shape[-1] - 1
     quantile = student_t_quantile((1 + CONFIDENCE_LEVEL) / 2, freedom) if freedom else None
-    return {"maps": maps, "tQuantile": quantile, **_describe_draws(scenario)}
+    return {"maps": maps, "tQuantile": quantile}
 
 
 def _list_final_alignments(
@@ -58,22 +53,3 @@ def _list_final_alignments(
         values[conquered > 0] = None
         finals[code] = values.tolist()
     return finals
-
-
-def _describe_draws(scenario: Scenario) -> dict[str, str]:
-    """Describe what a scenario fixes instead of drawing it. Only scenarios that agree in this are like with like."""
-    values = EffectiveValues(scenario)
-    parameters = set()
-    pact_terms = set()
-    for fixed in list_fixed_values(scenario, 0):
-        if fixed.pact_term:
-            pact_terms.add(fixed.pact_term)
-        elif values.find_default_range(fixed.path):
-            parameters.add(f"{fixed.path} {fixed.period}")
-
-    settings = scenario.resolved()
-    common = {key: settings.get(key) for key in ("seed", "draws", "edition", "horizon", "step", "include", "held")}
-    return {
-        "draws": json.dumps([common, sorted(parameters)], sort_keys=True),
-        "pactTerms": " ".join(sorted(pact_terms)),
-    }

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from dataclasses import replace
 from pathlib import Path
 
 from sim.common.parsing.table_layout import TableRow
@@ -27,11 +28,21 @@ class InlineTableReader(CountryTableReader):
         """
         if problems := [InputProblem(node.value_location, COUNTRY_TABLE, text) for node, text in _check_shape(table)]:
             raise InputError(problems)
-        self._row_nodes = table.child_nodes()
+        self._row_nodes = keep_plus_signs(table).child_nodes()
         rows = [
             (number, list(map(_format_cell, row.child_nodes()))) for number, row in enumerate(self._row_nodes, start=1)
         ]
         super().__init__(Path(table.value_location.file), scenario, rows)
+
+    def locate_values(self) -> dict[tuple[str, str], list[tuple[int, int]]]:
+        """Return the row and column of the cells of each country and parameter, its value first. Call after reading."""
+        cells: dict[tuple[str, str], list[tuple[int, int]]] = {}
+        columns = sorted(self._columns.items(), key=lambda item: item[1].part != "value")
+        for row in self.table.rows:
+            if code := self._read_country(row):
+                for index, column in columns:
+                    cells.setdefault((code, column.name), []).append((row[0] - 1, self.table.first_column + index))
+        return cells
 
     def _collect_known_values(self, code: str) -> list[dict[str, CountryValue]]:
         """Add the bundled values, so that an unedited cell does not undo a correction in a copy of the evidence."""
@@ -55,10 +66,15 @@ class InlineTableReader(CountryTableReader):
         return COUNTRY_TABLE if self._locate(row, index).line else f"{COUNTRY_TABLE}, {self._name_row(row)}"
 
 
+def keep_plus_signs(node: YamlNode) -> YamlNode:
+    """Return a table with each number such as `+0.1` as text. YAML drops the sign, which may mean an increase."""
+    if node.is_list:
+        return node.with_items([keep_plus_signs(item) for item in node.child_nodes()])
+    return replace(node, value=node.text) if node.text.startswith("+") else node
+
+
 def _format_cell(cell: YamlNode) -> str:
-    """Return a cell as a CSV file would hold it. YAML drops a plus sign, which may have been meant as an increase."""
-    if cell.text.startswith("+"):
-        return cell.text
+    """Return a cell as a CSV file would hold it."""
     return "" if cell.data is None else str(cell.data).strip()
 
 

@@ -12,7 +12,7 @@ from typing import Any, NamedTuple
 
 from sim.common.schema.labels import build_power_name_placeholders, replace_roles_with_power_names
 from sim.common.schema.metadata import StudyReferenceData
-from sim.common.schema.parameter_names import SEARCH_WORDS, to_stored_parameter_name
+from sim.common.schema.parameter_names import PARAMETER_ALIASES, SEARCH_WORDS, to_stored_parameter_name
 from sim.common.utils.messages import capitalize_first, join_sentences, make_sentence
 from sim.evidence.loader import Evidence
 from sim.evidence.records import FLASHPOINT_PARAMETERS, MeasurementUnit, SourcedParameter
@@ -25,33 +25,36 @@ from sim.scenario.catalogue import group_scenarios_by_heading, list_scenarios
 from sim.scenario.description import format_display_unit, label_parameter
 from sim.scenario.file_schema import list_settable_parameters
 from sim.scenario.loader import load_scenario
+from sim.scenario.models import ScenarioFileSchema
 from sim.studies.simulation.provenance import extract_evidence_for_analysis
 
 Control = dict[str, Any]
 
 
 class PolicySlider(NamedTuple):
-    """A slider that sets one field of a policy, with its range and step."""
+    """A slider that sets one field of a policy, with its range, its step and the value without effect, if any."""
 
     policy_type: str
     field: str
     low: float
     high: float
     step: float
+    rest: float | None
 
 
 MAIN_SLIDERS: Mapping[str, Sequence[PolicySlider]] = {
     "hub": (
-        PolicySlider("tariff", "change", 0, 60, 1),
-        PolicySlider("commitment", "change", -1, 0.5, 0.1),
+        PolicySlider("tariff", "change", 0, 60, 1, 0.0),
+        PolicySlider("tariff", "rate", 0, 100, 1, None),
+        PolicySlider("commitment", "change", -1, 0.5, 0.1, 0.0),
     ),
     "challenger": (
-        PolicySlider("assertiveness", "strength", 0, 4, 0.5),
-        PolicySlider("coercion", "strength", 0, 5, 0.5),
-        PolicySlider("growth", "change", -4, 4, 0.5),
+        PolicySlider("assertiveness", "strength", 0, 4, 0.5, 1.0),
+        PolicySlider("coercion", "strength", 0, 5, 0.5, 1.0),
+        PolicySlider("growth", "change", -4, 4, 0.5, 0.0),
     ),
 }
-"""The sliders that the page shows first, by the power that acts."""
+"""The sliders that the page shows first, by the power that acts. Of two for one type, it shows that which fits."""
 
 MAIN_COUNTRY_PARAMETERS: Mapping[str, str] = {
     "hub_trust": "Trust in the hub",
@@ -125,6 +128,10 @@ def build_explorer_controls(evidence: Evidence, include: Sequence[str], baseline
         "argued": COUNTRY_TAB_PARAMETERS,
         "searchWords": _list_search_words_by_parameter(),
         "defaultPact": _build_default_pact(include),
+        "typedNames": {
+            stored: alias for alias, stored in PARAMETER_ALIASES.items() if alias not in evidence.definitions
+        },
+        "defaultRuns": ScenarioFileSchema.model_fields["replicates"].default,
         "scenarios": scenarios,
         "options": {
             "flashpoints": {key: flashpoint.name for key, flashpoint in evidence.flashpoints.items()},
@@ -152,7 +159,7 @@ def _build_policy_slider_spec(slider: PolicySlider, metadata: StudyReferenceData
         "low": slider.low,
         "high": slider.high,
         "step": slider.step,
-        "rest": 1.0 if slider.field == "strength" else 0.0,
+        **({} if slider.rest is None else {"rest": slider.rest}),
     }
 
 

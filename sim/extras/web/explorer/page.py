@@ -19,6 +19,7 @@ import numpy as np
 from markupsafe import Markup
 from numpy.typing import NDArray
 
+from sim.common.parsing.files import decode_text, read_bytes
 from sim.common.schema.manifest import MODEL_VERSION
 from sim.common.schema.provenance import format_provenance_with_data_year
 from sim.common.utils.formatting import format_year
@@ -60,13 +61,16 @@ _STYLE_SHEETS = ("map.css", "style.css", "charts.css")
 _BASE85_ALPHABET = np.array([code for code in range(ord("("), ord("~") + 1) if code not in b"<>"], np.uint8)
 
 
-def render_dashboard_page(request: AnswerRequest, engine: str, seeds: Path | None = None) -> str:
+def render_dashboard_page(
+    request: AnswerRequest, engine: str, seeds: Path | None = None, file: Path | None = None
+) -> str:
     """Run a request and render the page that `pactsim dashboard` serves for it.
 
     Args:
         request: A request as `sim.answer` takes it.
         engine: URL to which the page posts further requests.
         seeds: Folder of the evidence. Defaults to the built-in evidence.
+        file: The user's own file of the scenario, whose name and table a saved file keeps.
     """
     results, response = simulate_web_request(request, seeds)
     scenarios = response["scenarios"]
@@ -97,6 +101,8 @@ def render_dashboard_page(request: AnswerRequest, engine: str, seeds: Path | Non
         "titles": ["", ""],
         "views": {"": view},
     }
+    if file:
+        data["openFile"] = {"name": file.name, "text": decode_text(read_bytes(file, file.name), file.name)}
     return render_explorer_page(results, data, arrays, engine=engine)
 
 

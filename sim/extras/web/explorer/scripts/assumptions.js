@@ -1,4 +1,4 @@
-/** Find the reader's assumptions: changed parameters, which apply to both the baseline and the scenario. */
+/** Find the changed parameters, and among them the reader's assumptions, which apply to the baseline too. */
 
 import { data } from "./data.js";
 import { getParameter } from "./scenario.js";
@@ -40,7 +40,7 @@ export function listChangedParameters(before, after) {
 }
 
 /**
- * List the reader's assumptions. Parameters that came with a loaded scenario are part of that scenario instead.
+ * List the reader's assumptions.
  * @param {Edits} edits
  */
 export function listAssumptions({ customScenario, scenarioOnlyPaths = [] } = state) {
@@ -56,4 +56,9 @@ export function listAssumptions({ customScenario, scenarioOnlyPaths = [] } = sta
  */
 export function getAssumedValues(edits = state) {
   return Object.fromEntries(listAssumptions(edits).map(({ path, value }) => [path, value]));
+}
+
+/** Return whether a parameter's slider changes the baseline too. A link with assumptions opens in that mode. */
+export function changesBaselineToo() {
+  return Boolean(state.sharesParameters || listAssumptions().length);
 }

@@ -130,9 +130,10 @@ export function findField({ type }, name) {
  * Return the main slider that creates a policy, if the policy has no settings beyond that slider's.
  * @param {Policy} policy
  */
-function findPolicySlider(policy) {
-  const spec = data.controls.telling.flatMap(([, sliders]) => sliders).find(({ type }) => type === policy.type);
-  if (!spec || policy.start !== getStartYear() || typeof policy[spec.field] !== "number") return undefined;
+export function findPolicySlider(policy) {
+  const specs = data.controls.telling.flatMap(([, sliders]) => sliders);
+  const spec = specs.find(({ type, field }) => type === policy.type && typeof policy[field] === "number");
+  if (!spec || policy.start !== getStartYear()) return undefined;
   return Object.keys(policy).every((name) => ["type", "id", "start", spec.field].includes(name)) ? spec : undefined;
 }
 
@@ -161,7 +162,7 @@ export function describeFieldChange(policy, name, before, after) {
  */
 export function describePolicyChange(policy, isAdded) {
   const slider = findPolicySlider(policy);
-  if (slider) {
+  if (typeof slider?.rest === "number") {
     const values = [slider.rest, policy[slider.field]];
     const [before, after] = isAdded ? values : values.reverse();
     return describeFieldChange(policy, slider.field, before, after);

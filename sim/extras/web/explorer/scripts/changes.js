@@ -218,14 +218,6 @@ function compareScenarios(start, current) {
   return [...comparePolicies(listPolicies(start), listPolicies(current)), ...compareSettings(start, current)];
 }
 
-/**
- * Return whether a scenario differs from the one that the reader started from. One that is yet to be loaded may.
- * @param {ScenarioSource} scenario
- */
-export function isEdited(scenario) {
-  return typeof scenario === "string" || compareScenarios(startingScenario(), scenario).length > 0;
-}
-
 // --- the baseline and the beliefs ------------------------------------------------------------------------------------
 
 /**

@@ -41,7 +41,9 @@ function scenarioMenu(prompt, selected, onChange) {
 /** Create the controls that load another scenario or baseline. */
 function sourceControls() {
   const startMenu = scenarioMenu("Begin with another scenario", "", (name) => {
-    if (name) replaceScenario(name);
+    if (!name) return;
+    state.openFile = undefined;
+    replaceScenario(name);
   });
 
   const baselineName = typeof state.customBaseline === "string" ? state.customBaseline : "";
@@ -49,14 +51,7 @@ function sourceControls() {
     state.customBaseline = name || undefined;
     replaceScenario(currentScenario());
   });
-
-  const fileInput = element("input", { type: "file", accept: ".yaml,.yml" });
-  fileInput.addEventListener("change", async () => {
-    const file = fileInput.files?.[0];
-    // The model tells the text of a file from a scenario's name by a line break.
-    if (file) replaceScenario(`${await file.text()}\n`);
-  });
-  return [startMenu, baselineMenu, element("label", { class: "field" }, element("span", {}, "Open a file"), fileInput)];
+  return [startMenu, baselineMenu];
 }
 
 /**

@@ -1,10 +1,11 @@
 /** The editor's controls for the terms of the pact, the great powers' policies and the countries' parameters. */
 
-import { startingScenario } from "./assumptions.js";
+import { changesBaselineToo, startingScenario } from "./assumptions.js";
+import { findPolicySlider } from "./change-sentences.js";
 import { countryNames, data } from "./data.js";
 import { element } from "./dom.js";
 import { checkboxGroup, radioGroup, slider } from "./form-controls.js";
-import { currentScenario, editScenario, prefetchEdit } from "./live-results.js";
+import { currentScenario, editScenario, prefetchEdit, shareParameters } from "./live-results.js";
 import {
   ensurePact,
   findCondition,
@@ -15,7 +16,7 @@ import {
   moveParameter,
 } from "./scenario.js";
 
-/** @import { Policy, PolicySliderSpec, ScenarioDraft, SliderSpec } from "./types.js" */
+/** @import { Policy, PolicySliderSpec, Scenario, ScenarioDraft, SliderSpec } from "./types.js" */
 
 /**
  * Edit the scenario's pact and keep its thresholds valid. A pact with fewer than two invited countries is removed.
@@ -104,20 +105,50 @@ function createSliderListeners(edit) {
 }
 
 /**
- * Create a slider that adds, changes or removes a great power's policy. It leaves those with a condition alone.
+ * Return the policy that a slider of some type edits: the first that has no condition.
+ * @param {Scenario} scenario
+ * @param {string} type
+ */
+function findSliderPolicy(scenario, type) {
+  return scenario.policies?.find((policy) => policy.type === type && !findCondition(policy));
+}
+
+/**
+ * Return one slider for each type of policy: that for the field which the scenario has, or else the first.
+ * @param {PolicySliderSpec[]} specs
+ */
+export function choosePolicySliders(specs) {
+  return [...new Set(specs.map(({ type }) => type))].map((type) => {
+    const policy = findSliderPolicy(currentScenario(), type);
+    const candidates = specs.filter((spec) => spec.type === type);
+    return candidates.find(({ field }) => typeof policy?.[field] === "number") ?? candidates[0];
+  });
+}
+
+/**
+ * Create a slider that adds, changes or removes a great power's policy. One with further settings is never removed.
  * @param {PolicySliderSpec} spec
  */
 export function policySlider(spec) {
   const { type, field, rest } = spec;
-  const isOwn = (/** @type {Policy} */ policy) => policy.type === type && !findCondition(policy);
-  const getValue = () => currentScenario().policies?.find(isOwn)?.[field] ?? rest;
+  const getValue = () => findSliderPolicy(currentScenario(), type)?.[field] ?? rest ?? spec.low;
   const listeners = createSliderListeners((draft, value) => {
-    const policy = draft.policies.find(isOwn);
-    if (value === rest) draft.policies = draft.policies.filter((other) => other !== policy);
-    else if (policy) policy[field] = value;
-    else draft.policies.push({ type, id: type, start: getStartYear(), [field]: value });
+    const policy = findSliderPolicy(draft, type);
+    if (!policy) {
+      if (value !== rest) draft.policies.push({ type, id: type, start: getStartYear(), [field]: value });
+    } else if (value === rest && findPolicySlider(policy)) draft.policies.splice(draft.policies.indexOf(policy), 1);
+    else policy[field] = value;
   });
   return slider(`slider-${type}`, spec, getValue, listeners);
+}
+
+/** Create the choice of whether changed parameters apply to the baseline too. */
+function scopeControl() {
+  const labels = { scenario: "Scenario only", both: "Both scenarios" };
+  const selected = changesBaselineToo() ? "both" : "scenario";
+  return radioGroup("Changed parameters apply to", Object.entries(labels), selected, (value) =>
+    shareParameters(value === "both"),
+  );
 }
 
 /**
@@ -140,12 +171,12 @@ export function parameterSlider(path, id = `slider-${path}`, overrides = {}) {
 }
 
 /**
- * Create a heading with a country's name, and sliders for its most disputed parameters.
+ * Create the choice of scope, a heading with a country's name, and sliders for its most disputed parameters.
  * @param {number} country
  */
 export function countryControls(country) {
   const { code, name } = data.countries[country];
   const paths = data.controls.argued.map((parameter) => `countries.${code}.${parameter}`);
   const sliders = paths.filter((path) => path in data.controls.numbers).map((path) => parameterSlider(path).node);
-  return [element("h3", {}, name), ...sliders];
+  return [scopeControl(), element("h3", {}, name), ...sliders];
 }

@@ -4,7 +4,7 @@ import { startingScenario } from "./assumptions.js";
 import { focusedCountry } from "./country-panel.js";
 import { countryNames, data } from "./data.js";
 import { byId, element, setText } from "./dom.js";
-import { parameterSlider, policySlider } from "./editor-basic.js";
+import { choosePolicySliders, parameterSlider, policySlider } from "./editor-basic.js";
 import { menu, menuOptions, replaceControls } from "./form-controls.js";
 import { currentScenario, editScenario } from "./live-results.js";
 import { joinNames, message } from "./messages.js";
@@ -19,7 +19,7 @@ export const MAIN_POLICY = "tariff";
 /** @type {LiveControl[]} */
 let controls = [];
 
-/** The country and the language for which the controls were created. */
+/** The country, the language and the policy fields for which the controls were created. */
 let createdFor = "";
 
 /**
@@ -97,13 +97,19 @@ function countryHeading(code, onSelectCountry) {
   return { node: element("div", { class: "bar chooser" }, select, key), update };
 }
 
+/** Return the sliders for the main policy as the scenario gives it: as a change or as a rate. */
+function listMainPolicySliders() {
+  const specs = data.controls.telling.flatMap(([, sliders]) => sliders);
+  return choosePolicySliders(specs.filter(({ type }) => type === MAIN_POLICY));
+}
+
 /**
  * Create the controls for a country. A parameter that its evidence lacks has no slider.
  * @param {string} code
  * @param {(code: string) => void} onSelectCountry
  */
 function createControls(code, onSelectCountry) {
-  const policySpecs = data.controls.telling.flatMap(([, specs]) => specs).filter(({ type }) => type === MAIN_POLICY);
+  const policySpecs = listMainPolicySliders();
   const countrySliders = data.controls.mainParameters.flatMap((name) => {
     const path = `countries.${code}.${name}`;
     return path in data.controls.numbers ? [parameterSlider(path, `slider-${name}`, { about: "" })] : [];
@@ -117,7 +123,7 @@ function createControls(code, onSelectCountry) {
  */
 export function renderMainControls(onSelectCountry) {
   const { code } = data.countries[focusedCountry()];
-  const key = `${code} ${document.documentElement.lang}`;
+  const key = `${code} ${document.documentElement.lang} ${listMainPolicySliders().map(({ field }) => field)}`;
   if (key !== createdFor) {
     createdFor = key;
     controls = createControls(code, onSelectCountry);

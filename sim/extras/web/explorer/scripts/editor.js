@@ -72,6 +72,7 @@ export function renderEditor() {
 /** Discard the reader's changes. */
 function startAgain() {
   restoreOriginal();
+  state.sharesParameters = false;
   pushUrl();
   resetBeliefs();
   renderResults();

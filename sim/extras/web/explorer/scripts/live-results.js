@@ -5,10 +5,9 @@
  * all runs are simulated. The previous setting and the unchanged scenario are compared on the same runs.
  */
 
-import { getAssumedValues, listChangedParameters, startingScenario } from "./assumptions.js";
+import { changesBaselineToo, getAssumedValues, listChangedParameters, startingScenario } from "./assumptions.js";
 import { renderAnswer } from "./answer.js";
 import { renderChangeList } from "./change-list.js";
-import { isEdited } from "./changes.js";
 import { renderCharts } from "./charts.js";
 import { renderCountryPanel } from "./country-panel.js";
 import { BASELINE, data, MIN_RUNS_FOR_SHARE } from "./data.js";
@@ -18,8 +17,7 @@ import { joinSentences, message, withFullStop } from "./messages.js";
 import { isModelAvailable, runModel, showStatus } from "./model.js";
 import { endPrefetch, fetchAnswer, findCachedAnswer, prefetchAnswers } from "./model-requests.js";
 import { listSummaryMoves, renderMoveMaps } from "./move-maps.js";
-import { getScenarioAlignments, isLikeWithLike, measureMoves } from "./moves.js";
-import { PREVIEW_WORLDS, previewEffect, shiftMaps, shiftSeries } from "./preview.js";
+import { PREVIEW_WORLDS, shiftMaps, shiftSeries } from "./preview.js";
 import { renderResults } from "./render.js";
 import { canRepeatRuns, renderStory } from "./run-story.js";
 import { createDraft, getCustomTitle } from "./scenario.js";
@@ -28,8 +26,8 @@ import { resetBeliefs, state } from "./state.js";
 import { pushUrl, scheduleUrlUpdate } from "./url.js";
 import { listBelievedWorlds } from "./worlds.js";
 
-/** @import { Edits, Effect, LiveResults, ModelRequest, ModelResponse, PageData, Phrase } from "./types.js" */
-/** @import { Preview, RunPair, Scenario, ScenarioDraft, ScenarioSource, ScenarioTexts } from "./types.js" */
+/** @import { Edits, LiveResults, ModelRequest, ModelResponse, PageData, Phrase } from "./types.js" */
+/** @import { Preview, Scenario, ScenarioDraft, ScenarioSource, ScenarioTexts } from "./types.js" */
 
 /** The dashboard refines its opening results after this pause. */
 const REFINEMENT_DELAY_MS = 700;
@@ -55,13 +53,18 @@ let latestRequest = 0;
 /** @type {number | undefined} */
 let refinementTimer;
 
+/** Return the file that the editor's scenario came from. A file counts once the model has accepted it. */
+export function getOpenFile() {
+  return typeof state.customScenario === "string" ? data.openFile : state.openFile;
+}
+
 /**
  * Return the scenario that the editor shows.
  * @returns {Scenario}
  */
 export function currentScenario() {
   if (typeof state.customScenario === "object") return state.customScenario;
-  return { ...startingScenario(), title: getCustomTitle() };
+  return getOpenFile() ? startingScenario() : { ...startingScenario(), title: getCustomTitle() };
 }
 
 /**
@@ -89,10 +92,12 @@ export function replaceScenario(scenario) {
  */
 function applyEdit(edit) {
   const draft = createDraft(currentScenario());
-  draft.title = getCustomTitle();
+  if (!getOpenFile()) draft.title = getCustomTitle();
   edit(draft);
   const edited = listChangedParameters(currentScenario(), draft);
-  const scenarioOnlyPaths = state.scenarioOnlyPaths?.filter((path) => !edited.includes(path));
+  const scenarioOnlyPaths = changesBaselineToo()
+    ? state.scenarioOnlyPaths?.filter((path) => !edited.includes(path))
+    : listChangedParameters(startingScenario(), draft);
   return { customScenario: draft, scenarioOnlyPaths };
 }
 
@@ -103,7 +108,20 @@ function applyEdit(edit) {
 export function editScenario(edit) {
   const { customScenario, scenarioOnlyPaths } = applyEdit(edit);
   state.scenarioOnlyPaths = scenarioOnlyPaths;
+  state.openFile = getOpenFile();
   replaceScenario(customScenario);
+  scenarioEvents.dispatchEvent(new Event("change"));
+}
+
+/**
+ * Apply the changed parameters, and those that follow, to the baseline too or to the scenario alone.
+ * @param {boolean} isShared
+ */
+export function shareParameters(isShared) {
+  state.sharesParameters = isShared;
+  const changed = listChangedParameters(startingScenario(), currentScenario());
+  state.scenarioOnlyPaths = isShared ? [] : changed;
+  if (changed.length) replaceScenario(currentScenario());
   scenarioEvents.dispatchEvent(new Event("change"));
 }
 
@@ -197,29 +215,6 @@ function displayedSetting() {
 }
 
 /**
- * Return the runs of a setting's scenario without and with the reader's changes.
- *
- * The answer for the unchanged scenario serves, unless a change fixes a value that it draws. The model must then
- * hold that value in both, as `pactsim compare` does.
- * @param {ModelRequest} setting
- * @param {ModelResponse} answer The answer for the setting at this stage.
- * @param {Stage} stage
- * @param {() => boolean} isObsolete
- * @returns {Promise<RunPair | undefined>} Undefined if the scenario is unchanged, or the two cannot be compared.
- */
-async function fetchEffectRuns(setting, answer, stage, isObsolete) {
-  if (!isEdited(setting.scenario)) return undefined;
-  const { tQuantile } = answer.paired;
-  const unchanged = await fetchAnswer(buildRequest(unchangedSetting(), stage), isObsolete);
-  if (!unchanged || unchanged.problems) return undefined;
-  if (isLikeWithLike(unchanged, answer)) return { finals: [unchanged, answer].map(getScenarioAlignments), tQuantile };
-
-  const pair = { scenario: setting.scenario, against: startingScenario(), assume: {} };
-  const direct = await fetchAnswer({ ...buildRequest(pair, stage), explain: false, impose: false }, isObsolete);
-  return !direct || direct.problems ? undefined : { finals: direct.paired.maps[0], tQuantile };
-}
-
-/**
  * Compute and show the preview of a setting, and return whether its refinement should follow.
  * @param {ModelRequest} setting
  * @param {Stage} stage
@@ -233,9 +228,6 @@ async function previewSetting(setting, stage, isObsolete) {
   if (typeof state.customScenario === "string") adoptLoadedScenario(after.file);
   const before = await fetchAnswer(buildRequest(displayed, stage), isObsolete);
   if (!before) return false;
-  const runsAfter = await fetchEffectRuns(setting, after, stage, isObsolete);
-  const runsBefore = await fetchEffectRuns(displayed, before, stage, isObsolete);
-  if (isObsolete()) return false;
 
   const shown = { ...data.series, scenarios: [BASELINE, state.scenario].map((one) => data.series.scenarios[one]) };
   const isComparable = [before, after].every(({ series }) => String(series?.years) === String(shown.years));
@@ -246,7 +238,6 @@ async function previewSetting(setting, stage, isObsolete) {
       shown,
       series: shiftSeries(shown, before.series, after.series),
       maps: shiftMaps(listSummaryMoves(), before, after),
-      effect: runsAfter && previewEffect(runsAfter, runsBefore),
       baseline: describeBaseline(setting, after),
     });
     setActivity("refining");
@@ -270,29 +261,24 @@ async function showStages(isObsolete) {
   // The dashboard opens with a preview of the unchanged scenario. This smaller one is for the reader's first change.
   if (!isChanged) await fetchAnswer(buildRequest(setting, stages[0]), isObsolete);
   const needsPreview = isChanged && stages.length > 1 && !findCachedAnswer(buildRequest(setting, full));
-  const earlierPreview = data.preview;
   if (needsPreview && !(await previewSetting(setting, stages[0], isObsolete))) return;
-  const estimatedEffect = data.preview === earlierPreview ? undefined : data.preview?.effect;
 
   const current = await fetchValidAnswer(buildRequest(setting, full), isObsolete);
   if (!current) return;
   const requests = references.map((reference) => buildRequest(reference, full));
-  /** @param {Effect | undefined} effect */
-  const show = (effect) => {
+  const show = () => {
     const [unchanged, previous] = requests.map(findCachedAnswer).map((one) => (one?.problems ? undefined : one));
     shownSettings = isChanged ? { current: setting, previous: previousSetting } : {};
     const isUpToDate = () => !isObsolete();
-    showAnswer({ setting, current, previous, unchanged, effect, worlds: full.worlds, isUpToDate }, full);
+    showAnswer({ setting, current, previous, unchanged, worlds: full.worlds, isUpToDate }, full);
     setActivity("refining");
   };
-  // The answer does not wait for the answers that it is compared with, unless its first map would be missing.
-  const hasAllMaps = estimatedEffect || !isEdited(setting.scenario);
-  if (hasAllMaps && !requests.every(findCachedAnswer)) show(estimatedEffect);
+  // The answer does not wait for the answers that it is compared with.
+  if (!requests.every(findCachedAnswer)) show();
   for (const request of requests) {
     if (!(await fetchAnswer(request, isObsolete))) return;
   }
-  const effectRuns = await fetchEffectRuns(setting, current, full, isObsolete);
-  if (!isObsolete()) show(effectRuns && { moves: measureMoves(effectRuns) });
+  if (!isObsolete()) show();
 }
 
 /** Run the current setting and show its results. Unfinished work for an earlier setting is abandoned. */
@@ -419,12 +405,15 @@ export function describeNotes({ notes }) {
 }
 
 /**
- * Show a response's validation errors, and return whether it has any.
+ * Show why the page cannot display a response, and return whether there is such a reason.
  * @param {ModelResponse} response
  */
-function showProblems({ problems }) {
-  setText(byId("problems"), problems?.join(" ") ?? "");
-  return Boolean(problems);
+function showProblems({ problems, years }) {
+  const [shown, simulated] = [data.years, years ?? data.years].map((list) => String(list.at(-1)));
+  const otherYears = "This page ends in {shown}, and the scenario in {simulated}. Open it with `pactsim dashboard`.";
+  const text = shown === simulated ? problems?.join(" ") : message(otherYears, { shown, simulated });
+  setText(byId("problems"), text ?? "");
+  return Boolean(text);
 }
 
 /**
@@ -520,6 +509,7 @@ export function restoreOriginal() {
   setActivity("");
   state.customScenario = undefined;
   state.customBaseline = undefined;
+  state.openFile = data.openFile;
 
   state.worldReasons = undefined;
   state.scenario = state.startingScenario ?? state.scenario;

@@ -118,27 +118,23 @@ export function listSummaryMoves() {
 }
 
 /**
- * List the maps on display: the effect of the reader's changes, if any, and then one for each basis of the summary.
+ * List the maps on display: one for each basis of the summary.
  * @returns {CaptionedMoves[]}
  */
 export function listMoveMaps() {
-  const { preview, live } = data;
+  const { preview } = data;
   const { columns } = preview?.after.overview ?? data.overviews[state.scenario];
-  const { effect } = preview ?? live ?? {};
   const { hasAssumptions } = preview?.baseline ?? data.scenarios[BASELINE];
   const againstBaseline = hasAssumptions
     ? "Against the baseline, with your values in both"
     : message("“{scenario}” against “{baseline}”", nameScenarios());
 
   const titles = columns.length > 1 ? ["Effect as offered", "Pact's effect if all join"] : ["Effect of the scenario"];
-  const maps = (preview?.maps ?? listSummaryMoves()).map((moves, column) => ({
+  return (preview?.maps ?? listSummaryMoves()).map((moves, column) => ({
     title: titles[column],
     compares: column ? "The pact in force, against no pact" : againstBaseline,
     moves,
   }));
-  if (!effect) return maps;
-  const title = effect.previewRuns ? "Effect of your changes (preview)" : "Effect of your changes";
-  return [{ title, compares: "The same scenario with and without them", moves: effect.moves }, ...maps];
 }
 
 /** Show the maps with their captions, their key and their notes. */
@@ -149,10 +145,7 @@ export function renderMoveMaps() {
     const caption = element("figcaption", {}, element("b", {}, title), element("small", {}, compares));
     return element("figure", {}, caption, drawMap(moves));
   });
-  const strip = byId("move-maps");
-  // On a phone the maps scroll sideways. A new first map must come into view.
-  if (figures.length > strip.childElementCount) strip.scrollLeft = 0;
-  strip.replaceChildren(...figures);
+  byId("move-maps").replaceChildren(...figures);
   byId("move-key").replaceChildren(drawKey());
 
   const colours = maps.flatMap(({ moves }) => Object.values(moves).map(({ colour }) => colour));

@@ -1,12 +1,12 @@
 /**
- * Measure changes in alignment by comparing answers run by run, for the maps that no single answer holds.
+ * Measure changes in alignment by comparing answers run by run, for the maps of a preview.
  *
  * The rules for noise, colours and conquests are those of `sim/output/summary`; tests/browser checks that they agree.
  */
 
 import { data } from "./data.js";
 
-/** @import { FinalAlignments, ModelResponse, Move, Moves, RunPair } from "./types.js" */
+/** @import { Move, Moves, RunPair } from "./types.js" */
 
 const UNCLEAR_MARK = "?";
 const CONQUERED_ALIGNMENT = -1;
@@ -33,26 +33,6 @@ export function computeVariance(values) {
 export function formatSigned(value, decimals) {
   const rounded = Number(value.toFixed(decimals));
   return (rounded > 0 ? "+" : "") + rounded.toFixed(decimals).replace("-", "−");
-}
-
-/**
- * Return whether two answers draw the same parameters, so that their scenarios can be compared as they are.
- * @param {ModelResponse} first
- * @param {ModelResponse} second
- */
-export function isLikeWithLike(first, second) {
-  const bothHavePacts = Boolean(first.overview.pactNote && second.overview.pactNote);
-  const [a, b] = [first.paired, second.paired];
-  return a.draws === b.draws && (!bothHavePacts || a.pactTerms === b.pactTerms);
-}
-
-/**
- * Return the final alignments of an answer's scenario.
- * @param {ModelResponse} answer
- * @returns {FinalAlignments}
- */
-export function getScenarioAlignments({ paired }) {
-  return paired.maps[0][1];
 }
 
 /**

@@ -5,11 +5,11 @@
  * between the new setting and the one on display, and adds it to the results on display.
  */
 
-import { BASELINE, data } from "./data.js";
+import { BASELINE } from "./data.js";
 import { computeMean, computeVariance, measureMoves, shiftMoves } from "./moves.js";
 import { worlds } from "./worlds.js";
 
-/** @import { Effect, ModelResponse, Moves, RunPair, Series } from "./types.js" */
+/** @import { ModelResponse, Moves, RunPair, Series } from "./types.js" */
 
 /** The number of runs in a preview. More would delay it noticeably in Pyodide; see results/benchmarks.md. */
 export const PREVIEW_WORLDS = 50;
@@ -87,17 +87,4 @@ export function shiftMaps(shown, before, after) {
       getPair(after, column),
     );
   });
-}
-
-/**
- * Estimate the effect of the reader's changes from the first runs.
- * @param {RunPair} after The runs for the new setting.
- * @param {RunPair | undefined} before Those for the setting on display, if it has changes too.
- * @returns {Effect}
- */
-export function previewEffect(after, before) {
-  const shown = data.live?.effect;
-  const previewRuns = Object.values(after.finals[0])[0].length;
-  if (!before || !shown || shown.previewRuns) return { moves: measureMoves(after), previewRuns };
-  return { moves: shiftMoves({ moves: shown.moves, runs: worlds.matching.length }, before, after), previewRuns };
 }

@@ -2,9 +2,11 @@
 
 import { listAssumptions } from "./assumptions.js";
 import { BASELINE, data } from "./data.js";
+import { describeError } from "./engine.js";
 import { describeChanges, describeStamp } from "./export-notes.js";
-import { currentScenario, seatScenario } from "./live-results.js";
+import { currentScenario, getOpenFile, seatScenario } from "./live-results.js";
 import { toEnglish } from "./messages.js";
+import { runModel, showStatus } from "./model.js";
 import { getCustomTitle } from "./scenario.js";
 import { answeredBeliefs, state } from "./state.js";
 
@@ -18,6 +20,9 @@ const RESERVED_WORDS = /^(?:y|n|yes|no|on|off|true|false|null)$/i;
 
 /** Characters that end a line in YAML, or that it does not allow. */
 const CONTROL_CHARACTERS = /[\p{Cc}\u2028\u2029\ufffe\uffff]/gu;
+
+/** Characters of a file name that a shell interprets even within quotation marks. */
+const SHELL_CHARACTERS = /["$`\\!%]/g;
 
 /**
  * Format text as a YAML scalar.
@@ -50,16 +55,41 @@ function toFlowYaml(value) {
 }
 
 /**
+ * Return a parameter's name or path with the name that users type, such as `trust_in_us` for `hub_trust`.
+ * @param {string} path
+ */
+function toTypedPath(path) {
+  const { typedNames } = data.controls;
+  return path.replace(/[^.]+$/, (name) => (Object.hasOwn(typedNames, name) ? typedNames[name] : name));
+}
+
+/**
+ * Return the section `countries`, or a part of it, with the names that users type.
+ * @param {any} section
+ * @returns {unknown}
+ */
+function withTypedNames(section) {
+  if (section?.constructor !== Object) return section;
+  return Object.fromEntries(Object.entries(section).map(([key, value]) => [toTypedPath(key), withTypedNames(value)]));
+}
+
+/**
  * Format a scenario as a YAML file that the commands accept.
  * @param {Scenario} scenario
  * @param {Phrase[]} comments One per line.
+ * @param {string[]} table The lines of a country table.
  */
-export function toYaml({ policies = [], ...settings }, comments = []) {
+export function toYaml({ policies = [], countries, ...settings }, comments = [], table = []) {
+  const typedPolicies = policies.map((policy) =>
+    policy.type === "set_parameter" ? { ...policy, parameter: toTypedPath(String(policy.parameter)) } : policy,
+  );
   const lines = [
     ...comments.map((comment) => `# ${toEnglish(comment).replace(CONTROL_CHARACTERS, " ")}`.trimEnd()),
     ...Object.entries(settings).map(formatEntry),
+    ...table,
+    ...(countries ? [formatEntry(["countries", withTypedNames(countries)])] : []),
     policies.length ? "policies:" : "policies: []",
-    ...policies.map((policy) => `  - ${toFlowYaml(policy)}`),
+    ...typedPolicies.map((policy) => `  - ${toFlowYaml(policy)}`),
   ];
   return `${lines.join("\n")}\n`;
 }
@@ -70,7 +100,10 @@ export function toYaml({ policies = [], ...settings }, comments = []) {
  */
 function resolveBaseline() {
   const baseline = state.customBaseline ?? data.files[BASELINE];
-  if (typeof baseline !== "string" && Object.keys(baseline).join() !== "extends") return baseline;
+  // A built-in scenario takes the last year of the file that it is compared with.
+  const isShared = (/** @type {string} */ key) => key === "horizon" && Boolean(currentScenario().horizon);
+  const keys = Object.keys(baseline).filter((key) => !isShared(key));
+  if (typeof baseline !== "string" && keys.join() !== "extends") return baseline;
   const name = typeof baseline === "string" ? baseline : baseline.extends;
   // The name becomes part of a shell command, and a link may hold anything in its place.
   return typeof name === "string" && /^\w+$/.test(name) ? name : { extends: name };
@@ -94,14 +127,34 @@ function formatSetting(path, entry) {
  */
 function formatCommand(baseline, scenario) {
   const runs = state.seat ? data.worlds : data.fullWorlds;
-  const settings = listAssumptions().map(({ path, value }) => ` --set ${formatSetting(path, value)}`);
-  return `pactsim compare ${baseline} ${scenario} --replicates ${runs}${settings.join("")}`;
+  const settings = listAssumptions().map(({ path, value }) => ` --set ${formatSetting(toTypedPath(path), value)}`);
+  if (runs !== data.controls.defaultRuns) settings.unshift(` --replicates ${runs}`);
+  const argument = /^[\p{L}\p{N}_.-]+$/u.test(scenario) ? scenario : `"${scenario}"`;
+  return `pactsim compare ${baseline} ${argument}${settings.join("")}`;
+}
+
+/**
+ * Move a scenario's values into the country table of the open file. If that fails, they stay under `countries`.
+ * @param {Scenario} scenario
+ * @returns {Promise<{file: Scenario, table: string[]}>}
+ */
+async function fillCountryTable(scenario) {
+  const opened = getOpenFile()?.text;
+  try {
+    const response = opened ? await runModel({ scenario, opened }) : undefined;
+    if (response?.problems) showStatus(response.problems.join(" "));
+    else if (response) return response;
+  } catch (error) {
+    showStatus(describeError(error));
+  }
+  return { file: scenario, table: [] };
 }
 
 /** Return the scenario's file by name, and the baseline's if the commands do not know it by name. */
-export function formatScenarioFiles() {
+export async function formatScenarioFiles() {
   const baseline = resolveBaseline();
-  const fileName = `${getCustomTitle().toLowerCase().replace(" ", "_")}.yaml`;
+  const defaultName = `${getCustomTitle().toLowerCase().replace(" ", "_")}.yaml`;
+  const fileName = getOpenFile()?.name.replace(SHELL_CHARACTERS, "_") ?? defaultName;
   const comments = [formatCommand(typeof baseline === "string" ? baseline : BASELINE_FILE, fileName)];
   if (answeredBeliefs().length)
     comments.push("The command uses all runs; the page uses those that match your answers.");
@@ -111,7 +164,8 @@ export function formatScenarioFiles() {
 
   const { seat } = state;
   const scenario = seat ? seatScenario(seat.country, seat.choices) : currentScenario();
-  const files = new Map([[fileName, toYaml(scenario, comments)]]);
+  const { file, table } = await fillCountryTable(scenario);
+  const files = new Map([[fileName, toYaml(file, comments, table)]]);
   if (typeof baseline !== "string") files.set(BASELINE_FILE, toYaml(baseline, [`The baseline of ${fileName}.`]));
   return files;
 }

@@ -64,6 +64,8 @@ function readScenarioOnlyPaths(scenario) {
 /** Set the reader's scenario and baseline from the URL, or report that the link is damaged. */
 export function readScenarioFromUrl() {
   restoreOriginal();
+  // An opened file is too long for the URL. It stays with its entry in the browser's history.
+  if (readFragment().has("change") && history.state) state.openFile = history.state.openFile;
   try {
     const [scenario, baseline] = parseUrl();
     state.customScenario = scenario;

@@ -1,8 +1,9 @@
-/** The buttons that copy a link or the embed code, and download a slide, the results or the scenario. */
+/** The buttons that copy a link or the embed code, download a slide or the results, and open or save a scenario. */
 
 import { data } from "./data.js";
-import { byId, element, setText } from "./dom.js";
+import { byId, element, query, setText } from "./dom.js";
 import { serverUrl } from "./engine.js";
+import { replaceScenario } from "./live-results.js";
 import { joinSentences, toEnglish } from "./messages.js";
 import { formatResultsCsv } from "./results-csv.js";
 import { formatScenarioFiles } from "./scenario-file.js";
@@ -14,6 +15,12 @@ import { formatFragment } from "./url.js";
 
 const DASHBOARD_LINK_NOTE =
   "The address works until this dashboard stops. After a restart, append the part from # to the new address.";
+
+/**
+ * Notepad and PowerShell can save UTF-16, which begins with a byte order mark.
+ * @type {Record<number, string | undefined>}
+ */
+const UTF16_BY_FIRST_BYTE = { 255: "utf-16le", 254: "utf-16be" };
 
 /**
  * Offer content as a download.
@@ -71,11 +78,6 @@ function copyEmbedCode() {
   copyToClipboard(html, joinSentences("Embed code copied.", serverUrl() ? DASHBOARD_LINK_NOTE : ""));
 }
 
-/** Return whether the map of the reader's changes is a preview that is about to be replaced. */
-function isEffectRefining() {
-  return Boolean(data.live?.effect?.previewRuns) && document.documentElement.classList.contains("refining");
-}
-
 /**
  * Wait until the model has answered the reader's latest change, or has failed to.
  * @returns {Promise<void>}
@@ -85,7 +87,7 @@ function waitForAnswer() {
   return new Promise((resolve) => {
     const observer = new MutationObserver(check);
     function check() {
-      if (root.classList.contains("asking") || data.preview || isEffectRefining()) return;
+      if (root.classList.contains("asking") || data.preview) return;
       observer.disconnect();
       resolve();
     }
@@ -117,8 +119,25 @@ function downloadNumbers() {
   downloadFile(`${fileStem()}.csv`, new Blob([`\ufeff${formatResultsCsv()}`], { type: "text/csv" }));
 }
 
-function downloadScenario() {
-  for (const [name, text] of formatScenarioFiles()) downloadFile(name, new Blob([text], { type: "application/yaml" }));
+async function downloadScenario() {
+  const files = await formatScenarioFiles();
+  for (const [name, text] of files) downloadFile(name, new Blob([text], { type: "application/yaml" }));
+}
+
+/**
+ * Run the scenario of the file that the reader has picked.
+ * @param {HTMLInputElement} input
+ */
+async function openScenario(input) {
+  const file = input.files?.[0];
+  if (!file) return;
+  const bytes = new Uint8Array(await file.arrayBuffer());
+  input.value = ""; // so that the same file can be opened again after an edit
+  const encoding = UTF16_BY_FIRST_BYTE[bytes[0]] ?? "utf-8";
+  // The model tells the text of a file from a scenario's name by a line break.
+  const text = `${new TextDecoder(encoding).decode(bytes)}\n`;
+  state.openFile = { name: file.name, text };
+  replaceScenario(text);
 }
 
 /** Set up the buttons. */
@@ -128,4 +147,7 @@ export function initSharing() {
   byId("numbers").addEventListener("click", () => exportResults(downloadNumbers));
   byId("embed").addEventListener("click", copyEmbedCode);
   byId("save").addEventListener("click", downloadScenario);
+  const fileInput = query("#scenario-file", HTMLInputElement);
+  byId("open").addEventListener("click", () => fileInput.click());
+  fileInput.addEventListener("change", () => openScenario(fileInput));
 }

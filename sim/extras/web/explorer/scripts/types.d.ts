@@ -129,17 +129,6 @@ export interface PairedRuns {
   maps: FinalAlignments[][];
   /** Null for a single run. */
   tQuantile: number | null;
-  /** The seed, years and countries, and the parameters that are fixed instead of drawn. */
-  draws: string;
-  /** The terms of a pact that are fixed instead of drawn. */
-  pactTerms: string;
-}
-
-/** The effect of the reader's changes: the scenario with them against the same scenario without them. */
-export interface Effect {
-  moves: Moves;
-  /** The number of runs, if the moves are a preview. */
-  previewRuns?: number;
 }
 
 /** Why a country prefers its posture to the next best. Values are per utility term, in % of GDP a year. */
@@ -226,8 +215,6 @@ export interface Preview {
   series: Series;
   /** The estimated maps, by `Overview.columns` of `after`. */
   maps: Moves[];
-  /** Undefined if the reader's changes leave the scenario as it was. */
-  effect?: Effect;
   /** The baseline's texts with the new setting. */
   baseline: ScenarioTexts;
 }
@@ -240,7 +227,6 @@ export interface LiveResults {
   /** For the setting before the last change, and for the scenario that the reader started from. */
   previous?: ModelResponse;
   unchanged?: ModelResponse;
-  effect?: Effect;
   /** Indices of the runs. */
   worlds: number[];
   /** Whether the reader has changed nothing since. */
@@ -287,6 +273,8 @@ export interface PageData {
   scenarios: ScenarioTexts[];
   /** Each scenario as its YAML file would define it. */
   files: Scenario[];
+  /** The user's own file with which the dashboard was started. */
+  openFile?: OpenFile;
   beliefs: Belief[];
   /** By scenario: indices of the beliefs, those with a significant trend first. */
   order: number[][];
@@ -344,7 +332,7 @@ export interface SliderSpec {
   high: number;
   step: number;
   unit: string;
-  /** The value that means no change. */
+  /** The value that means no change, if there is one. */
   rest?: number;
   about?: Phrase;
   /** The default, its range in the evidence, and whether it is published, derived or estimated. */
@@ -355,7 +343,6 @@ export interface SliderSpec {
 export interface PolicySliderSpec extends SliderSpec {
   type: string;
   field: string;
-  rest: number;
 }
 
 export interface FieldSpec {
@@ -421,6 +408,10 @@ export interface Controls {
   searchWords: Record<string, string[]>;
   /** The policy that the pact switch adds to a scenario that never had a pact. */
   defaultPact: Policy;
+  /** The name that users type for a country parameter, by its stored name. */
+  typedNames: Record<string, string>;
+  /** The number of runs of a plain `pactsim compare`. */
+  defaultRuns: number;
   scenarios: [group: Phrase, scenarios: [name: string, title: Phrase][]][];
   /** By policy field: the label of each value. */
   options: Record<string, Record<string, Phrase>>;
@@ -430,6 +421,11 @@ export interface Controls {
 
 /** The part of the state that an edit of the scenario changes. */
 export type Edits = Pick<State, "customScenario" | "scenarioOnlyPaths">;
+
+export interface OpenFile {
+  name: string;
+  text: string;
+}
 
 export interface ModelRequest {
   scenario: ScenarioSource;
@@ -445,6 +441,8 @@ export interface ModelRequest {
   client?: string;
   /** One-based number of a single world to run. */
   world?: number;
+  /** The text of a file. If given, nothing is simulated, and the response has only its `table` and the other `file`. */
+  opened?: string;
 }
 
 export interface ScenarioResults extends ScenarioTexts {
@@ -490,6 +488,9 @@ export interface ModelResponse {
   series: Series;
   notes: Phrase[];
   file: Scenario;
+  /** The lines of the opened file's country table, with the scenario's values. */
+  table: string[];
+  years: (number | string)[];
 }
 
 export type RunModel = (request: ModelRequest) => Promise<ModelResponse>;
@@ -608,8 +609,12 @@ export interface State {
   customScenario?: ScenarioSource;
   /** The baseline that the reader has chosen instead of the page's own. */
   customBaseline?: ScenarioSource;
-  /** Parameters that came with a loaded scenario, and so do not apply to the baseline. */
+  /** The changed parameters that do not apply to the baseline. */
   scenarioOnlyPaths?: string[];
+  /** Whether the reader has chosen to change parameters in both scenarios. */
+  sharesParameters?: boolean;
+  /** The file that the scenario came from. A saved file keeps its name and its table. */
+  openFile?: OpenFile;
   /** A world to follow once the preview, which lacks it, has been refined. */
   awaitedWorld?: number;
   seat?: Seat;

@@ -147,7 +147,7 @@ export function scheduleUrlUpdate() {
   updateTimer = setTimeout(() => {
     if (hasNewerFormat()) return; // The reader may want to copy the link to a newer page.
     try {
-      history.replaceState(null, "", formatFragment());
+      history.replaceState({ openFile: state.openFile }, "", formatFragment());
     } catch {
       // A sandboxed frame may not change its URL.
     }
@@ -156,6 +156,6 @@ export function scheduleUrlUpdate() {
 
 /** Add the current state to the browser's history, so that the back button undoes the last change. */
 export function pushUrl() {
-  history.pushState(null, "", formatFragment());
+  history.pushState({ openFile: state.openFile }, "", formatFragment());
   showLinkNote();
 }

@@ -1,4 +1,4 @@
-"""After a change, the page's first map shows its effect, with the numbers of `pactsim compare SCENARIO --set`."""
+"""After a change, the page's first map has the numbers of `pactsim compare` with that change in the scenario alone."""
 
 from __future__ import annotations
 
@@ -18,7 +18,6 @@ pytestmark = pytest.mark.browser
 
 Open = Callable[..., Any]
 
-PREVIEW_RUNS = 50
 NEUTRAL = "rgb(226, 224, 219)"
 
 RECORD_MAPS = """() => {
@@ -45,9 +44,14 @@ def address(live_html: str) -> Iterator[str]:
 
 
 def compare_on_command_line(folder: Path, override: str, runs: int) -> pd.DataFrame:
-    """Return the changes in alignment that an override makes to `asian_nato`, by country."""
+    """Return the changes in alignment from the status quo to `asian_nato` with an override, by country."""
     options = ["--runs", str(runs), "--until", str(LAST_YEAR), "--no-figures", "--workers", "1"]
-    assert run_cli_app(["compare", "asian_nato", "--set", override, *options, "--results", str(folder)]) == 0
+    assert (
+        run_cli_app(
+            ["compare", "status_quo", "asian_nato", "--set", f"B:{override}", *options, "--results", str(folder)]
+        )
+        == 0
+    )
     table = pd.read_parquet(next(folder.rglob("comparison.parquet")))
     return table.query("outcome == 'alignment.end' and kind == 'country'").set_index("scope")
 
@@ -76,32 +80,28 @@ def test_lower_trust_colours_japan_away_from_the_us(address: str, page: Open, tm
     explorer.locator("#slider-hub_trust").fill("0.3")
     wait_until_refined(explorer)
 
-    stored, preview, *later, final = explorer.evaluate("displays")
-    assert (preview[0]["title"], final[0]["title"]) == ("Effect of your changes (preview)", "Effect of your changes")
-    for name, maps, runs in (("preview", preview, PREVIEW_RUNS), ("final", final, RUNS)):
-        assert_map_shows(maps[0]["moves"], compare_on_command_line(tmp_path / name, "Japan.trust_in_us-=0.18", runs))
-    assert all(maps[0] in (preview[0], final[0]) for maps in later)
+    stored, preview, *_, final = explorer.evaluate("displays")
+    assert [one["title"] for one in final] == [one["title"] for one in stored]
+    assert_map_shows(final[0]["moves"], compare_on_command_line(tmp_path, "Japan.trust_in_us-=0.18", RUNS))
+    assert "closer" not in explorer.locator(".headline").text_content()
 
-    # A pact does more for a Japan that doubts the US, and the preview already shows that.
-    before, estimated, after = (read_number(maps[-1]["moves"]["JPN"][0]) for maps in (stored, preview, final))
-    assert abs(estimated - after) < (after - before) / 2
-    assert "Nothing changes" not in explorer.locator("main").inner_text()
+    before, estimated, after = (read_number(maps[0]["moves"]["JPN"][0]) for maps in (stored, preview, final))
+    assert abs(estimated - after) < (before - after) / 2
+    assert explorer.locator("#without").text_content() == "Nothing changes"
 
     explorer.locator("#change-list button").click()
     wait_until_refined(explorer)
     assert explorer.evaluate("displays.at(-1)") == stored
-    assert explorer.locator("#without").text_content() == "Nothing changes"
 
 
-def test_fixed_value_of_an_earlier_link_is_compared_like_with_like(address: str, page: Open) -> None:
+def test_fixed_value_is_compared_like_with_like(address: str, page: Open) -> None:
     """A value fixed at its centre, 0.48, has no effect in any run once the other side is held there too."""
-    scenario = evaluate(load_explorer(page(), address), "startingScenario()")
+    scenario = evaluate(load_explorer(page(), address), "data.files[0]")
     change = json.dumps({**scenario, "countries": {"JPN": {"hub_trust": 0.48}}})
-    explorer = load_explorer(page(), f"{address}#change={quote(change)}&format=1")
+    explorer = load_explorer(page(), f"{address}#change={quote(change)}&only=countries.JPN.hub_trust&format=2")
     wait_until_refined(explorer)
     explorer.evaluate(RECORD_MAPS)
-    ((effect, *_),) = explorer.evaluate("displays")
-    assert effect["title"] == "Effect of your changes"
+    ((effect,),) = explorer.evaluate("displays")
     assert list(effect["moves"].values()) == [["0.00", NEUTRAL]] * 12
 
 

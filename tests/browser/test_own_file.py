@@ -1,0 +1,123 @@
+"""A user's file goes through the page and comes back: the same name, the same table, and the page's numbers."""
+
+import os
+import shlex
+import signal
+import subprocess
+import sys
+from pathlib import Path
+
+import pandas as pd
+import pytest
+import yaml
+from explorer_browser import LAST_YEAR, RUNS, evaluate, load_explorer, serve_with_native_engine, wait_until_refined
+
+from sim.cli.app import run_cli_app
+
+pytestmark = pytest.mark.browser
+
+ROOT = Path(__file__).parents[2]
+
+
+@pytest.fixture
+def starter(tmp_path, monkeypatch):
+    """The file of `pactsim new`, with its tariff switched on, a lower trust for Japan, and fewer years."""
+    monkeypatch.chdir(tmp_path)
+    assert run_cli_app(["new", "my idea.yaml"]) == 0
+    file = tmp_path / "my idea.yaml"
+    text = file.read_text(encoding="utf-8")
+    for old, new in (("#  - {type: tariff", "  - {type: tariff"), (" 0.48,", " 0.30,"), ("2045", str(LAST_YEAR))):
+        assert text.count(old) == 1
+        text = text.replace(old, new)
+    file.write_text(text, encoding="utf-8")
+    return file
+
+
+@pytest.fixture
+def dashboard(starter):
+    command = [sys.executable, "-u", "-m", "sim.cli", "dashboard", starter.name, "--no-browser"]
+    env = {**os.environ, "PYTHONPATH": str(ROOT)}
+    with subprocess.Popen(command, env=env, stdout=subprocess.PIPE, text=True) as process:
+        yield process.stdout.readline().split()[0]
+        process.send_signal(signal.SIGINT)
+
+
+def open_file(explorer, file):
+    with explorer.expect_file_chooser() as chooser:
+        explorer.get_by_role("button", name="Open a file").click()
+    chooser.value.set_files(file)
+    explorer.wait_for_function("location.hash.includes('change=')")
+    wait_until_refined(explorer)
+
+
+def save_file(explorer):
+    with explorer.expect_download() as download:
+        explorer.get_by_role("button", name="Save as a file").click()
+    file = Path("saved") / download.value.suggested_filename
+    download.value.save_as(file)
+    return file.resolve()
+
+
+def move_every_main_control(explorer):
+    tariff = explorer.get_by_role("slider", name="US tariff", exact=True)
+    assert (tariff.input_value(), tariff.get_attribute("aria-valuetext")) == ("25", "25%")
+    assert explorer.locator("#slider-hub_trust").input_value() == "0.3"
+    tariff.fill("40")
+    explorer.locator("#pact-switch").check()
+    for name, value in (("hub_trust", "0.2"), ("export_share_challenger", "30"), ("median_age", "55.2")):
+        explorer.locator(f"#slider-{name}").fill(value)
+    wait_until_refined(explorer)
+    assert explorer.locator("#problems").text_content() == ""
+
+
+def assert_file_gives_the_page(explorer, file, monkeypatch, options):
+    text = file.read_text(encoding="utf-8")
+    content = yaml.safe_load(text)
+    assert (file.name, content["title"]) == ("my idea.yaml", "my idea")
+    assert content["policies"][0] == {"type": "tariff", "start": 2027, "rate": 40}
+    header, *rows = content["country_table"]
+    assert header == ["country", "trust_in_us", "trade_dependence", "working_age_change", "median_age"]
+    assert (len(rows), rows[0], rows[3][:2]) == (12, ["Australia", 0.56, 34.6, 8.4, 38.5], ["Japan", 0.2])
+    assert "hub_trust" not in text
+    assert "export_share_challenger" not in text
+
+    command = ["compare", "status_quo", file.name, *options]
+    assert shlex.split(text.splitlines()[0])[2:] == command
+    monkeypatch.chdir(file.parent)
+    assert run_cli_app([*command, "--no-figures", "--workers", "1"]) == 0
+    table = pd.read_parquet(next(file.parent.rglob("comparison.parquet")))
+    moves = table.query("outcome == 'alignment.end' and kind == 'country'").set_index("scope")["difference"]
+    shown = evaluate(explorer, "listMoveMaps()[0].moves")
+    shown = {code: float(move["text"].replace("\N{MINUS SIGN}", "-").rstrip("?")) for code, move in shown.items()}
+    assert shown == moves.round(2).to_dict()
+    assert shown["JPN"] < -0.05
+
+
+def test_file_of_the_dashboard_comes_back_with_the_numbers_of_the_page(dashboard, page, monkeypatch):
+    explorer = load_explorer(page(), dashboard)
+    move_every_main_control(explorer)
+    assert_file_gives_the_page(explorer, save_file(explorer), monkeypatch, [])
+
+
+def test_opened_file_comes_back_after_a_reload(live_html, starter, page, monkeypatch):
+    starter.write_text(starter.read_text(encoding="utf-8"), encoding="utf-16", newline="\r\n")
+    with serve_with_native_engine(live_html) as address:
+        explorer = load_explorer(page(), address)
+        open_file(explorer, starter)
+        move_every_main_control(explorer)
+        explorer.reload()
+        explorer.wait_for_selector("html[data-ready]", state="attached")
+        wait_until_refined(explorer)
+        assert_file_gives_the_page(explorer, save_file(explorer), monkeypatch, ["--replicates", str(RUNS)])
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "problem"), [(" 0.30,  ", " +0.1,  ", "increase"), (str(LAST_YEAR), "2035", "2035")]
+)
+def test_file_that_the_page_cannot_show_lends_its_name_to_nothing(live_html, starter, page, old, new, problem):
+    starter.write_text(starter.read_text(encoding="utf-8").replace(old, new), encoding="utf-8")
+    with serve_with_native_engine(live_html) as address:
+        explorer = load_explorer(page(), address)
+        open_file(explorer, starter)
+        assert problem in explorer.locator("#problems").text_content()
+        assert save_file(explorer).name == "my_asia.yaml"
