@@ -17,12 +17,22 @@ def check_scenarios_comparable(scenarios: Sequence[Scenario]) -> None:
         raise InputError(InputProblem(SourceLocation(name), "", message) for name in repeated)
 
 
-def check_same_scope(scenarios: Sequence[Scenario]) -> None:
-    """Raise `InputError` unless the scenarios have the same years, great powers and countries."""
-    if problem := _find_period_mismatch(scenarios):
+def check_same_scope(scenarios: Sequence[Scenario], *, allow_other_steps: bool = False) -> None:
+    """Raise `InputError` unless the scenarios have the same years, time step, great powers and countries."""
+    have_same_years = len({(scenario.start, scenario.end) for scenario in scenarios}) == 1
+    if not (allow_other_steps and have_same_years) and (problem := _find_period_mismatch(scenarios)):
         raise InputError([problem])
     if problems := list(_iter_actor_mismatches(scenarios)):
         raise InputError(problems)
+
+
+def describe_other_steps(scenarios: Sequence[Scenario]) -> Iterator[str]:
+    """Yield a warning for each scenario whose time step is not that of the first."""
+    first = scenarios[0]
+    for scenario in scenarios[1:]:
+        if scenario.step != first.step:
+            steps = f"{scenario.name} has step {scenario.step:g} and {first.name} has step {first.step:g}"
+            yield f"{steps}, so their random events differ and `compare` would refuse them"
 
 
 def check_same_flashpoints(scenarios: Sequence[Scenario]) -> None:

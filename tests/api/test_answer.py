@@ -75,7 +75,7 @@ def test_one_world_can_be_asked_about_alone() -> None:
         ({"worlds": 0}, "from 1 to"),
         ({"worlds": "many"}, "'many'"),
         ({"scenario": {"extends": "status_quo", "countries": {"JPN": {"hub_trst": 0.2}}}}, "trust_in_us"),
-        ({"scenario": {"extends": "status_quo", "horizon": {"end": 2040}}}, "same years"),
+        ({"scenario": {"horizon": 2040}, "against": {"horizon": 2035}}, "same years"),
     ],
 )
 def test_invalid_request_is_reported(request_: dict[str, object], said: str) -> None:

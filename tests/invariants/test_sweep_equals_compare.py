@@ -34,7 +34,7 @@ TARIFFS = [
     [{"id": "steel", "type": "tariff", "start": 2027, "change": 50, "coverage": 0.2}],
     [{"id": "cars", "type": "tariff", "change": 20, "coverage": 0.3}, {"id": "general", "type": "tariff", "rate": 5}],
 ]
-DIFFERENCES_OF_SCOPE = [{}, {}, {"horizon": {"end": 2029}}, {"drop": ["IND"]}, {"step": 0.5}, {"draws": "central"}]
+DIFFERENCES_OF_SCOPE = [{}, {}, {"horizon": {"end": 2029}}, {"drop": ["IND"]}, {}, {"draws": "central"}]
 
 
 class Case(NamedTuple):

@@ -55,8 +55,8 @@ def test_sweep_accepts_runs_but_not_both_spellings(tmp_path: Path, evidence: Evi
             "always takes part, as a great power; name only the other countries here",
         ),
         ({"add": ["China"]}, "China is a great power, not one of the countries that choose; name only those here"),
-        ({"add": ["UK"]}, "as in countries: {GBR: {like: AUS, near: AUS}}"),
-        ({"add": ["Austria"]}, "as in countries: {AUT: {like: AUS, near: AUS}}"),
+        ({"add": ["UK"]}, "as in countries: {GBR: {like: AUS, near: AUS, gdp: 10}}"),
+        ({"add": ["Austria"]}, "as in countries: {AUT: {like: AUS, near: AUS, gdp: 10}}"),
         ({"policies": [{"type": "set_parameter", "parameter": "JPN.hub_tarif", "value": 1}]}, "JPN.hub_tarif'"),
     ],
 )

@@ -74,7 +74,7 @@ def test_bundled_scenario_has_narrative_without_jargon(path: Path, evidence: Evi
 def _turns(policy: Policy) -> set[int]:
     """Return the years in which a policy starts, ends, reaches full strength or changes the administration."""
     start, end = policy.span
-    turns = {start, start + getattr(policy, "years", 0), *([] if end == float("inf") else [end])}
+    turns = {start, start + (getattr(policy, "years", None) or 0), *([] if end == float("inf") else [end])}
     if getattr(policy, "holder", "") == "alternating":
         turns.add(start + 4)
     return {int(turn) for turn in turns}
@@ -137,7 +137,7 @@ def test_a_clone_beside_the_installed_package_has_the_built_in_scenarios(tmp_pat
     assert not is_built_in_scenario_file(clone)
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_list_filters_comparable_scenarios(evidence: Evidence) -> None:
     read = {path.stem: load_scenario(path, (), evidence) for path in SHIPPED}
 

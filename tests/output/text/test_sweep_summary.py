@@ -54,7 +54,7 @@ def lay_out(results: StudyResults) -> list[str]:
 
 
 def read_cells(lines: list[str], label: str) -> list[str]:
-    (line,) = (line.strip() for line in lines if line.strip().startswith(f"{label} ") and ":" not in line)
+    (line,) = (line.strip() for line in lines if re.match(rf" *{re.escape(label)} +[^a-z ]", line) and ":" not in line)
     return line.removeprefix(label).replace("\N{MINUS SIGN}", "-").split()
 
 

@@ -118,7 +118,7 @@ def test_tariff_axis_names_the_countries_that_pay(evidence: Evidence) -> None:
     assert label(one, evidence) == "US tariff on Vietnam's exports"
 
     both = prepare(evidence, ("status_quo", ON_VIETNAM), "tariff=0,50")
-    assert label(both, evidence) == "US tariff (in some scenarios not 11 countries)"
+    assert label(both, evidence) == "US tariff on Vietnam's exports in “one”"
 
 
 def test_general_tariff_and_a_countrys_vary_together(evidence: Evidence) -> None:
