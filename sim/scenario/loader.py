@@ -220,6 +220,11 @@ def override_resolved_scenario(resolved: Mapping[str, Any], sets: Sequence[str],
 
 def _resolved_scenario_to_yaml_tree(resolved: Mapping[str, Any], source: str) -> YamlNode:
     """Convert a resolved scenario to a tree, updating the parameter names of older releases."""
+    return canonicalize_names_within_scenario(yaml_node_from_data(to_file_content(resolved), SourceLocation(source)))
+
+
+def to_file_content(resolved: Mapping[str, Any]) -> dict[str, Any]:
+    """Return a resolved scenario in the form that a file may have."""
     # Even an empty section would need the schema of all overrides, which is slow to build.
     content = {key: value for key, value in resolved.items() if value != {} or key not in OVERRIDE_SECTIONS}
     name = str(content.get("name", ""))
@@ -227,4 +232,4 @@ def _resolved_scenario_to_yaml_tree(resolved: Mapping[str, Any], source: str) ->
     # A name that came from a file's name, such as "my idea", is not valid under the key. Callers pass it instead.
     if name and "/" not in name and not is_valid_key:
         del content["name"]
-    return canonicalize_names_within_scenario(yaml_node_from_data(content, SourceLocation(source)))
+    return content

@@ -107,7 +107,7 @@ def _serve_dashboard_page(
     from sim.scenario.comparability import check_scenarios_comparable
     from sim.scenario.country_resolvers import build_scenario_resolver
     from sim.scenario.input_warnings import describe_scenario_warnings
-    from sim.scenario.loader import is_built_in_scenario
+    from sim.scenario.loader import is_built_in_scenario, to_file_content
     from sim.scenario.reactions import reject_conditions
     from sim.scenario.study import load_and_harmonise_scenarios
 
@@ -135,7 +135,10 @@ def _serve_dashboard_page(
         from sim.extras.web.explorer.page import render_dashboard_page
 
         against = baseline.model_copy(update={"held": {}})  # each request finds the holds that it needs
-        initial_request = {"against": against.resolved(), "scenario": scenario.resolved()}
+        initial_request = {
+            "against": to_file_content(against.resolved()),
+            "scenario": to_file_content(scenario.resolved()),
+        }
         own_file = None if is_built_in_scenario(scenario) else Path(scenario.files[-1])
         return render_dashboard_page(initial_request, ANSWER_ROUTE, seeds, own_file)
 
