@@ -13,6 +13,7 @@ import drawn_study
 import pytest
 import small_study
 from hypothesis import settings
+from other_terms import compute_other_terms
 
 from sim.evidence.loader import Evidence, hash_evidence_files, load_evidence
 from sim.evidence.paths import find_evidence_folder
@@ -54,13 +55,15 @@ Make = Callable[..., ModelFactory]
 
 @pytest.hookimpl(tryfirst=True)  # before `-m` selects tests
 def pytest_collection_modifyitems(items: list[pytest.Function]) -> None:
-    """Mark the cases of a test with `sample(step)` as slow, except one in every `step`."""
+    """Mark as `release` the browser tests without `smoke`, and all but one in `step` cases of a `sample(step)`."""
     case_counts: Counter[object] = Counter()
     for item in items:
+        if item.get_closest_marker("browser") and not item.get_closest_marker("smoke"):
+            item.add_marker("release")
         sample = item.get_closest_marker("sample")
-        if sample and not item.get_closest_marker("slow"):
+        if sample and not item.get_closest_marker("release"):
             if case_counts[item.function] % sample.args[0]:
-                item.add_marker("slow")
+                item.add_marker("release")
             case_counts[item.function] += 1
 
 
@@ -86,11 +89,16 @@ def two_cores() -> Iterator[None]:
     os.sched_setaffinity(0, own)
 
 
+@pytest.fixture(scope="session", autouse=True)
+def _leave_out_other_terms() -> Iterator[None]:
+    with compute_other_terms(is_on=False):
+        yield
+
+
 @pytest.fixture(scope="module")
-def without_other_terms() -> Iterator[None]:
-    """Leave the tables `pact_changes` and `flips` out of a module's studies. They take half the time of a pact."""
-    with pytest.MonkeyPatch.context() as patch:
-        patch.setattr("sim.pipeline.pact_reruns.PactReruns.list_missing_tables", lambda _: ())
+def with_other_terms() -> Iterator[None]:
+    """Give a module's studies the tables `pact_changes` and `flips`, which other tests leave out to save time."""
+    with compute_other_terms():
         yield
 
 

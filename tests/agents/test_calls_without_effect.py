@@ -23,6 +23,7 @@ def finish(model: sim.PactModel) -> pd.DataFrame:
     return model.datacollector.get_agent_vars_dataframe()
 
 
+@pytest.mark.slow
 @pytest.mark.sample(3)
 @pytest.mark.parametrize(
     ("owner", "name", "advice"),

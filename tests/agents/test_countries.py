@@ -71,16 +71,19 @@ class Stubborn(sim.Country):
         return self.declared
 
 
+@pytest.mark.slow
 def test_rule_that_calls_super_changes_nothing(factory: MakeFactory) -> None:
     model_factory = factory("asian_nato")
     assert np.array_equal(run(model_factory, Plain)[..., : len(COUNTRY_COLUMNS)], run(model_factory, None))
 
 
+@pytest.mark.slow
 def test_scalar_and_vectorised_rules_agree(factory: MakeFactory) -> None:
     model_factory, ids = factory("asian_nato"), np.arange(6, 30, 4)
     assert np.array_equal(run(model_factory, Wary, ids), run(model_factory, VectorisedWary, ids))
 
 
+@pytest.mark.slow
 def test_a_country_may_refuse_the_pact(factory: MakeFactory, read_scenario: Callable[..., Any]) -> None:
     ids, member = np.arange(150), COUNTRY_COLUMNS.index("member")
     offer = factory(read_scenario("asian_nato", "horizon.end=2032"))
@@ -119,6 +122,7 @@ def test_failing_rule_is_reported_for_each_world(factory: MakeFactory) -> None:
     assert "choose" in failures[0].traceback
 
 
+@pytest.mark.sample(2)
 @pytest.mark.slow
 @pytest.mark.parametrize("rule", [None, Calm])
 def test_compare_accepts_a_rule(rule: type[Country] | None) -> None:
@@ -146,6 +150,7 @@ class ScalarWorried(Worried):
         return super().choose()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("rule", [Worried, ScalarWorried])
 def test_recorded_attribute_is_in_the_tables_and_the_codebook(rule: Any, tmp_path: Path) -> None:
     study = sim.run("status_quo", country=rule, replicates=3, sets={"horizon.end": 2029})

@@ -60,6 +60,7 @@ def fingerprint(body: str, before: str = "") -> str:
     return describe_rule_for_manifest(namespace["Own"])["sha256"]
 
 
+@pytest.mark.release
 @pytest.mark.end_to_end
 def test_fingerprint_is_the_same_in_every_process() -> None:
     digests = {

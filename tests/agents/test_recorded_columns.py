@@ -81,6 +81,7 @@ def test_own_data_collector_reads_columns_by_name(tables: dict[str, pd.DataFrame
         assert regional[name].tolist() == tables["theatre"].loc[0, name].tolist(), name
 
 
+@pytest.mark.slow
 @pytest.mark.sample(2)
 @pytest.mark.parametrize("convert", [lambda value: 1.0 * value, float], ids=["all runs at once", "run by run"])
 def test_rule_reads_the_last_completed_step(tables: dict[str, pd.DataFrame], convert: Callable[[Any], Any]) -> None:

@@ -40,7 +40,7 @@ def run_postures(rule: type[Country], **more: Any) -> pd.DataFrame:
     return rows.pivot(index=["replicate", "year"], columns="country", values="posture").astype(str)
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_imitation_follows_two_of_the_three_nearest(examples: dict[str, Any]) -> None:
     postures = run_postures(examples["Imitation"])
     near = {country.name: [other.name for other in country.neighbours[:3]] for country in sim.PactModel().countries}
@@ -86,6 +86,7 @@ class NumPyGambler(sim.Country):
         return np.where(self.rng.random() < 0.2, "accommodate", self.declared)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("rule", [VectorisedGambler, NumPyGambler])
 def test_every_world_has_its_own_random_stream(
     factory: MakeFactory, read_scenario: Callable[..., Any], rule: type[Country]
@@ -150,6 +151,7 @@ def test_unavailable_posture_is_rejected_with_a_warning(scenario: str, posture: 
     assert "Japan" not in messages
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("answer", "message"),
     [
@@ -167,6 +169,7 @@ def test_a_rule_that_fails_names_line_country_and_year(answer: Any, message: str
     assert re.search(r"test_rules\.py:\d+: in .*AUS in 2027", str(raised.value))
 
 
+@pytest.mark.slow
 def test_changed_meaning_is_reported_once(caplog: Any) -> None:
     rule = type("Doubter", (sim.Country,), {"choose": lambda self: np.where(self.trust < 0.3, 1, self.declared)})
     for _ in range(2):
@@ -174,6 +177,7 @@ def test_changed_meaning_is_reported_once(caplog: Any) -> None:
     assert caplog.text.count("self.trust is a probability") == 1
 
 
+@pytest.mark.slow
 @pytest.mark.sample(2)
 @pytest.mark.parametrize("scenario", ["status_quo", "asian_nato"])
 def test_pact_model_matches_sim_run(scenario: str) -> None:

@@ -77,6 +77,7 @@ def test_edited_evidence_is_simulated(seeds: Path) -> None:
     assert after.manifest.study != before.manifest.study
 
 
+@pytest.mark.slow
 def test_edited_claims_history_and_editions_are_read(seeds: Path) -> None:
     def read_all() -> tuple[object, ...]:
         evidence = load_evidence(seeds)
@@ -121,6 +122,7 @@ def test_workers_never_use_other_evidence_than_the_main_process(seeds: Path, cap
     assert caplog.messages == [INPUTS_CHANGED_MESSAGE]
 
 
+@pytest.mark.release
 @pytest.mark.end_to_end
 def test_run_never_mixes_two_versions_of_a_plugin(plugin: Path, caplog: pytest.LogCaptureFixture) -> None:
     expected = sim.run(LEVY, replicates=1001, workers=1).table("outcomes")
@@ -129,12 +131,14 @@ def test_run_never_mixes_two_versions_of_a_plugin(plugin: Path, caplog: pytest.L
     assert INPUTS_CHANGED_MESSAGE in caplog.messages
 
 
+@pytest.mark.slow
 def test_country_parameter_that_the_evidence_holds_is_the_same_in_every_run(seeds: Path) -> None:
     edit(seeds / "countries" / "JPN.yaml", "hub_trust: {value: 0.48,", "hub_trust: {draw: held, value: 0.48,")
     table = sim.run("status_quo", seeds=seeds, replicates=4, until=2027).table("countries")
     assert table.query("country == 'JPN' and year == 2026")["trust"].to_list() == pytest.approx([0.48] * 4)
 
 
+@pytest.mark.release
 @pytest.mark.end_to_end
 def test_sweep_never_mixes_two_versions_of_a_plugin(plugin: Path, caplog: pytest.LogCaptureFixture) -> None:
     scenario = {**LEVY, "extends": "status_quo"}

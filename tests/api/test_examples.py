@@ -45,6 +45,7 @@ def _share_studies() -> Iterator[None]:
         yield
 
 
+@pytest.mark.slow
 @pytest.mark.sample(21)
 @pytest.mark.usefixtures("_share_studies")
 @pytest.mark.parametrize("example", list(examples()), ids=lambda example: example.name.removeprefix("sim.api."))

@@ -13,7 +13,10 @@ import pytest
 import sim
 from sim.studies.simulation import runner
 
-pytestmark = pytest.mark.slow  # the tests share a study that takes seconds
+pytestmark = [
+    pytest.mark.slow,
+    pytest.mark.usefixtures("with_other_terms"),
+]  # the tests share a study that takes seconds
 
 SMALL: dict[str, Any] = {"replicates": 4, "until": 2028}
 
@@ -45,6 +48,7 @@ def comparison() -> sim.Comparison:
     return sim.compare("asian_nato", country=Sceptic, **SMALL)
 
 
+@pytest.mark.sample(2)
 @pytest.mark.parametrize(("side", "rule"), [(0, None), (1, Sceptic)])
 def test_each_side_equals_a_run_under_its_rule(comparison: sim.Comparison, side: int, rule: Any) -> None:
     alone = sim.run("asian_nato", country=rule, **SMALL)
@@ -69,6 +73,7 @@ def test_rule_that_changes_nothing_gives_no_difference() -> None:
     assert set(differences["difference"].dropna()) == {0}
 
 
+@pytest.mark.release
 @pytest.mark.parametrize(
     ("scenarios", "options"),
     [
@@ -90,6 +95,7 @@ def test_studies_and_classes_are_not_scenarios(comparison: sim.Comparison) -> No
         sim.compare("status_quo", Same)
 
 
+@pytest.mark.release
 @pytest.mark.end_to_end
 def test_workers_keep_the_built_in_rule_in_the_baseline(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     source = "import sim\nclass Hedger(sim.Country):\n    def choose(self):\n        return 'hedge'\n"

@@ -169,6 +169,7 @@ def test_notebook_html_escapes_user_text() -> None:
 
 
 # --- what is given ---------------------------------------------------------------------------------------------------
+@pytest.mark.slow
 def test_a_scenario_is_compared_with_itself_changed() -> None:
     wary = sim.load_scenario("status_quo", {"countries.JPN.hub_trust": 0.2}, name="wary")
     found = sim.compare("status_quo", wary, replicates=3, until=2028).difference("trust.mean", of="JPN")
@@ -176,6 +177,7 @@ def test_a_scenario_is_compared_with_itself_changed() -> None:
     assert found.b == "Wary"
 
 
+@pytest.mark.slow
 def test_short_labels_distinguish_variants() -> None:
     study = sim.compare("status_quo", "status_quo", sets=["B:countries.JPN.hub_trust=0.2"], replicates=2, until=2028)
     assert study.material.scenario_title(study.scenarios[1]) == "Japan's trust in the US 0.2"
@@ -183,7 +185,7 @@ def test_short_labels_distinguish_variants() -> None:
     assert "Changed: Japan trust_in_us: 0.48 -> 0.20" in str(study)
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_numpy_scalars_are_accepted() -> None:
     two, trust = np.arange(2, 3)[0], np.float32(0.5)
     sets = {"policies.pact.quorum": two, "countries.JPN.hub_trust": trust, "policies.pact.in_force": np.bool_(True)}
@@ -275,6 +277,7 @@ def test_error_in_a_custom_rule_is_reported_with_its_location() -> None:
         sim.run("status_quo", country=Mistyped, replicates=3)
 
 
+@pytest.mark.slow
 def test_failed_worlds_are_reported_with_the_first_error(caplog: pytest.LogCaptureFixture) -> None:
     study = sim.run("status_quo", country=Unlucky, replicates=12, sets={"horizon.end": 2027})
     assert 0 < study.worlds < 12
@@ -315,7 +318,7 @@ def test_a_stored_study_is_varied_or_repeated(tmp_path: Path) -> None:
     assert sim.ask("run", source=folder).manifest.varies is None
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_temporary_folder_is_deleted_with_the_sweep(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("tempfile.tempdir", str(tmp_path))
     swept = sim.run_sweep("tariff_and_commitment", replicates=1, sets={"horizon.end": 2027})
@@ -330,6 +333,7 @@ def test_temporary_folder_is_deleted_with_the_sweep(tmp_path: Path, monkeypatch:
     assert list(tmp_path.iterdir()) == []
 
 
+@pytest.mark.slow
 def test_open_study_returns_the_matching_class(both: sim.Comparison) -> None:
     folder = both.to_folder("kept", figures=False)
     opened = sim.open_study(folder)
@@ -353,7 +357,7 @@ def pictures(folder: Path) -> set[str]:
     return {path.name for path in folder.glob("figures/*")}
 
 
-@pytest.mark.slow
+@pytest.mark.release
 @pytest.mark.parametrize("form", ["parquet", "csv"])
 def test_opened_study_is_saved_like_a_new_one(both: sim.Comparison, form: Any, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("sim.common.schema.registry.default_figure_names", lambda kind: ("sides", "votes"))
@@ -371,6 +375,7 @@ def test_opened_study_is_saved_like_a_new_one(both: sim.Comparison, form: Any, m
     assert [path.name for path in Path("back").iterdir()] == [back.name]
 
 
+@pytest.mark.slow
 def test_unusable_results_folder_is_reported(both: sim.Comparison, tmp_path: Path) -> None:
     opened = sim.open_study(both.to_folder("kept", figures=False))
     Path("a_file").write_text("")

@@ -34,6 +34,7 @@ def ran(tmp_path: Path, *lines: str, piped: bool = False) -> subprocess.Complete
     )
 
 
+@pytest.mark.release
 @pytest.mark.parametrize("call", [RUN, SWEEP])
 def test_script_without_a_main_guard_gives_the_same_results(tmp_path: Path, call: str) -> None:
     plain, guarded = ran(tmp_path, call, call), ran(tmp_path, GUARD, f"    {call}")
@@ -46,6 +47,7 @@ def test_script_without_a_main_guard_gives_the_same_results(tmp_path: Path, call
     assert HINT in line
 
 
+@pytest.mark.release
 @pytest.mark.parametrize(
     ("lines", "piped"),
     [
@@ -60,6 +62,7 @@ def test_script_can_be_piped_or_call_from_another_module(tmp_path: Path, lines: 
     assert HINT in done.stderr
 
 
+@pytest.mark.release
 def test_calls_work_inside_and_outside_the_main_guard(tmp_path: Path) -> None:
     done = ran(tmp_path, GUARD, f"    {RUN}", RUN)
     one, other = done.stdout.splitlines()[-2:]
@@ -76,6 +79,7 @@ def test_a_small_study_and_its_figures_need_no_guard(tmp_path: Path) -> None:
     assert (done.stdout, done.stderr) == ("read\nTrue\n", "")
 
 
+@pytest.mark.release
 def test_figures_and_reruns_start_no_process_that_repeats_the_script(tmp_path: Path) -> None:
     two_cores = "from sim.common.utils import parallel; parallel.count_usable_cores = lambda: 2"
     call = 'sim.run("asian_nato", replicates=500, until=2027, results="results")'
@@ -83,6 +87,7 @@ def test_figures_and_reruns_start_no_process_that_repeats_the_script(tmp_path: P
     assert (tmp_path / "log").read_text() == "read"
 
 
+@pytest.mark.release
 def test_a_worker_of_a_pool_runs_on_one_core(tmp_path: Path) -> None:
     lines = ("import multiprocessing", "def work():", f"    {RUN}", GUARD)
     pool = ("    with multiprocessing.get_context('spawn').Pool(1) as pool:", "        pool.apply(work)")

@@ -19,6 +19,8 @@ MANY_OVERRIDES = [
 ]
 
 
+@pytest.mark.smoke
+@pytest.mark.sample(3)
 @pytest.mark.parametrize(
     ("scenarios", "sets"),
     [

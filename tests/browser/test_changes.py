@@ -129,6 +129,7 @@ def test_changes_are_restored_from_a_link_and_undone_one_by_one(address: str, pa
     assert explorer.evaluate("location.hash") == ""
 
 
+@pytest.mark.smoke
 def test_exports_name_the_changes_and_the_saved_command_gives_the_same_series(
     address: str, page: Open, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -41,6 +41,7 @@ def list_outcomes(explorer: Any) -> list[str]:
     return [chart["outcome"] for chart in evaluate(explorer, "chartData().charts")]
 
 
+@pytest.mark.smoke
 def test_charts_show_each_stored_scenario(open_explorer: Open, study: sim.Comparison) -> None:
     explorer = open_explorer(view="country=KOR")
     pact, alignment = evaluate(explorer, "chartData().charts")

@@ -86,6 +86,7 @@ def wait_until_played(phone: Any) -> None:
     phone.locator("footer", has_text="You play").wait_for()
 
 
+@pytest.mark.smoke
 def test_five_round_game_survives_network_and_server_failures(
     server: ClassroomProcess, device: Callable[..., Any]
 ) -> None:

@@ -35,6 +35,7 @@ def server(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Classroo
     session.end()
 
 
+@pytest.mark.smoke
 def test_teacher_changes_the_address_and_the_hint_goes_when_a_phone_joins(
     chromium: Any, server: ClassroomGameServer
 ) -> None:

@@ -83,6 +83,7 @@ def assert_charts_equal_paths(explorer: Any, paths: pd.DataFrame) -> None:
         assert charts[outcome]["scenario"] == pytest.approx(list(rows[~is_baseline]["mean"]), abs=ROUNDING)
 
 
+@pytest.mark.smoke
 def test_each_main_control_gives_the_results_of_the_command_line(explorer: Any, tmp_path: Path) -> None:
     overrides = []
 

@@ -39,6 +39,8 @@ def open_explorer(page: Callable[..., Any], file: Path) -> Open:
     return open_page
 
 
+@pytest.mark.smoke
+@pytest.mark.sample(6)
 @pytest.mark.parametrize("width", [390, 1024, 1600])
 @pytest.mark.parametrize("scheme", ["light", "dark"])
 def test_page_fits_the_window_and_is_accessible(open_explorer: Open, width: int, scheme: str) -> None:

@@ -64,6 +64,7 @@ def find_english_texts(page: Any, language: str) -> list[str]:
     return [text for text in texts if not set(re.findall(r"[A-Za-z]+", text)) <= allowed]
 
 
+@pytest.mark.smoke
 def test_every_message_of_every_scenario_has_a_translation(url: str, page: OpenPage) -> None:
     explorer = load_explorer(page(locale="ja-JP"), url)
     messages = list(iterate_scenario_messages())

@@ -48,6 +48,7 @@ def list_pacts(explorer: Any) -> list[dict[str, Any]]:
     return [policy for policy in evaluate(explorer, "currentScenario().policies") if policy["type"] == "formal_pact"]
 
 
+@pytest.mark.smoke
 def test_headline_controls_changes_maps_and_charts_fit_the_first_screen(open_explorer: Open) -> None:
     explorer = open_explorer(1366, 768)
     parts = ".headline, #main-controls :is(input, select), .changes, #move-maps svg, .chart-plot > svg"

@@ -127,6 +127,8 @@ def open_engine(chromium: Any, web: Callable[[Path], str], tmp_path: Path) -> It
     browser_page.close()
 
 
+@pytest.mark.smoke
+@pytest.mark.sample(2)
 @pytest.mark.parametrize("place", ["disk", "web"])
 def test_browser_responses_equal_native_ones(place: str, open_engine: Callable[..., Any], host: str) -> None:
     """A local file has a `--runtime` without a final slash. A hosted page needs the second URL of one file."""

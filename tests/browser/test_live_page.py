@@ -101,6 +101,7 @@ def test_policy_added_by_search_is_kept_in_link_file_and_history(served: str, pa
     assert "embargo" in evaluate(explorer, "toYaml(currentScenario())")
 
 
+@pytest.mark.smoke
 def test_dashboard_refines_to_the_result_of_the_commands(served: str, page: Callable[..., Any]) -> None:
     explorer = open_explorer(page, served)
     wait_for_refined_results(explorer)

@@ -74,6 +74,7 @@ def assert_map_shows(moves: dict[str, list[str]], expected: pd.DataFrame) -> Non
     assert red > blue + 50
 
 
+@pytest.mark.smoke
 def test_lower_trust_colours_japan_away_from_the_us(address: str, page: Open, tmp_path: Path) -> None:
     explorer = load_explorer(page(1366, 768), address)
     explorer.evaluate(RECORD_MAPS)

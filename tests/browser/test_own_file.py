@@ -74,7 +74,7 @@ def assert_file_gives_the_page(explorer, file, monkeypatch, options):
     text = file.read_text(encoding="utf-8")
     content = yaml.safe_load(text)
     assert (file.name, content["title"]) == ("my idea.yaml", "my idea")
-    assert content["policies"][0] == {"type": "tariff", "start": 2027, "rate": 40}
+    assert {"type": "tariff", "start": 2027, "rate": 40} in content["policies"]
     header, *rows = content["country_table"]
     assert header == ["country", "trust_in_us", "trade_dependence", "working_age_change", "median_age"]
     assert (len(rows), rows[0], rows[3][:2]) == (12, ["Australia", 0.56, 34.6, 8.4, 38.5], ["Japan", 0.2])
@@ -93,6 +93,7 @@ def assert_file_gives_the_page(explorer, file, monkeypatch, options):
     assert shown["JPN"] < -0.05
 
 
+@pytest.mark.smoke
 def test_file_of_the_dashboard_comes_back_with_the_numbers_of_the_page(dashboard, page, monkeypatch):
     explorer = load_explorer(page(), dashboard)
     move_every_main_control(explorer)

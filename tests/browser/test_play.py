@@ -42,6 +42,7 @@ def read_rows(table: Any) -> dict[str, list[str]]:
     return {label: cells for label, *cells in rows}
 
 
+@pytest.mark.smoke
 def test_each_decision_is_followed_by_its_result(game: str, page: Callable[..., Any]) -> None:
     explorer = load_explorer(page(width=390, height=844), game)
     explorer.set_default_timeout(120_000)

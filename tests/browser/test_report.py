@@ -111,6 +111,8 @@ def test_text_has_enough_contrast(open_report: Open, scheme: str) -> None:
     assert min(contrast(colour, background) for colour in drawn) >= 4.5
 
 
+@pytest.mark.smoke
+@pytest.mark.sample(2)
 @pytest.mark.parametrize(("width", "scheme"), [(390, "light"), (1600, "dark")])
 def test_report_and_brief_are_accessible(page: Open, file: Path, brief: Path, width: int, scheme: str) -> None:
     axe = pytest.importorskip("axe_playwright_python.sync_playwright", reason="needs pip install '.[browser]'")

@@ -25,6 +25,7 @@ def link_to_trust(explorer, address, entry):
     return f"{address}#change={quote(json.dumps(scenario))}&format=1"
 
 
+@pytest.mark.smoke
 def test_slider_shifts_the_range_and_returns_to_the_default_result(address, page):
     explorer = load_explorer(page(), address)
     default_series = evaluate(explorer, "data.series.scenarios[1]['alignment.JPN']")

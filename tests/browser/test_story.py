@@ -78,6 +78,7 @@ def test_typical_run_needs_no_download_and_others_load_the_model(
     assert_shows_story(explorer, tell(live_study, "--run", str(other)))
 
 
+@pytest.mark.smoke
 def test_story_follows_a_change(live_html: str, page: Open, tell: Tell) -> None:
     with serve_with_native_engine(live_html) as url:
         explorer = load_explorer(page(), f"{url}#world=7")

@@ -12,6 +12,7 @@ from io import StringIO
 from pathlib import Path
 
 import pytest
+from other_terms import compute_other_terms
 
 from sim.cli import main
 from sim.policy.builtin import registry
@@ -101,7 +102,8 @@ def _make_study(home: Path, *words: str) -> CommandStudy:
         patch.setattr("sys.argv", ["pactsim", *words])
         for name in TERMINAL_VARIABLES:
             patch.delenv(name, raising=False)
-        code = main(words)
+        with compute_other_terms():
+            code = main(words)
     said = _assert_clean_output(CommandOutput(code, out.getvalue(), err.getvalue()))
     assert said.code == 0, said.err
     folders = [path for path in (home / "results").iterdir() if path.name.startswith(words[0])]

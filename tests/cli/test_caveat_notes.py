@@ -13,6 +13,7 @@ def read(said) -> str:
     return " ".join(f"{said.out} {said.err}".split())
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "words",
     [
@@ -27,6 +28,7 @@ def test_a_change_of_age_alone_is_noted_once(inside, tmp_path, words) -> None:
     assert read(inside(*words)).count(WORKFORCE) == 1
 
 
+@pytest.mark.slow
 def test_a_sweep_reports_the_caveats_of_its_points(inside) -> None:
     both = ("--set", "Japan.median_age=35", "--vary", "Japan.working_age_change=0,5")
     said = read(inside("sweep", "asian_nato", *both, "--vary", "pact.end=2029,2031", *QUICK))
@@ -42,6 +44,7 @@ def test_check_shows_the_tariff_that_an_exempt_country_pays(inside) -> None:
     assert "Japan 13.1% -> 28.1% (13.1% in the pact)" in read(inside("check", "asian_nato_members_exempt"))
 
 
+@pytest.mark.slow
 @pytest.mark.sample(4)
 @pytest.mark.parametrize(
     ("country", "setting", "expected"),

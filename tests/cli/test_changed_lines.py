@@ -16,6 +16,7 @@ def read_text(output) -> str:
     return " ".join(output.out.split())
 
 
+@pytest.mark.slow
 @pytest.mark.sample(3)
 @pytest.mark.parametrize(
     ("scenario", "override", "line"),

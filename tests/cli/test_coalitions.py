@@ -24,6 +24,7 @@ def test_obsolete_options_are_accepted_but_not_listed(inside: Call) -> None:
         assert option not in help_text
 
 
+@pytest.mark.slow
 def test_coalitions_reports_stable_memberships(inside: Call, tmp_path: Path) -> None:
     said = inside(*FIVE, "--existing", COLUMNS="80")
     assert said.code == 0

@@ -8,6 +8,7 @@ import sim
 ALWAYS = "policies.t={type: tariff, change: 20, when: year >= 2029, duration: 2}"
 
 
+@pytest.mark.slow
 def test_vary_reaches_the_duration_and_the_condition(inside, tmp_path):
     varied = ("--vary", "t.duration=1,3", "--vary", "t.when=year >= 2029,year >= 2099")
     options = ("--outcome", "tariff_loss", "--runs", "3", "--no-figures")
@@ -33,6 +34,7 @@ def test_a_changed_tariff_is_described_with_its_duration(inside, tmp_path):
     assert "Tariff on all countries from 2027 for 3 years: 30% -> 40%" in said.out
 
 
+@pytest.mark.slow
 def test_a_sweep_does_not_call_a_pact_with_a_condition_impossible(inside):
     said = inside("sweep", "pact_after_crisis", "--vary", "pact.quorum=2,3", "--runs", "2", "--no-figures")
     assert (said.code, "can never" in said.err + said.out) == (0, False)
@@ -44,6 +46,7 @@ def test_an_analysis_that_needs_dates_says_so(inside, tmp_path, command):
     assert (said.code, "when is a condition" in said.err, list(tmp_path.iterdir())) == (2, True, [])
 
 
+@pytest.mark.slow
 def test_explain_says_in_how_many_runs_the_pact_is_on_offer(inside):
     said = inside("explain", "pact_after_crisis", "Japan", "--year", "2027", "--runs", "4", "--no-figures")
     assert (said.code, "Offered the pact" in said.out) == (0, False)  # the base year has no crisis

@@ -32,6 +32,7 @@ def in_bash(pactsim: Call, typed: str) -> list[str]:
     return str(said.out).split()
 
 
+@pytest.mark.slow
 @pytest.mark.sample(4)
 @pytest.mark.parametrize(
     ("typed", "offered"),
@@ -54,6 +55,7 @@ def test_bash_completions(pactsim: Call, typed: str, offered: list[str]) -> None
     assert in_bash(pactsim, typed) == offered
 
 
+@pytest.mark.slow
 def test_zsh_and_fish_get_the_same_completions(pactsim: Call) -> None:
     zsh = pactsim(_TYPER_COMPLETE_ARGS="pactsim compare us_r", **{COMPLETION_VARIABLE: "complete_zsh"})
     fish = pactsim(
@@ -65,6 +67,7 @@ def test_zsh_and_fish_get_the_same_completions(pactsim: Call) -> None:
     assert fish.out.strip() == "us_retreat"
 
 
+@pytest.mark.slow
 @pytest.mark.skipif(shutil.which("bash") is None, reason="there is no bash")
 def test_bash_completion_script_works(tmp_path: Path) -> None:
     program = tmp_path / "pactsim"

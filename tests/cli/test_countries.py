@@ -46,6 +46,7 @@ def test_json_has_values_ranges_and_units(inside: Call) -> None:
     assert data["parameters"]["trade_dependence"]["unit"] == "% of exports"
 
 
+@pytest.mark.slow
 @pytest.mark.sample(2)
 @pytest.mark.parametrize("file", ["mine.csv", "mine.xlsx"])
 def test_unedited_round_trip_changes_no_table(inside: Call, tmp_path: Path, file: str) -> None:

@@ -50,7 +50,8 @@ def page(records: list[dict[str, Any]]) -> str:
     return capture.get()
 
 
-@pytest.mark.parametrize("step", [15, pytest.param(1, marks=pytest.mark.slow)], ids=["sample", "all"])
+@pytest.mark.slow
+@pytest.mark.parametrize("step", [15, pytest.param(1, marks=pytest.mark.release)], ids=["sample", "all"])
 def test_every_record_prints_within_the_terminal_width(evidence: Evidence, step: int) -> None:
     for kind, group in list_evidence_entry_names(evidence).items():
         for name in list(group)[::step]:

@@ -9,21 +9,22 @@ from sim.output.text.compact_layout import SCREEN_WIDTH
 SCREEN_LINES = 45
 QUICK = ("--runs", "4", "--until", "2028", "--no-figures")
 MANY_CHANGES = ("--set", "add=[BRN,KHM,LAO,MMR,MNG,PNG]", "--set", "all.trust_in_us=0.4", "--set", "tariff=20")
-SLOW = pytest.mark.slow
+RELEASE = pytest.mark.release
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("arguments", "answer", "detail"),
     [
         (("Japan", "--against", "status_quo"), "Japan: ", "choice probability"),
-        pytest.param(("Indonesia",), "Indonesia: Hedging", "Alignment and its drivers", marks=SLOW),
+        pytest.param(("Indonesia",), "Indonesia: Hedging", "Alignment and its drivers", marks=RELEASE),
         pytest.param(
             ("Japan", "--against", "asian_nato_with_tariffs", *MANY_CHANGES),
             "Japan: ",
             "Mongolia trust_in_us",
-            marks=SLOW,
+            marks=RELEASE,
         ),
-        pytest.param(("all", "--against", "status_quo", *MANY_CHANGES), "The most common", "Base year", marks=SLOW),
+        pytest.param(("all", "--against", "status_quo", *MANY_CHANGES), "The most common", "Base year", marks=RELEASE),
     ],
 )
 def test_overview_fits_one_screen_and_leads_with_the_answer(inside, arguments, answer: str, detail: str) -> None:

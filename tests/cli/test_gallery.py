@@ -18,12 +18,12 @@ from sim.extras.gallery import GALLERY_PARTS
 from sim.extras.web.explorer.bundle import build_browser_model_archive
 from sim.version import program_version
 
-pytestmark = pytest.mark.end_to_end
+pytestmark = [pytest.mark.end_to_end, pytest.mark.usefixtures("with_other_terms")]
 
 RESULTS = Path(__file__).parents[2] / "results"
 
 
-@pytest.mark.release
+@pytest.mark.results
 @pytest.mark.parametrize("part", [part for part in GALLERY_PARTS if part != "explorer"])
 def test_committed_gallery_is_up_to_date(inside: Callable[..., Any], part: str) -> None:
     """Run `pactsim gallery` if it is not, and check the README's figures too. The explorer has no text to compare."""
@@ -31,7 +31,7 @@ def test_committed_gallery_is_up_to_date(inside: Callable[..., Any], part: str) 
     assert (said.code, said.err) == (0, ""), said.out
 
 
-@pytest.mark.release
+@pytest.mark.results
 def test_pictures_were_drawn_by_this_version_from_a_clean_checkout() -> None:
     linked = re.findall(r"\(([\w/]+\.png)\)", (RESULTS / "README.md").read_text(encoding="utf-8"))
     linked.remove("example/explorer.png")  # a screenshot
@@ -48,7 +48,7 @@ def read_modules(archive: bytes) -> dict[str, str]:
     return {name: ast.dump(ast.parse(files[name])) for name in files if re.fullmatch(r"sim/.*\.py", name)}
 
 
-@pytest.mark.release
+@pytest.mark.results
 def test_page_runs_the_present_model() -> None:
     html = (RESULTS / "explorer.html").read_text(encoding="utf-8")
     assert f"pactsim {program_version()}," in html

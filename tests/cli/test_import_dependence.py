@@ -113,6 +113,7 @@ def test_listings(inside: Any) -> None:
     assert sim.countries().loc["JPN", "import_dependence"] == 4.2
 
 
+@pytest.mark.slow
 def test_sweep_says_when_it_has_no_effect(inside: Any, tmp_path: Path) -> None:
     vary = ("--vary", "Japan.import_dependence=2%,10%")
     assert NO_CONTROLS in " ".join(inside("sweep", "status_quo", *vary, *QUICK).err.split())

@@ -23,6 +23,7 @@ def until_written(process: subprocess.Popen[bytes], home: Path) -> None:
     wait_until(process, lambda: any(home.glob("results/.partial-outcomes-*/*")))
 
 
+@pytest.mark.sample(2)
 @pytest.mark.parametrize("workers", ["1", "2"])
 def test_a_long_run_keeps_the_worlds_that_are_finished(tmp_path: Path, workers: str) -> None:
     words = ("run", "status_quo", "--replicates", LONG, "--set", "horizon.end=2030", "--workers", workers)
@@ -40,7 +41,7 @@ def test_a_long_run_keeps_the_worlds_that_are_finished(tmp_path: Path, workers: 
     assert {"PACTSIM_NOTICE.txt", "manifest.json", "summary.md", "tables"} == {path.name for path in folder.iterdir()}
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_interrupted_study_is_reproduced_exactly(tmp_path: Path) -> None:
     """This includes studies that keep yearly rows for only some of their worlds."""
     words = ("compare", "status_quo", "asian_nato", "--replicates", LONG, "--keep", "3", "--set", "horizon.end=2028")
@@ -58,6 +59,7 @@ def test_interrupted_study_is_reproduced_exactly(tmp_path: Path) -> None:
     assert "identical to the original" in said.decode()
 
 
+@pytest.mark.release
 def test_killed_run_leaves_no_processes_and_the_next_run_cleans_up(tmp_path: Path) -> None:
     words = ("run", "status_quo", "--set", "horizon.end=2027", "--no-figures")
     process = start_pactsim(*words, "--replicates", LONG, "--workers", "2", cwd=tmp_path)
@@ -85,6 +87,7 @@ def test_an_early_interrupt_leaves_nothing(tmp_path: Path, seconds: float) -> No
         assert "Traceback" not in err
 
 
+@pytest.mark.release
 def test_interrupted_tipping_search_saves_nothing(tmp_path: Path) -> None:
     words = ("asian_nato", "--until", "MEAN(trust.mean.JPN) > 0.4", "--vary", "countries.JPN.hub_trust", "--no-figures")
     process = start_pactsim("tipping", *words, "--replicates", LONG, "--workers", "1", cwd=tmp_path)
@@ -145,6 +148,7 @@ def test_interrupt_after_the_headline_saves_the_study_without_figures(tmp_path: 
     assert not (study / "figures").exists()
 
 
+@pytest.mark.release
 def test_interrupt_ends_the_reruns_of_a_pact_and_repeating_completes_the_study(tmp_path: Path) -> None:
     words = ("compare", "status_quo", "asian_nato", "--runs", "500", "--until", "2030")  # enough for a second process
     program = start_pactsim(*words, cwd=tmp_path)

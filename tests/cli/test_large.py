@@ -78,6 +78,7 @@ def test_keep_limit_is_mentioned_once(studies: dict[str, Any]) -> None:
     assert "Bands and paths" not in out + (folder / "summary.md").read_text(encoding="utf-8")
 
 
+@pytest.mark.release
 def test_large_study_is_reproduced_exactly(inside: Callable[..., Any], studies: dict[str, Any]) -> None:
     folder = studies["three"][0]
     said = inside("run", "--from", str(folder), "--results", "again", "--workers", "1", "--no-figures")
@@ -85,6 +86,7 @@ def test_large_study_is_reproduced_exactly(inside: Callable[..., Any], studies: 
     assert "tables are identical to the original" in said.err
 
 
+@pytest.mark.release
 def test_figures_of_a_large_study_state_which_worlds_they_show(
     inside: Callable[..., Any], studies: dict[str, Any], tmp_path: Path
 ) -> None:
@@ -94,6 +96,7 @@ def test_figures_of_a_large_study_state_which_worlds_they_show(
     assert any(name.endswith(".png") for name in said.out.split())
 
 
+@pytest.mark.release
 def test_the_number_of_processes_does_not_matter(inside: Callable[..., Any], tmp_path: Path) -> None:
     """The study has several batches, so that each process gets some."""
     words = ("run", "asian_nato", "--replicates", "1100", "--keep", "600", "--set", "horizon.end=2028", "--no-figures")

@@ -20,6 +20,8 @@ from sim.common.storage.data_notice import write_data_notice
 from sim.common.storage.publishing import write_study
 from sim.common.storage.studies import open_study
 
+pytestmark = pytest.mark.usefixtures("with_other_terms")
+
 Call = Callable[..., Any]
 
 RUN = ("run", "asian_nato", "--runs", "2", "--until", "2031", "--workers", "1")
@@ -108,7 +110,7 @@ def test_repeated_sweep_keeps_what_was_added(inside: Call, tmp_path: Path) -> No
     assert (folder / "tables" / "boxes_old1.parquet").read_bytes() == before["tables/boxes.parquet"]
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_sweep_with_another_outcome_loses_no_file(inside: Call, tmp_path: Path) -> None:
     sweep = ("sweep", "status_quo", "--vary", "tariff=0,50", "--runs", "2", "--until", "2027", "--workers", "1")
     inside(*sweep, "--outcome", "trust")
@@ -128,7 +130,7 @@ def test_sweep_with_another_outcome_loses_no_file(inside: Call, tmp_path: Path) 
     assert set(before.values()) <= set(read_files(folder).values())
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_repeated_study_keeps_its_figures(inside: Call, tmp_path: Path) -> None:
     inside(*RUN)
     folder = find_study(tmp_path)
@@ -156,6 +158,7 @@ def test_study_saved_from_python_keeps_an_edited_summary(comparison: Path) -> No
     assert [(comparison / name).read_bytes() for name in ("summary_old1.md", "notes.txt")] == [b"mine", b"notes"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("error", "note", "n_studies"), [(1e-12, "agree with the original study within", 1), (1e-6, "relative: draws", 2)]
 )
@@ -193,6 +196,7 @@ def test_unknown_table_lists_the_tables(inside: Call, comparison: Path) -> None:
 # --- Ctrl-C ---
 
 
+@pytest.mark.slow
 def test_interrupted_study_names_its_missing_tables_and_never_replaces_a_complete_one(
     inside: Call, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -219,6 +223,7 @@ def test_interrupted_study_names_its_missing_tables_and_never_replaces_a_complet
     assert read_files(tmp_path) == before
 
 
+@pytest.mark.release
 @needs_unix
 @pytest.mark.end_to_end
 def test_late_signal_leaves_the_complete_study(inside: Call, tmp_path: Path) -> None:
@@ -244,6 +249,7 @@ sys.exit(main(sys.argv[2:]))
 """
 
 
+@pytest.mark.sample(5)
 @needs_unix
 @pytest.mark.end_to_end
 @pytest.mark.parametrize(

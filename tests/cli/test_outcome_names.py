@@ -103,6 +103,7 @@ def test_every_alias_and_shared_stem_has_a_stated_meaning() -> None:
     assert {*OUTCOME_ALIASES, *(stem for stem in stems if stems.count(stem) > 1)} == set(MEANINGS)
 
 
+@pytest.mark.slow
 @pytest.mark.sample(5)
 @pytest.mark.parametrize("route", ["--rank", "--where", "--until", "--goal", "discover"])
 def test_every_spelling_means_the_same_in_every_command(route: str, study, sweep, read_scenario) -> None:
@@ -209,6 +210,7 @@ def compute_by_hand(study, name: str) -> pd.Series:
     return (rows["severity"] > 0).groupby(rows["scenario"], observed=True).sum() / RUNS
 
 
+@pytest.mark.sample(4)
 @pytest.mark.slow
 @pytest.mark.parametrize("name", ["crises@2029", "alignment.allies", "trust.Japan@2029", "crises.taiwan_strait"])
 def test_value_is_the_same_on_every_route(name: str, study, tmp_path) -> None:

@@ -112,6 +112,7 @@ years = sim.Outcome("pact_years.sum", "Years with a pact", "years", "theatre", "
 """
 
 
+@pytest.mark.slow
 def test_interval_of_a_sweep_contains_its_mean(inside: Call, tmp_path: Path) -> None:
     (tmp_path / "mine.py").write_text(UNBOUNDED, encoding="utf-8")
     options = ("--outcome", "gap", "--outcome", "pact_years", "--runs", "20", "--no-figures", "--workers", "1")

@@ -67,6 +67,7 @@ def test_summary_notes_a_country_without_uncertainty(inside: Program) -> None:
     assert "No parameter varies" in summary(inside, GULF, "--set", "draws=central")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("given", ["hub_trust: 0.4", RANGE])
 def test_sweep_varies_a_parameter_defined_by_the_scenario(tmp_path: Path, given: str) -> None:
     (tmp_path / "gulf.yaml").write_text(GULF.replace("hub_trust: 0.4", given), encoding="utf-8")

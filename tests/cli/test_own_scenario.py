@@ -39,6 +39,7 @@ def test_example_in_the_repository_is_the_new_file(inside):
     assert "mine" not in inside("scenarios").out.split()
 
 
+@pytest.mark.slow
 @pytest.mark.sample(3)
 @pytest.mark.parametrize("option", ["--extends", "--copy"])
 @pytest.mark.parametrize("parent", ["status_quo", "asian_nato", "whole_theatre", "pacific_pact_1951", "nato_1952"])
@@ -120,6 +121,7 @@ def test_table_never_names_a_file(tmp_path):
     assert "list of rows" in problem
 
 
+@pytest.mark.slow
 def test_unedited_cell_keeps_a_corrected_value_of_the_evidence(inside, edit):
     assert inside("evidence", "--copy", "my_seeds").code == 0
     japan = Path("my_seeds/countries/JPN.yaml")

@@ -50,9 +50,10 @@ def ranked(folder: Path, tmp_path_factory: pytest.TempPathFactory) -> sim.Compar
     return sim.compare(folder, rank="crises", results=tmp_path_factory.mktemp("results"), **SMALL)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "file",
-    ["wary Japan é.YML", *(pytest.param(name, marks=pytest.mark.slow) for name in ("war.yml", "recalibrated.yaml"))],
+    ["wary Japan é.YML", *(pytest.param(name, marks=pytest.mark.release) for name in ("war.yml", "recalibrated.yaml"))],
 )
 def test_a_row_equals_the_scenarios_own_comparison(ranked: sim.Comparison, folder: Path, file: str) -> None:
     own = sim.compare("status_quo", folder / file, **SMALL)
@@ -145,6 +146,7 @@ def test_bad_input_stops_before_any_run(
     assert not list(tmp_path.glob("results/*"))
 
 
+@pytest.mark.slow
 @pytest.mark.sample(5)
 @pytest.mark.parametrize(
     ("arguments", "expected"),
@@ -165,14 +167,14 @@ def test_the_baseline_is_the_status_quo_unless_named(
     assert read_json(inside("compare", *arguments, *QUICK, "--json"))["scenarios"] == expected
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_all_ranks_every_scenario_that_fits(inside: Any) -> None:
     data = read_json(inside("compare", "--all", "--runs", "2", "--until", "2029", "--no-figures", "--json"))
     assert {"status_quo", *(row["scenario"] for row in data["ranking"]), *data["skipped"]} == set(sim.scenarios().index)
     assert data["skipped"]["nato_1949"] == "another era"
 
 
-@pytest.mark.slow
+@pytest.mark.release
 @pytest.mark.parametrize("continuation", ["repeat", "resume"])
 def test_an_interrupted_ranking_continues(
     inside: Any, folder: Path, monkeypatch: pytest.MonkeyPatch, continuation: str
@@ -210,6 +212,7 @@ def test_scenarios_are_compared_while_others_are_simulated(inside: Any, monkeypa
     assert calls == [2, 0, "a", 1, "b", "status_quo"]
 
 
+@pytest.mark.release
 @pytest.mark.end_to_end
 def test_a_ranking_runs_on_dask(inside: Any, folder: Path) -> None:
     pytest.importorskip("distributed", reason="needs pip install '.[dask]'")
@@ -217,7 +220,7 @@ def test_a_ranking_runs_on_dask(inside: Any, folder: Path) -> None:
     assert read_json(inside(*command, "--executor", "dask"))["ranking"] == read_json(inside(*command))["ranking"]
 
 
-@pytest.mark.slow
+@pytest.mark.release
 @pytest.mark.parametrize("keep", [1000, 5])
 def test_a_long_list_has_the_same_tables_in_groups(monkeypatch: pytest.MonkeyPatch, keep: int) -> None:
     whole = sim.compare(LONG_LIST, keep=keep, **SMALL)

@@ -32,6 +32,8 @@ from sim.cli import main
 from sim.common.schema.commands import COMMANDS
 from sim.common.utils.parallel import MAX_WORKERS
 
+pytestmark = pytest.mark.usefixtures("with_other_terms")
+
 REFERENCE = Path(__file__).with_name("reference")
 SEEDS = Path(__file__).parents[2] / "seeds"
 HEAD = "# What people use, as the tests hold it; write it again with `python tests/cli/reference.py`.\n"

@@ -66,7 +66,7 @@ def test_a_comparison_becomes_one_page_with_the_reasons_of_every_country(inside:
     assert "-all-" in explained[0]
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_explanation_is_reused_and_the_report_is_reproducible(inside: Any, little: Path) -> None:
     study = _study(little)
     assert inside("report", study, "-o", "report.html", "--worlds", "3", cwd=little).code == 0
@@ -83,7 +83,7 @@ def test_explanation_is_reused_and_the_report_is_reproducible(inside: Any, littl
     shutil.rmtree(explained)
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_a_run_in_another_format_and_an_explanation_become_chapters(
     inside: Any, simulated: Any, explained: Any, tmp_path: Path
 ) -> None:
@@ -120,7 +120,7 @@ def test_changed_evidence_is_reported_and_omitted(inside: Any, little: Path, tmp
     assert "Japan in 2030 under" not in html
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_studies_of_different_years_use_their_own_editions(inside: Any, little: Path, tmp_path: Path) -> None:
     words = ("run", "history_1990", "--replicates", "1", "--no-figures")
     assert inside(*words).code == 0
@@ -136,6 +136,7 @@ def test_studies_of_different_years_use_their_own_editions(inside: Any, little: 
         assert f'id="number-{year}-countries-JPN-gdp"' in html
 
 
+@pytest.mark.release
 @pytest.mark.end_to_end
 def test_an_interrupt_while_explaining_leaves_nothing(little: Path) -> None:
     before = {path.name for path in little.rglob("*")}
@@ -145,7 +146,7 @@ def test_an_interrupt_while_explaining_leaves_nothing(little: Path) -> None:
     assert {path.name for path in little.rglob("*")} == before
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_failed_worlds_of_an_explanation_are_reported(inside: Any, little: Path) -> None:
     words = ("report", _study(little), "-o", "failed.html", "--worlds", "2")
     said = inside(*words, cwd=little)
@@ -198,7 +199,7 @@ def test_unfinished_sweep_error_says_how_to_resume(inside: Any, tmp_path: Path) 
     assert "pactsim sweep --resume results/sweep-x-1" in with_slashes(said.err)
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_every_country_can_be_explained_at_once(inside: Any) -> None:
     words = ("explain", "asian_nato", "all", "--until", "2028", "--worlds", "2", "--no-figures")
     said = inside(*words)

@@ -76,7 +76,7 @@ def test_the_status_quo_of_a_whole_folder_is_its_baseline(files: str, baseline: 
     assert list_names(*paths)[0] == baseline
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_the_first_of_some_files_of_a_folder_is_the_baseline(inside: Any) -> None:
     write(*FILES)
     files = ["a.yaml", "p.yaml", "status_quo.yaml"]

@@ -145,7 +145,7 @@ def test_a_single_run_is_told_as_a_story(inside: Any, tmp_path: Path) -> None:
     assert [path.name for path in tmp_path.glob("results/*/figures/*.png")] == ["story.png"]
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_without_a_study_the_default_comparison_is_run_and_named(inside: Any) -> None:
     said = inside("story", "--no-figures")
     assert "pactsim compare status_quo asian_nato --runs 200" in said.err

@@ -13,6 +13,8 @@ from typing import Any
 import pytest
 from portable import with_slashes
 
+pytestmark = pytest.mark.usefixtures("with_other_terms")
+
 
 def digests(folder: Path) -> dict[str, str]:
     """Return the SHA-256 hash of each of a study's tables."""
@@ -162,7 +164,7 @@ def test_failure_of_all_worlds_gives_one_error_and_no_folder(inside: Callable[..
     assert not (tmp_path / "results").exists() or not list((tmp_path / "results").glob("*"))
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_overrides_appear_in_every_output(inside: Callable[..., Any], tmp_path: Path) -> None:
     changed = ("countries.JPN.hub_trust=0.3", "C:policies.pact.quorum=2", "horizon.end=2029")
     sets = [word for text in changed for word in ("--set", text)]
@@ -190,6 +192,7 @@ def test_overrides_appear_in_every_output(inside: Callable[..., Any], tmp_path: 
     assert one.replace(">", "&gt;") in re.sub(r"<[^>]*>", "", question)
 
 
+@pytest.mark.slow
 @pytest.mark.sample(2)
 @pytest.mark.parametrize(
     "words",

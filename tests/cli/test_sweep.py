@@ -90,6 +90,7 @@ def resumed(inside: Callable[..., Any]) -> Callable[[Path], None]:
     return resume
 
 
+@pytest.mark.sample(2)
 @pytest.mark.end_to_end
 @pytest.mark.parametrize("workers", ["1", "2"])
 def test_killed_sweep_resumes_with_identical_tables(place: Path, workers: str, resumed: Callable[[Path], None]) -> None:
@@ -102,6 +103,7 @@ def test_killed_sweep_resumes_with_identical_tables(place: Path, workers: str, r
     resumed(place)
 
 
+@pytest.mark.release
 @pytest.mark.end_to_end
 @pytest.mark.parametrize("words", [(), DASK])
 def test_ctrl_c_keeps_what_is_done_and_says_how_to_continue(
@@ -127,6 +129,7 @@ def hands(process: subprocess.Popen[bytes], *, may_be_forked: bool = False) -> l
     return there()
 
 
+@pytest.mark.release
 @pytest.mark.end_to_end
 def test_killed_worker_loses_only_its_current_part(place: Path, resumed: Callable[[Path], None]) -> None:
     process = begun(place, "--workers", "2")
@@ -137,6 +140,7 @@ def test_killed_worker_loses_only_its_current_part(place: Path, resumed: Callabl
     resumed(place)
 
 
+@pytest.mark.release
 @pytest.mark.end_to_end
 def test_killed_cluster_worker_does_not_affect_the_results(place: Path) -> None:
     process = start("duties.yaml", "--no-figures", *DASK, cwd=place)
@@ -150,6 +154,7 @@ def test_killed_cluster_worker_does_not_affect_the_results(place: Path) -> None:
     same(place)
 
 
+@pytest.mark.release
 @pytest.mark.end_to_end
 def test_full_disk_is_reported(place: Path, resumed: Callable[[Path], None]) -> None:
     """A file size limit simulates a disk with room for the plan but not for any results."""
@@ -189,6 +194,7 @@ def test_figures_are_drawn_and_drawn_again(tmp_path: Path, inside: Callable[...,
     assert (repeated.code, "pactsim sweep duties.yaml" in repeated.err) == (2, True)
 
 
+@pytest.mark.slow
 def test_sweep_without_dimensions(tmp_path: Path, inside: Callable[..., Any]) -> None:
     (tmp_path / "one.yaml").write_text("base: status_quo\ndesign: {type: grid}\nreplicates: 3\n", encoding="utf-8")
     said = inside("sweep", "one.yaml", "--set", "horizon.end=2028")

@@ -115,6 +115,7 @@ def test_many_values_fit_the_screen_and_details_show_all(inside: Callable[..., A
         assert n_cells == 41 + 1  # and the change
 
 
+@pytest.mark.slow
 def test_policy_is_varied_only_in_the_scenarios_that_have_it(inside: Callable[..., Any]) -> None:
     said = inside("sweep", "status_quo", "asian_nato", "--vary", "pact.quorum=2,3", *QUICK)
     assert said.code == 0, said.err

@@ -45,7 +45,7 @@ def test_latest_is_the_study_that_was_saved_last(inside):
     assert "table 'comparison'" not in exported.err
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_latest_skips_by_products_and_studies_that_a_command_cannot_use(inside):
     short = ("--until", "2028", "--set", "include=[JPN,PHL]", "--runs", "2", "--workers", "1", "--no-figures")
     assert inside("compare", "status_quo", "tariffs_rise", *short).code == 0

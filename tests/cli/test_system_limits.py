@@ -45,6 +45,7 @@ def run_script(script: str, command: str, folder: Path) -> subprocess.CompletedP
     return subprocess.run(arguments, cwd=folder, env=environment, capture_output=True, encoding="utf-8", check=False)
 
 
+@pytest.mark.release
 def test_a_long_list_of_scenarios_leaves_room_for_the_working_folder(tmp_path: Path) -> None:
     result = run_script(RECORD_PATHS, "compare status_quo pact_* --rank crises --runs 2 --until 2028", tmp_path)
     assert result.returncode == 0, result.stderr
@@ -52,6 +53,7 @@ def test_a_long_list_of_scenarios_leaves_room_for_the_working_folder(tmp_path: P
     assert WORKING_FOLDER_LENGTH + len(os.sep + longest_path) <= WINDOWS_MAX_PATH, longest_path
 
 
+@pytest.mark.release
 @pytest.mark.skipif(sys.platform != "linux", reason="limits the address space")
 def test_lack_of_memory_names_the_option_that_saves_it(tmp_path: Path) -> None:
     result = run_script(LIMIT_MEMORY, "run us_retreat --runs 20000 --keep 20000 --no-figures", tmp_path)

@@ -56,6 +56,7 @@ def test_usual_text_needs_no_escapes() -> None:
     assert format_markdown_page([text]) == f"{text}\n"
 
 
+@pytest.mark.slow
 @pytest.mark.sample(6)
 @pytest.mark.parametrize(
     "command",

@@ -19,7 +19,7 @@ SEEDS = Path(__file__).parents[2] / "seeds"
 Call = Callable[..., Any]
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_a_scorecard_fits_80_columns_and_leaves_a_folder(validated: Any) -> None:
     assert validated.said.err == ""
     assert max(len(line.rstrip()) for line in validated.said.out.splitlines()) <= 80

@@ -152,6 +152,7 @@ sys.exit(code)
 """
 
 
+@pytest.mark.release
 @pytest.mark.end_to_end
 def test_closed_pipe_on_windows_ends_quietly_and_stores_the_study(tmp_path: Path) -> None:
     """Windows reports a closed pipe as EINVAL."""

@@ -244,6 +244,7 @@ def test_country_file_accepts_the_short_form(tmp_path: Path, evidence: Evidence)
         load_evidence(seeds.rename(tmp_path / "wrong"))
 
 
+@pytest.mark.slow
 @pytest.mark.sample(3)
 @pytest.mark.parametrize(
     ("written", "key", "advice"),

@@ -44,6 +44,7 @@ def builtin(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Evidence:
     return load_evidence()
 
 
+@pytest.mark.slow
 def test_older_copy_and_its_editions_get_the_default(builtin: Evidence, tmp_path: Path) -> None:
     assert builtin.countries["JPN"].parameters["cyber_exposure"].value == 0.7
 

@@ -236,6 +236,7 @@ def test_unknown_edition_lists_the_available_years() -> None:
         load_evidence(SEEDS, 1936)
 
 
+@pytest.mark.slow
 def test_check_evidence_includes_editions(mine: Path) -> None:
     assert validate_evidence_folder(mine) == []
     path = mine / "editions" / "1990" / "countries" / "TWN.yaml"

@@ -27,6 +27,7 @@ def evidence() -> Evidence:
     return load_evidence(SEEDS)
 
 
+@pytest.mark.slow
 def test_built_in_evidence_is_valid() -> None:
     problems = validate_evidence_folder(SEEDS)
     assert not problems, "\n".join(map(str, problems))

@@ -97,6 +97,7 @@ MIXING_SIGNALS: dict[str, Callable[[Any], Any]] = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.sample(6)
 @pytest.mark.parametrize("name", MIXING_SIGNALS)
 def test_operations_across_worlds_see_one_world(study: ModelFactory, name: str) -> None:
@@ -125,6 +126,7 @@ def test_generated_rules_are_independent(study: ModelFactory, seed: int) -> None
     assert_independent(study, make_rule(eval(f"lambda c: {' + '.join(parts)}"), rng.random()))
 
 
+@pytest.mark.slow
 @pytest.mark.sample(3)
 @pytest.mark.parametrize("seed", range(6))
 def test_generated_elementwise_rules_stay_vectorised(study: ModelFactory, seed: int) -> None:
@@ -294,6 +296,7 @@ def test_state_in_a_closure_starts_afresh_and_logs_keep_all_runs(study: ModelFac
     assert len(log) == (4 + 2 + 1) * 5 * 12  # runs, years and countries
 
 
+@pytest.mark.slow
 @pytest.mark.sample(2)
 @pytest.mark.parametrize("draw", [lambda: random.random(), lambda: np.random.random()])
 def test_global_random_generators_are_seeded_for_each_run(study: ModelFactory, draw: Callable[[], float]) -> None:
@@ -321,6 +324,7 @@ class Follower(sim.Country):
 """
 
 
+@pytest.mark.sample(2)
 @pytest.mark.end_to_end
 @pytest.mark.parametrize("limit", [0.42, 0.9], ids=["as imported", "changed after import"])
 def test_results_do_not_depend_on_batch_size_or_workers(

@@ -20,8 +20,6 @@ from sim.scenario.effective import EffectiveValues
 from sim.scenario.input_warnings import describe_scenario_warnings
 from sim.scenario.study import load_and_harmonise_scenarios
 
-pytestmark = pytest.mark.usefixtures("without_other_terms")
-
 # In the evidence, Japan's trust is 0.48, and runs draw it from 0.15 to 0.65.
 NUDGE = "Japan.trust_in_us=0.4799999"
 HELD = "Japan trust_in_us is exact on"
@@ -104,6 +102,7 @@ def test_tiny_change_in_a_nested_entry_has_a_tiny_effect(override):
     assert_nearly_the_same_runs(before, after)
 
 
+@pytest.mark.slow
 def test_sweep_varies_one_of_two_equal_scenarios():
     vary = {"B:Japan.trust_in_us": [0.1, 0.48]}
     sweep = sim.sweep("status_quo", "status_quo", vary=vary, replicates=4, until=2029, workers=1)
@@ -111,6 +110,7 @@ def test_sweep_varies_one_of_two_equal_scenarios():
     assert trust["status_quo_2", 0] < trust["status_quo", 0] == trust["status_quo", 1] == trust["status_quo_2", 1]
 
 
+@pytest.mark.slow
 @pytest.mark.sample(2)
 @pytest.mark.parametrize(
     "arguments", [f"status_quo --set {NUDGE}", "status_quo hub_exit --set A:allies.trust_in_us=0.3"]
@@ -135,6 +135,7 @@ def test_repeated_study_keeps_or_gains_the_held_value(command):
         assert "has an effect of its own" not in printed
 
 
+@pytest.mark.slow
 def test_tiny_change_has_a_tiny_effect_in_a_ranking(command):
     Path("set").mkdir()
     for name in ("first", "second"):
@@ -260,6 +261,7 @@ def test_dated_change_has_no_effect_before_its_date(path):
         assert not np.array_equal(values[:, 3], expected[:, 3], equal_nan=True)
 
 
+@pytest.mark.slow
 def test_dated_posture_does_not_undo_a_swept_level():
     policy = {"type": "set_parameter", "start": 2028, "parameter": "postures.hedge.promise", "value": 0.1}
     dated = {"extends": "status_quo", "policies": [policy]}
@@ -307,6 +309,7 @@ def test_coefficient_of_pacts_is_held_only_if_the_baseline_has_a_pact():
     assert list(load("asian_nato", "jimbo_view")[0].held) == ["parameters.pact_alienation"]
 
 
+@pytest.mark.slow
 @pytest.mark.sample(2)
 @pytest.mark.parametrize(("change", "held"), [("", []), (f"--set jimbo_view:{NUDGE}", ["countries.JPN.hub_trust"])])
 def test_built_in_scenarios_of_a_pattern_are_kept_and_cause_no_hold(command, change, held):
@@ -340,6 +343,7 @@ def test_page_states_the_change_and_the_hold(line):
     assert "held" not in answer["file"]
 
 
+@pytest.mark.slow
 def test_page_of_three_scenarios_repeats_the_runs_of_any_pair():
     mine = {"name": "mine", "extends": "status_quo", "countries": {"JPN": {"trust_in_us": 0.46}}}
     study = sim.compare("status_quo", "us_retreat", mine, replicates=2, until=2029, workers=1)
@@ -349,6 +353,7 @@ def test_page_of_three_scenarios_repeats_the_runs_of_any_pair():
     assert results.source.read(["trust.mean"])[0].total[1] == pytest.approx(stored.to_numpy())
 
 
+@pytest.mark.slow
 @pytest.mark.sample(2)
 @pytest.mark.parametrize(
     "scenario",
@@ -374,7 +379,7 @@ PROMISE = "postures.ally.promise"
 HELD_PROMISE = "Every posture's promise is exact on both sides"
 
 
-@pytest.mark.slow
+@pytest.mark.release
 @pytest.mark.parametrize(
     "arguments",
     [
@@ -415,6 +420,7 @@ def test_tiny_change_of_any_attribute_of_a_posture_has_a_tiny_effect(sets):
     assert_nearly_the_same_runs(*load_pair(BASE, *sets))
 
 
+@pytest.mark.slow
 @pytest.mark.sample(2)
 @pytest.mark.parametrize("prefix", ["B:", ""])
 def test_sweep_of_a_posture_holds_every_scenario(prefix):

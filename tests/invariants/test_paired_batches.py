@@ -62,7 +62,7 @@ def test_baseline_with_a_pact_is_not_paired() -> None:
     assert run_to_completion(iter_paired_simulation_steps(*factories, IDS)) is None
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_bundled_scenarios_are_unchanged_by_pairing() -> None:
     paired_names = []
     for entry in list_scenarios({}):

@@ -139,12 +139,13 @@ def copy_released(folder):
     return next(folder.iterdir())
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("make_copy", "edition"),
     [
         (copy_builtin, None),
-        *(pytest.param(copy, None, marks=pytest.mark.slow) for copy in (copy_with_held_values, copy_released)),
-        *(pytest.param(copy_builtin, year, marks=pytest.mark.slow) for year in (1951, 1970, 1990, 2000, 2015)),
+        *(pytest.param(copy, None, marks=pytest.mark.release) for copy in (copy_with_held_values, copy_released)),
+        *(pytest.param(copy_builtin, year, marks=pytest.mark.release) for year in (1951, 1970, 1990, 2000, 2015)),
     ],
 )
 def test_sampled_values_vary_and_fixed_ranges_change_nothing(make_copy, edition, tmp_path):

@@ -136,6 +136,7 @@ def assert_runs_equal_their_dates(case: Case, **options: Any) -> None:
             assert list_events(Run(smaller, position), scenario) == list_events(Run(record, run_id), scenario)
 
 
+@pytest.mark.slow
 @pytest.mark.sample(13)
 @pytest.mark.parametrize(("seed", "step"), CASES, ids=str)
 def test_each_run_equals_its_dates_written_out_in_any_batch(
@@ -145,6 +146,7 @@ def test_each_run_equals_its_dates_written_out_in_any_batch(
     assert_runs_equal_their_dates(draw_case(seed, step))
 
 
+@pytest.mark.slow
 @pytest.mark.sample(3)
 @pytest.mark.parametrize(("seed", "step"), CASES[:3], ids=str)
 def test_the_same_holds_under_a_custom_rule(seed: int, step: Fraction) -> None:
@@ -204,7 +206,7 @@ def test_results_do_not_depend_on_the_recorded_columns(seed: int) -> None:
         assert_same_tables(Run(few, position), Run(everything, position))
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_pact_model_a_ranking_and_two_workers_agree_with_a_comparison(tmp_path: Path) -> None:
     folder = tmp_path / "ranked"
     folder.mkdir()

@@ -40,6 +40,7 @@ NUMERIC = [
 ]
 
 
+@pytest.mark.slow
 @pytest.mark.sample(10)
 @pytest.mark.parametrize("setting", NUMERIC, ids=str)
 def test_sweep_point_does_not_depend_on_extreme_points_beside_it(setting, tmp_path):
@@ -52,6 +53,7 @@ def test_sweep_point_does_not_depend_on_extreme_points_beside_it(setting, tmp_pa
     )
 
 
+@pytest.mark.slow
 @pytest.mark.sample(4)
 @pytest.mark.parametrize("seed", range(12))
 def test_run_does_not_depend_on_its_batch(seed):
@@ -64,6 +66,7 @@ def test_run_does_not_depend_on_its_batch(seed):
         np.testing.assert_array_equal(simulate_recorded_values(scenario, runs), together[runs])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("step", [1, pytest.param(0.5, marks=pytest.mark.slow)])
 def test_sanctions_and_learning_do_not_depend_on_the_batch(step):
     scenario = try_load_scenario({**ALL_MECHANISMS, "step": step})
@@ -106,6 +109,7 @@ def test_runs_with_different_coefficients_can_share_a_batch(values, section, tmp
         np.testing.assert_array_equal(swept[point], measure_run_outcomes(alone, RUNS))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("year", [2027, 2030])
 def test_explanation_does_not_depend_on_its_batch(year):
     decided = {"type": "decision", "start": 2027, "country": "PHL", "sign": True}

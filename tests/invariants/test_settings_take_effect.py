@@ -94,6 +94,7 @@ def probe(setting: SettingCase, scenario: dict, *, dated: bool = False) -> tuple
     return False, warnings
 
 
+@pytest.mark.slow
 @pytest.mark.sample(30)
 @pytest.mark.parametrize("setting", [*list_parameter_settings(), *list_policy_settings()], ids=str)
 def test_setting_changes_a_result_or_is_reported(setting):
@@ -159,6 +160,7 @@ WITHOUT_MECHANISM = {
 """Scenarios that lack a mechanism, with the coefficients that therefore cannot act."""
 
 
+@pytest.mark.slow
 @pytest.mark.sample(9)
 @pytest.mark.parametrize(("scenario", "names"), WITHOUT_MECHANISM.values(), ids=WITHOUT_MECHANISM)
 def test_coefficient_of_an_absent_mechanism_is_reported(scenario, names):

@@ -9,8 +9,6 @@ import sim
 from sim.output.summary.blocks import tabulate_countries, tabulate_region
 from sim.output.summary.build import build_summary
 
-pytestmark = pytest.mark.usefixtures("without_other_terms")
-
 KINDS_OF_SUMMARY = {
     "a run": "status_quo",
     "no pact": "us_retreat",
@@ -36,6 +34,7 @@ def outline(study: sim.Study) -> tuple[object, ...]:
     return summary.simulated, voters, wars, tables, summary.notes
 
 
+@pytest.mark.sample(9)
 @pytest.mark.slow
 @pytest.mark.parametrize("name", KINDS_OF_SUMMARY.values(), ids=KINDS_OF_SUMMARY)
 def test_summary_keeps_its_rows_under_three_seeds(name: str) -> None:

@@ -122,6 +122,7 @@ def _work_in_own_folder(tmp_path, monkeypatch):
     monkeypatch.setattr("sim.pipeline.save.render_figures", lambda *_: {})  # they take most of the time
 
 
+@pytest.mark.slow
 @pytest.mark.sample(16)
 @pytest.mark.parametrize("case", generate_cases(), ids=lambda case: case.path)
 def test_point_equals_the_comparison_or_both_are_refused(case):
@@ -133,6 +134,7 @@ def test_point_equals_the_comparison_or_both_are_refused(case):
         pd.testing.assert_frame_equal(simulate_sweep(str(saved_file)), worlds)
 
 
+@pytest.mark.slow
 def test_built_in_base_of_a_sweep_file_takes_the_last_year_and_no_policy():
     write_scenarios(Case([{"policies": TARIFFS[1]}], "", []))
     content = {"base": ["status_quo", "a.yaml"], "levers": {"tariff": [10, 40]}}
@@ -155,6 +157,7 @@ def run_sweep_command(capsys, *words):
     return " ".join(printed.out.split()), printed.err
 
 
+@pytest.mark.slow
 def test_sweep_names_the_policies_that_only_one_scenario_has_unless_it_varies_them(capsys):
     policies = [*TARIFFS[1], {"type": "dialogue", "start": 2028, "strength": 0.2}]
     write_scenarios(Case([{"policies": policies}], "", []))
@@ -170,6 +173,7 @@ def test_sweep_names_the_policies_that_only_one_scenario_has_unless_it_varies_th
     assert "status_quo has no such policy" in notes
 
 
+@pytest.mark.slow
 def test_note_on_a_replaced_value_blames_set_only_if_it_was_used(capsys):
     write_scenarios(Case([{"country_table": [["country", "trust_in_us"], ["Japan", 0.3]]}], "", []))
     vary = ("--vary", "Japan.trust_in_us=0.2,0.4", "--runs", "1")
@@ -179,6 +183,7 @@ def test_note_on_a_replaced_value_blames_set_only_if_it_was_used(capsys):
     assert "--set countries.JPN.trust_in_us has no effect" in notes
 
 
+@pytest.mark.slow
 def test_sweep_in_which_only_the_economic_loss_responds_points_to_it(capsys):
     words = ("supplies_cut", "--vary", "Japan.import_dependence=2,10", "--runs", "10")
     assert "add --outcome economic_loss" in run_sweep_command(capsys, *words)[0]
@@ -187,6 +192,7 @@ def test_sweep_in_which_only_the_economic_loss_responds_points_to_it(capsys):
     assert "Economic loss" in screen
 
 
+@pytest.mark.slow
 def test_tidy_table_gives_the_baseline_no_value_that_it_never_had(capsys):
     write_scenarios(Case([{"policies": TARIFFS[1]}], "", []))
     assert main(["sweep", "status_quo", "a.yaml", "--vary", "tariff=10,40", "--runs", "1", "--json"]) == 0

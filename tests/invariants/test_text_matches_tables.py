@@ -13,7 +13,7 @@ import numpy as np
 import pandas as pd
 import pytest
 import yaml
-from sampling import slow_except
+from sampling import release_except
 from sentence_checks import (
     NUMBER,
     StudyTables,
@@ -328,14 +328,15 @@ def find_problems(material: StudyResults) -> list[str]:
     return list(dict.fromkeys(problems))
 
 
-@pytest.mark.parametrize("name", slow_except(SCENARIO_FILES, "asian_nato", "taiwan_attacked"))
+@pytest.mark.slow
+@pytest.mark.parametrize("name", release_except(SCENARIO_FILES, "asian_nato", "taiwan_attacked"))
 def test_text_matches_tables_for_built_in_scenario(name: str) -> None:
     study = simulate_with_parent(name)
     check_summary(study)
     assert find_problems(study.material) == []
 
 
-@pytest.mark.slow
+@pytest.mark.release
 @pytest.mark.parametrize("name", ["asian_nato", "spokes_ally_among_themselves"])
 def test_text_matches_tables_for_a_pact_without_a_baseline(name: str) -> None:
     assert find_problems(sim.run(name, replicates=WORLDS, workers=1).material) == []
@@ -351,7 +352,8 @@ VARIANTS: dict[str, tuple[dict[str, Any], dict[str, Any]]] = {
 }
 
 
-@pytest.mark.parametrize("variant", slow_except(VARIANTS, "pact imposed", "only trust changes"))
+@pytest.mark.slow
+@pytest.mark.parametrize("variant", release_except(VARIANTS, "pact imposed", "only trust changes"))
 def test_text_matches_tables_for_unusual_settings(variant: str, evidence: Evidence, tmp_path: Path) -> None:
     shared, changed = VARIANTS[variant]
     baseline = sim.load_scenario({"extends": "status_quo", **shared}, name="baseline")
@@ -482,7 +484,8 @@ def find_sweep_problems(material: StudyResults) -> list[str]:
     return problems
 
 
-@pytest.mark.parametrize("name", slow_except(SWEEP_FILES, "tariff_and_commitment"))
+@pytest.mark.slow
+@pytest.mark.parametrize("name", release_except(SWEEP_FILES, "tariff_and_commitment"))
 def test_text_matches_tables_for_built_in_sweep(name: str) -> None:
     path = SWEEP_FILES[name]
     design = yaml.safe_load(path.read_text(encoding="utf-8"))["design"]
@@ -491,6 +494,7 @@ def test_text_matches_tables_for_built_in_sweep(name: str) -> None:
     assert find_sweep_problems(sweep.material) == []
 
 
+@pytest.mark.slow
 def test_sweep_text_with_large_values_small_effects_and_a_short_horizon() -> None:
     settings = {
         "base": {"extends": "asian_nato", "name": "short", "horizon": {"end": 2030}},
@@ -505,6 +509,7 @@ def test_sweep_text_with_large_values_small_effects_and_a_short_horizon() -> Non
     assert "Pact forms by 2030" in render_sweep_summary(material)
 
 
+@pytest.mark.slow
 @pytest.mark.sample(2)
 @pytest.mark.parametrize("vary", [{"tariff": "0,40"}, {"Japan.posture": "ally,hedge"}])
 def test_sweep_of_two_scenarios_shows_their_paired_difference(vary: dict[str, str]) -> None:

@@ -7,7 +7,7 @@ from functools import cache
 
 import numpy as np
 import pytest
-from sampling import slow_except
+from sampling import release_except
 from schema_cases import (
     draw_random_policies,
     list_parameter_settings,
@@ -41,7 +41,8 @@ def dated(policy: dict, start, end=None) -> dict:
     return policy | {"start": start, "end": None if "duration" in policy else end}  # a policy cannot have both
 
 
-@pytest.mark.parametrize("kind", slow_except(KINDS, "tariff"))
+@pytest.mark.slow
+@pytest.mark.parametrize("kind", release_except(KINDS, "tariff"))
 def test_policy_ignores_the_horizon_and_changes_nothing_before_its_start(kind):
     for index, variant in enumerate(list_policy_variants(kind)):
         with_pact = kind not in ("formal_pact", "minilateral")

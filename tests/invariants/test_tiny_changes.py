@@ -25,8 +25,6 @@ from sim.extras.essays.loader import _ClaimsFileReader
 from sim.extras.web.endpoint import simulate_web_request
 from sim.scenario.effective import find_drawable_parameter
 
-pytestmark = pytest.mark.usefixtures("without_other_terms")
-
 BASE = {"name": "base", "extends": "asian_nato", "horizon": 2030}
 COPY = {**BASE, "name": "mine"}
 QUICK = {"replicates": 4, "workers": 1}
@@ -184,6 +182,7 @@ def list_cases():
     return cases + [pytest.param(route, generator.choice(OTHER_PATHS), marks=pytest.mark.slow) for route in ROUTES]
 
 
+@pytest.mark.slow
 @pytest.mark.sample(3)
 @pytest.mark.parametrize(("route", "path"), list_cases())
 def test_tiny_change_has_a_tiny_effect_in_every_run(route, path, tmp_path, monkeypatch):

@@ -50,6 +50,7 @@ def postures(model: BatchModel, code: str) -> set[str]:
     return {model.inputs.evidence.postures[index] for index in model.state.posture[row_of(model, code)]}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("posture", ["accommodate", "hedge", "network", "ally"])
 def test_decided_posture_holds_until_the_decision_ends(simulate: Simulate, posture: str) -> None:
     decision = decision_override("JPN", f"posture: {posture}, end: 2030", 2028)
@@ -91,6 +92,7 @@ def test_decided_signature_is_void_without_a_quorum(simulate: Simulate) -> None:
     assert not model.state.pact.any()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("what", ["sign: false", "posture: ally", "posture: hedge"])
 def test_decided_refuser_never_joins(simulate: Simulate, what: str) -> None:
     model = simulate("asian_nato", QUORUM_OF_TWO, decision_override("JPN", what))
@@ -192,6 +194,7 @@ def test_impossible_decision_leaves_the_world_unchanged(factory: MakeFactory, re
     assert "treaty_offer" in line
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "overrides", "messages"),
     [
@@ -230,6 +233,7 @@ def test_decision_overrides_a_custom_rule() -> None:
     assert set(last.get_group("KOR")) == {"ally"}
 
 
+@pytest.mark.slow
 def test_decided_choices_get_no_utility_reason() -> None:
     tokyo = {"id": "tokyo", "type": "decision", "start": 2027, "country": "JPN", "sign": False}
     taipei = {"id": "taipei", "type": "decision", "start": 2030, "country": "TWN", "posture": "ally"}
@@ -243,6 +247,7 @@ def test_decided_choices_get_no_utility_reason() -> None:
     assert "Taiwan" in "".join(answer["notes"])
 
 
+@pytest.mark.slow
 def test_explanation_mentions_a_decision_in_force() -> None:
     overrides = {
         "policies.tokyo": {"type": "decision", "start": 2030, "end": 2032, "country": "JPN", "posture": "hedge"}

@@ -29,6 +29,7 @@ def test_draws_are_uniform_and_independent() -> None:
     assert np.array_equal(draws[1:, 2:3, 4000:], uniform_draws(7, ["choice JPN"], range(4000, 5000), 4)[:, 2:3])
 
 
+@pytest.mark.slow
 def test_adding_a_coefficient_leaves_other_draws_unchanged(evidence: Evidence, read_scenario) -> None:
     scenario = read_scenario("asian_nato")
     unused = replace(evidence.law["heed"])

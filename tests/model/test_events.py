@@ -93,6 +93,7 @@ def replay(table: pd.DataFrame, column: str, changes: pd.DataFrame, values: Any,
     return [labels[int(code)] for code in filled]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("case", CASES)
 def test_events_reproduce_the_yearly_tables(case: str) -> None:
     tables = simulate(case)
@@ -167,6 +168,7 @@ def test_a_rule_is_named_only_where_it_decides() -> None:
     assert set(moves.query("after == 'hedge' and cause != 'rule'")["gain_custom"].round(9)) == {0.3}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("case", ["pact", "rule"])
 def test_events_change_no_result_and_do_not_depend_on_the_batch(case: str) -> None:
     factory = make_factory(case)

@@ -6,6 +6,7 @@ from collections.abc import Callable
 from typing import Any
 
 import numpy as np
+import pytest
 
 import sim
 from sim.model.choice import choose_postures
@@ -53,6 +54,7 @@ class UsesCurrentNames(sim.Country):
         return super().weigh(view.replace(credibility=0.5 * view.credibility)) * regime
 
 
+@pytest.mark.slow
 def test_aliases_give_the_same_results(factory: MakeFactory) -> None:
     default = factory("asian_nato")
     results = []

@@ -29,6 +29,7 @@ def _measure_rates(factory: ModelFactory, parts: int) -> dict[str, float]:
     }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["status_quo", "us_retreat"])
 def test_quarterly_steps_agree_with_yearly_steps(
     factory: Callable[..., ModelFactory], read_scenario: Callable[..., Scenario], name: str

@@ -40,6 +40,7 @@ def row_of(factory: ModelFactory, name: str) -> int:
     return factory.scenario_arrays[0].evidence.countries.index(name)
 
 
+@pytest.mark.slow
 def test_world_is_bit_identical_in_any_batch(factory: MakeFactory) -> None:
     """Deeper ties, a pact without the hub and a pact on offer each take a different code path."""
     names = ("asian_nato", "deepen_the_network", "spokes_ally_among_themselves", "hub_exit")
@@ -145,6 +146,7 @@ def test_treaties_end_when_the_hub_leaves(factory: MakeFactory) -> None:
     assert column(batch, "trust")[:, -1].mean() < 0.5 * column(batch, "trust")[:, 0].mean()
 
 
+@pytest.mark.slow
 def test_more_pressure_sends_neighbours_to_the_hub(factory: MakeFactory, read_scenario: ReadScenario) -> None:
     """At the central cost of yielding, countries balance against the threat."""
     harder = read_scenario("status_quo", "draws=central").model_copy(
@@ -165,6 +167,7 @@ def test_a_world_that_fails_is_recorded_and_the_others_go_on(factory: MakeFactor
     assert 3 not in batch.replicates
 
 
+@pytest.mark.slow
 @settings(max_examples=12)
 @given(
     pressure=st.floats(0, 5), trust=st.floats(0, 1), tariff=st.floats(-50, 300), share=st.floats(0, 1),

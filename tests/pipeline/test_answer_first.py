@@ -18,6 +18,8 @@ from sim.pipeline import dispatch, save
 from sim.studies.simulation import runner
 from sim.studies.simulation.output import WorldFailure
 
+pytestmark = pytest.mark.usefixtures("with_other_terms")
+
 QUICK = ["--runs", "4", "--until", "2029", "--workers", "1"]
 COMPARE = ["compare", "status_quo", "asian_nato", *QUICK]
 LONG_LIST = ["status_quo", "asian_nato", "pact_with_korea", "us_retreat", "china_presses", "hub_exit", "tariffs_rise"]
@@ -72,6 +74,7 @@ def test_whole_screen_comes_before_the_figures_and_the_details_after_the_slow_ta
     assert capsys.readouterr().out.startswith(screen)
 
 
+@pytest.mark.slow
 def test_story_of_a_single_run_has_its_details(capsys: pytest.CaptureFixture[str]) -> None:
     assert main(["run", "asian_nato", "--runs", "1", "--workers", "1", "--details"]) == 0
     printed = capsys.readouterr().out.partition("results")[0]
@@ -79,6 +82,7 @@ def test_story_of_a_single_run_has_its_details(capsys: pytest.CaptureFixture[str
     assert printed == capsys.readouterr().out.partition("results")[0]
 
 
+@pytest.mark.slow
 @pytest.mark.sample(3)
 @pytest.mark.parametrize(
     ("stage", "missing", "has_figures"),
@@ -148,7 +152,7 @@ def test_interrupted_long_list_names_its_missing_tables(
     assert set(study.table("pact_effects")["scenario"]) == {"asian_nato", "pact_with_korea"}
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_slow_tables_of_a_long_list_leave_out_failed_runs(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(dispatch, "_count_scenarios_that_fit_in_memory", lambda _: 4)
     simulate = runner.simulate_world_batch

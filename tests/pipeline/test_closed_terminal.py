@@ -16,6 +16,8 @@ from sim.cli import main
 from sim.common.utils.interrupts import HANG_UP
 from sim.pipeline import save
 
+pytestmark = pytest.mark.usefixtures("with_other_terms")
+
 COMPARE = ["compare", "status_quo", "us_retreat", "--runs", "4", "--until", "2029"]
 on_posix = pytest.mark.skipif(sys.platform == "win32", reason="needs a pseudo-terminal and SIGHUP")
 

@@ -18,6 +18,8 @@ from sim.pipeline.execute import SavedQuestionRun, run_question_and_save
 from sim.pipeline.question import QuestionSession, find_registered_question
 from sim.studies.analysis.results import StudyResults
 
+pytestmark = pytest.mark.usefixtures("with_other_terms")
+
 
 class RecordingReporter(LoggingProgressReporter):
     """Records its calls and checks that the study has not been moved into place yet."""

@@ -116,6 +116,7 @@ def test_without_strength_every_lever_is_neutral_to_the_bit(
             assert getattr(levers, part.name).tobytes() == getattr(rest, part.name).tobytes(), part.name
 
 
+@pytest.mark.slow
 @pytest.mark.sample(4)
 @pytest.mark.parametrize("kind", sorted(SMALL))
 @given(step=STEPS, start=st.integers(2020, 2031), lasts=st.one_of(st.none(), st.integers(0, 8)))

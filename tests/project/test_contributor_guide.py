@@ -182,6 +182,7 @@ def test_recipes_work_as_written(patched_project: Path) -> None:
     assert results["policies"] == ["pact"]
 
 
+@pytest.mark.release
 @pytest.mark.end_to_end
 def test_new_mechanism_acts_and_leaves_other_draws_unchanged(patched_project: Path) -> None:
     results = run_program(MECHANISM_PROGRAM, patched_project)
@@ -193,12 +194,14 @@ def test_new_mechanism_acts_and_leaves_other_draws_unchanged(patched_project: Pa
     assert without["cooperation"] == unpatched["cooperation"].to_list()
 
 
+@pytest.mark.release
 @pytest.mark.end_to_end
 def test_rule_keeps_the_names_that_the_recipes_add(patched_project: Path) -> None:
     values = run_program(RULE_PROGRAM, patched_project)
     assert values == {"resentment": [-2, -1, 0], "opposition": [0, 11, 12]}
 
 
+@pytest.mark.release
 @pytest.mark.end_to_end
 def test_new_run_option_reaches_name_manifest_rerun_and_python(patched_project: Path) -> None:
     studies = run_program(RUN_OPTION_PROGRAM, patched_project)

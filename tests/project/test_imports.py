@@ -56,6 +56,7 @@ def test_import_contracts_hold() -> None:
     assert "0 broken" in process.stdout
 
 
+@pytest.mark.release
 @pytest.mark.end_to_end
 def test_main_commands_run_without_the_extras(tmp_path: Path) -> None:
     """The contracts cannot see imports by name, through which the core reaches the extras."""

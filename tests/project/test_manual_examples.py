@@ -17,6 +17,8 @@ from sim.evidence.loader import Evidence
 from sim.policy.builtin import registry
 from sim.scenario.loader import load_scenario
 
+pytestmark = pytest.mark.usefixtures("with_other_terms")
+
 PAGES_WITH_EXAMPLES = [name for name in manual.PAGES if manual.extract_examples(manual.read_page(name))]
 NETWORK_TABLES = {
     "ties.csv": "a,b,sign,begin,end\nFrance,Russia,+,1892,1917\nGermany,Austria,+,1879,1918\nGermany,France,-,1871,\n",

@@ -95,7 +95,7 @@ def test_range_of_provocation_is_that_of_the_evidence(evidence: Evidence) -> Non
     assert f"from {provocation.low:g} to {provocation.high:g}, around {provocation.value:g}." in PROSE
 
 
-@pytest.mark.slow
+@pytest.mark.release
 @pytest.mark.parametrize("sign", [-1, 1])
 def test_effect_on_crises_turns_at_the_stated_provocation(sign: int) -> None:
     threshold = float(re.search(r"Below about ([\d.]+), the pact brings fewer crises", PROSE)[1])

@@ -74,6 +74,7 @@ def test_only_the_types_of_the_first_release_are_reserved():
         load_plugins(["own.py"])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", LATER_TYPES)
 def test_own_type_gives_the_results_of_one_with_an_unused_name(name, pactsim, monkeypatch, caplog):
     outputs = {}

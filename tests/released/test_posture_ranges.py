@@ -39,6 +39,7 @@ def remove(postures):
     return {name: posture for name, posture in postures.items() if name != "network"}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("archive", "edit", "ally", "crossing"),
     [

@@ -14,8 +14,9 @@ from collections.abc import Callable
 from pathlib import Path
 
 import pytest
+from sampling import release_except
 
-pytestmark = pytest.mark.end_to_end
+pytestmark = [pytest.mark.end_to_end, pytest.mark.usefixtures("with_other_terms")]
 
 HERE = Path(__file__).parent
 ROOT = HERE.parents[1]
@@ -40,14 +41,14 @@ def run_python(folder: Path, *arguments: str) -> str:
     return done.stdout
 
 
-@pytest.mark.parametrize("release", RELEASES)
+@pytest.mark.parametrize("release", release_except(RELEASES, RELEASES[-1]))
 def test_program_runs(tmp_path: Path, release: str) -> None:
     """From 3f86ca8 on, api.py runs every doc_*.py and the commands in questions.txt."""
     copy_programs(release, tmp_path)
     assert run_python(tmp_path, "api.py").endswith("api works\n")
 
 
-@pytest.mark.parametrize("release", RELEASES)
+@pytest.mark.parametrize("release", release_except(RELEASES, RELEASES[-1]))
 def test_commands_succeed(pactsim: Program, tmp_path: Path, release: str) -> None:
     """They run in order in one folder, because a command may use the study of an earlier one."""
     copy_programs(release, tmp_path)
@@ -59,6 +60,7 @@ def test_commands_succeed(pactsim: Program, tmp_path: Path, release: str) -> Non
             pactsim(*arguments)
 
 
+@pytest.mark.sample(6)
 @pytest.mark.slow
 @pytest.mark.parametrize("line", read_commands(HERE / "inputs" / "questions.txt"))
 def test_further_command_succeeds(pactsim: Program, tmp_path: Path, line: str) -> None:
@@ -66,6 +68,7 @@ def test_further_command_succeeds(pactsim: Program, tmp_path: Path, line: str) -
     pactsim(*shlex.split(line))
 
 
+@pytest.mark.release
 def test_study_with_custom_levers_is_repeated(stored: Path, tmp_path: Path) -> None:
     copy_programs("294b2c5", tmp_path)
     (study,) = stored.glob("compare-asian_nato-summit-*")

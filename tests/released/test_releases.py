@@ -16,7 +16,7 @@ import pandas as pd
 import pytest
 import yaml
 from archives import assert_table_is_complete, extract_archive
-from sampling import slow_except
+from sampling import release_except
 
 import sim
 from sim.cli import main
@@ -126,7 +126,7 @@ LINKS_WITH_RANGES = ["f1494f2/pages/link1.txt", "f1494f2/pages/link2.txt"]
 OLD_GAME = HERE / "4569bbf" / "pages" / "class_half.yaml"
 """A game that was played under an earlier model."""
 
-for_each_release = pytest.mark.parametrize("commit", slow_except(RELEASES, "13f709c"))
+for_each_release = pytest.mark.parametrize("commit", release_except(RELEASES, "13f709c"))
 WITH_KILLED_SWEEP = [commit for commit, release in RELEASES.items() if release.killed_sweep.startswith("sweep-")]
 
 
@@ -137,7 +137,7 @@ def extract_studies(commit: str, folder: Path) -> Path:
     return folder / "results"
 
 
-@pytest.mark.parametrize("name", slow_except(COMMITS_BY_STUDY, *RELEASES["13f709c"].stored_values))
+@pytest.mark.parametrize("name", release_except(COMMITS_BY_STUDY, *RELEASES["13f709c"].stored_values))
 def test_study_opens_with_every_stored_table(tmp_path: Path, pactsim: Program, name: str) -> None:
     commit = COMMITS_BY_STUDY[name]
     results = extract_studies(commit, tmp_path)
@@ -201,7 +201,7 @@ def test_killed_ranking_is_exported(tmp_path: Path, pactsim: Program) -> None:
     assert worlds["hazard.mean"].iloc[[0, 8]].to_list() == pytest.approx([0.5045176185667515, 0.5384660121053457])
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_killed_ranking_restarts_when_its_command_is_repeated(tmp_path: Path, pactsim: Program) -> None:
     release = RELEASES["13f709c"]
     killed = extract_studies("13f709c", tmp_path) / release.killed_sweep
@@ -214,7 +214,7 @@ def test_killed_ranking_restarts_when_its_command_is_repeated(tmp_path: Path, pa
         assert {path: path.read_bytes() for path in before} == before
 
 
-@pytest.mark.parametrize("commit", slow_except(WITH_KILLED_SWEEP, "db8e6e8"))
+@pytest.mark.parametrize("commit", release_except(WITH_KILLED_SWEEP, "db8e6e8"))
 def test_killed_sweep_is_exported(tmp_path: Path, pactsim: Program, commit: str) -> None:
     killed = extract_studies(commit, tmp_path) / RELEASES[commit].killed_sweep
     finished = pd.read_parquet(killed / "parts" / "000000.parquet")
@@ -223,6 +223,7 @@ def test_killed_sweep_is_exported(tmp_path: Path, pactsim: Program, commit: str)
     assert pd.read_csv("out/worlds.csv")[outcome].to_list() == pytest.approx(finished[outcome].to_list())
 
 
+@pytest.mark.sample(3)
 @pytest.mark.slow
 @pytest.mark.parametrize("commit", WITH_KILLED_SWEEP)
 def test_killed_sweep_restarts_in_a_new_folder(tmp_path: Path, pactsim: Program, commit: str) -> None:
@@ -237,7 +238,7 @@ def test_killed_sweep_restarts_in_a_new_folder(tmp_path: Path, pactsim: Program,
         assert {path: path.read_bytes() for path in before} == before
 
 
-@pytest.mark.slow
+@pytest.mark.release
 @pytest.mark.parametrize("commit", RELEASES)
 def test_copied_evidence_keeps_its_edit(pactsim: Program, tmp_path: Path, commit: str) -> None:
     extract_archive(HERE / commit / "seeds.tar.xz", tmp_path)
@@ -248,7 +249,7 @@ def test_copied_evidence_keeps_its_edit(pactsim: Program, tmp_path: Path, commit
     assert study.paths("trust", "JPN")["mean"].iloc[0] == pytest.approx(0.44)
 
 
-@pytest.mark.parametrize("name", slow_except(GAMES, GAMES[0], "db8e6e8/pages/class_half.yaml"))
+@pytest.mark.parametrize("name", release_except(GAMES, GAMES[0], "db8e6e8/pages/class_half.yaml"))
 def test_class_game_keeps_its_cards_and_is_a_scenario(
     pactsim: Program, tmp_path: Path, caplog: pytest.LogCaptureFixture, name: str
 ) -> None:
@@ -295,7 +296,7 @@ def test_downloaded_scenario_keeps_its_settings() -> None:
     assert (pact["quorum"], tariff["change"]) == (3, 25)
 
 
-@pytest.mark.parametrize("name", slow_except(LINKS, *LINKS[1:]))
+@pytest.mark.parametrize("name", release_except(LINKS, *LINKS[1:]))
 def test_scenario_in_a_link_is_answered(name: str) -> None:
     link = parse_qs((HERE / name).read_text(encoding="utf-8").strip().removeprefix("#"))
     scenario = json.loads(link["change"][0])
@@ -307,7 +308,7 @@ def test_scenario_in_a_link_is_answered(name: str) -> None:
         assert linked.items() <= answered.items()
 
 
-@pytest.mark.parametrize("name", slow_except(LINKS_WITH_RANGES, LINKS_WITH_RANGES[1]))
+@pytest.mark.parametrize("name", release_except(LINKS_WITH_RANGES, LINKS_WITH_RANGES[1]))
 def test_link_of_format_2_keeps_its_shifted_range_and_its_policies(name: str) -> None:
     link = parse_qs((HERE / name).read_text(encoding="utf-8").strip().removeprefix("#"))
     scenario = json.loads(link["change"][0])

@@ -42,6 +42,7 @@ def plugin(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Path]:
     register_outcomes({}, get_custom_outcomes())
 
 
+@pytest.mark.slow
 def test_recorded_values_replace_the_built_in_columns(
     pactsim: Callable[..., str], tmp_path: Path, caplog: pytest.LogCaptureFixture
 ) -> None:

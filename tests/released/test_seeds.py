@@ -26,6 +26,7 @@ def test_evidence_command_shows_the_edited_parameter(my_seeds: Path, pactsim: Pr
     pactsim("evidence", "--check", "--seeds", str(my_seeds))
 
 
+@pytest.mark.slow
 def test_edited_parameter_takes_effect(my_seeds: Path) -> None:
     """A run with the copy is one in which Japan was given that number, and not the one that was there before."""
 
@@ -41,6 +42,7 @@ def test_edited_parameter_takes_effect(my_seeds: Path) -> None:
     assert all(low < high for low, high in zip(copied, trust({TRUST: SHIPPED}), strict=True))
 
 
+@pytest.mark.slow
 def test_compare_uses_the_copied_evidence(my_seeds: Path, pactsim: Program, evidence: Evidence) -> None:
     words = ("status_quo", "asian_nato", "--replicates", "3", "--until", "2028", "--no-figures", "--json")
     answer = json.loads(pactsim("compare", *words, "--seeds", str(my_seeds)))

@@ -29,6 +29,8 @@ from sim.cli import main
 from sim.cli.app import load_cli_command
 from sim.common.schema.commands import COMMANDS
 
+pytestmark = pytest.mark.usefixtures("with_other_terms")
+
 HERE = Path(__file__).parent
 OVERRIDDEN = ("choose", "declared", "records", "see", "weigh")
 """Of `sim.Country` what a subclass may write anew or use; its other attributes are free to change."""
@@ -184,6 +186,7 @@ def read_released_interface(*, outputs: bool) -> set[str]:
     return selected
 
 
+@pytest.mark.slow
 def test_no_released_input_is_missing(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("COLUMNS", "80")  # in a narrow terminal the help is cut otherwise
     assert sorted(read_released_interface(outputs=False) - collect_input_interface()) == []

@@ -112,6 +112,7 @@ def test_threat_that_deters_everyone_is_not_called_idle() -> None:
     assert "do not foresee" not in story
 
 
+@pytest.mark.slow
 def test_sweep_of_the_announcement_does_not_call_every_point_announced() -> None:
     study = sim.sweep(define(BOYCOTT), vary=["boycott.announced=true,false", "boycott.share=0,0.3"], **SHORT)
     starts, _, note = describe_all_reactions(study.material)

@@ -109,6 +109,7 @@ def test_a_policy_counts_by_its_days_or_says_that_it_holds_for_whole_steps(name:
     assert all(map(np.array_equal, weeks, years)) == ("from the start of 2030 to the end of 2031" in warnings)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("parameter", "column", "value", "scale"),
     [

@@ -263,6 +263,7 @@ def test_a_war_on_a_condition_has_a_result_on_the_screen_and_in_the_matrix(study
     assert abs(int(conquered.cells["mine"].removesuffix("%")) - (100 - after)) <= 1
 
 
+@pytest.mark.slow
 def test_a_pact_that_all_join_on_a_condition_has_a_chance_in_the_matrix():
     pact = define("{type: formal_pact, invited: [JPN, AUS], in_force: true, when: serious_crisis}", horizon=2030)
     study = sim.compare(define(horizon=2030) | {"name": "baseline"}, pact, replicates=20, workers=1)

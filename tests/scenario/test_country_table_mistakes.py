@@ -99,6 +99,7 @@ def test_possible_value_is_used_with_a_warning_if_doubtful(column: str, country:
     assert [warning in note for note in notes] == [True] * bool(warning)
 
 
+@pytest.mark.slow
 def test_long_table_is_refused_quickly_in_two_lines() -> None:
     rows = "Japan,0.3\nKorea,0.3\nKenya,0.3\n" * 7000
     started = time.process_time()
@@ -163,6 +164,7 @@ def test_edited_cell_in_the_export_of_a_past_edition_is_still_checked() -> None:
     assert len(caught.value.problems) == 1
 
 
+@pytest.mark.sample(9)
 @pytest.mark.slow
 @pytest.mark.parametrize("name", find_scenario_files(""))
 def test_every_export_is_read_back_unchanged(name: str) -> None:

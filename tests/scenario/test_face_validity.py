@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 import pytest
-from sampling import slow_except
+from sampling import release_except
 
 from sim.common.parsing.yaml_reader import read_yaml
 from sim.common.schema.outcome_catalogue import build_outcome_catalogue
@@ -108,7 +108,7 @@ def test_known_limits_name_exactly_the_scenarios_with_surprises() -> None:
     assert set(re.findall(r"`(\w+)`", headings)) == surprising
 
 
-@pytest.mark.parametrize("scenario", slow_except(EXPECTED, "status_quo", "tariffs_rise", "china_presses"))
+@pytest.mark.parametrize("scenario", release_except(EXPECTED, "status_quo", "tariffs_rise", "china_presses"))
 def test_effects_have_the_expected_signs(scenario: str, measure: Measure) -> None:
     """A listed surprise must still be one, so that the known limits stay true."""
     surprises = {}

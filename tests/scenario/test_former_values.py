@@ -54,6 +54,7 @@ def test_former_value_counts_where_it_was_inherited() -> None:
     assert list_changes(table, countries={"PAK": {"like": "IDN", "near": "IND", "gdp": 375}}) == {}
 
 
+@pytest.mark.slow
 def test_file_still_overrides_a_corrected_copy(evidence: Evidence, tmp_path: Path) -> None:
     copy = shutil.copytree(evidence.root, tmp_path / "mine", ignore=shutil.ignore_patterns("editions", "history"))
     indonesia = copy / "countries" / "IDN.yaml"

@@ -53,6 +53,7 @@ run()
 """
 
 
+@pytest.mark.release
 @pytest.mark.end_to_end
 def test_data_files_and_helper_modules_change_the_study_name(tmp_path: Path) -> None:
     files = {"lever.py": LEVER, "lever_settings.py": "EXTRA = 1", "first.txt": "1", "pushing.txt": "1"}

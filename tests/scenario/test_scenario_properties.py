@@ -59,6 +59,7 @@ def _write(folder: Path, data: dict[str, Any]) -> Path:
     return path
 
 
+@pytest.mark.slow
 @given(data=SCENARIOS)
 @SLOW_START
 def test_resolved_scenario_round_trips(tmp_path_factory: pytest.TempPathFactory, data: dict[str, Any]) -> None:
@@ -82,6 +83,7 @@ def _keys(data: Any) -> list[tuple[Any, str]]:
     return pairs
 
 
+@pytest.mark.slow
 @given(data=SCENARIOS, draw=st.data())
 @SLOW_START
 def test_misspelt_key_is_reported_with_its_location(

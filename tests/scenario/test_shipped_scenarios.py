@@ -80,6 +80,7 @@ def _turns(policy: Policy) -> set[int]:
     return {int(turn) for turn in turns}
 
 
+@pytest.mark.slow
 def test_bundled_scenarios_are_distinct(evidence: Evidence) -> None:
     read = {path.stem: load_scenario(path, (), evidence) for path in SHIPPED}
     arrays = {

@@ -166,6 +166,7 @@ def test_both_parsers_stop_at_the_nesting_limit(opening: str, column: int, loade
     assert len(events) <= 2 + 2 * MAX_DEPTH  # the starts of the stream and document, then a key and value per level
 
 
+@pytest.mark.slow
 @given(st.text(alphabet="ab:-{}[]&*!#'\",\n \t|>%?0.é~", max_size=40))
 def test_any_text_is_read_or_refused_by_both_parsers(text: str) -> None:
     for loader in LOADERS:

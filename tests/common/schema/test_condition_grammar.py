@@ -44,6 +44,7 @@ conditions = st.recursive(
 ).filter(lambda text: text.count("(") < 5)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("route", RESOLVERS)
 @given(conditions)
 def test_printing_and_parsing_round_trip(route, text):
@@ -58,6 +59,7 @@ def test_both_routes_read_the_same_thresholds(text):
     assert [test.comparison for test in when.iter_tests()] == [test.comparison for test in where.iter_tests()]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("route", RESOLVERS)
 @given(st.text(max_size=40) | st.lists(st.sampled_from(WORDS), max_size=8).map(" ".join))
 def test_any_text_gives_a_condition_or_a_located_error(route, text):

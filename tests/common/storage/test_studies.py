@@ -68,6 +68,7 @@ def test_tables_survive_a_round_trip(small, tmp_path, file_format) -> None:
     )
 
 
+@pytest.mark.slow
 @settings(max_examples=40, deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture])
 @given(values=st.lists(st.floats(allow_nan=False, allow_infinity=False), min_size=1, max_size=20))
 def test_csv_keeps_every_bit(small, tmp_path, values) -> None:

@@ -65,6 +65,7 @@ ROUTES: dict[str, Callable[[str, Path], str]] = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.sample(4)
 @pytest.mark.parametrize("route", ROUTES)
 def test_every_route_reads_a_path_alike(route: str, tmp_path: Path) -> None:

@@ -118,6 +118,7 @@ def test_every_seat_has_advice(initial_state: ClassroomGameState) -> None:
     assert all(compute_player_advice(initial_state, seat)["because"] for seat in initial_state.deck.seats)
 
 
+@pytest.mark.slow
 def test_advice_names_cosigners(initial_state: ClassroomGameState) -> None:
     result = compute_player_advice(initial_state, "KOR")  # voters would not forgive a pact with Japan
     assert (result["best"], result["because"][-54:]) == (

@@ -16,6 +16,7 @@ EditFile = Callable[[str, str, str], Path]
 NZL_LAST = "{begin: 2010, end: 2025, value: 0.45"
 
 
+@pytest.mark.slow
 @pytest.mark.sample(8)
 @pytest.mark.parametrize(
     ("file", "old", "new", "message"),

@@ -64,6 +64,7 @@ def test_brief_says_what_reverses_a_conclusion(before_after: sim.Comparison) -> 
     assert "China is provoked” is below about 0.5" in brief.parts["What would change the answer"][0]
 
 
+@pytest.mark.release
 def test_brief_of_several_scenarios_is_short_and_describes_each(brief: ComparisonBrief) -> None:
     assert len(brief.happens) == len(SCENARIOS) - 1
     assert brief.words <= 450
@@ -76,6 +77,7 @@ def test_brief_gives_the_year_of_its_data(brief: ComparisonBrief) -> None:
     assert "Data as of 2026." in brief.html()
 
 
+@pytest.mark.sample(5)
 @pytest.mark.parametrize(
     ("scenarios", "overrides"),
     [
@@ -106,6 +108,7 @@ def test_brief_states_its_limits(brief: ComparisonBrief) -> None:
         assert "The built-in estimate is 0.48; a 2025 poll found 0.15" in text
 
 
+@pytest.mark.release
 @pytest.mark.parametrize(
     ("baseline", "scenario", "until"),
     [("status_quo", "hub_exit", 2030), ("history_1951", "history_1951_pacific_pact", None)],

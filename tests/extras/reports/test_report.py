@@ -95,7 +95,7 @@ def test_levels_that_round_alike_get_more_decimals(reported: SimpleNamespace) ->
     assert table.rows[0][1:4] == ("0.416", "0.424", "+0.008 [+0.007, +0.009]")
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_only_top_level_sections_are_landmarks(reported: SimpleNamespace) -> None:
     elements = ParsedPage(reported.html).elements
     chapters = [a["id"] for tag, a in elements if tag == "h2"]
@@ -163,7 +163,7 @@ def test_report_is_reproducible_and_has_no_date_or_local_path(reported: SimpleNa
     assert reported.results.manifest.created not in reported.html
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_each_chapter_uses_the_evidence_of_its_edition(reported: SimpleNamespace) -> None:
     today = load_evidence()
     past = today.for_edition(1990)

@@ -70,6 +70,7 @@ print(json.dumps({name: to_country_code(name) for name in json.loads(sys.argv[1]
     assert json.loads(subprocess.check_output(command, cwd=tmp_path, env={})) == expected
 
 
+@pytest.mark.sample(2)
 @pytest.mark.end_to_end
 @pytest.mark.parametrize(("first", "questions"), [("status_quo", QUESTIONS), ("history_1951", PAST)])
 def test_archive_runs_without_the_installed_package(
@@ -98,6 +99,7 @@ print(json.dumps([answer_explorer_request(question) for question in json.loads(s
     assert json.loads(done.stdout) == json.loads(json.dumps(expected))
 
 
+@pytest.mark.release
 @pytest.mark.end_to_end
 def test_archive_includes_comparable_scenarios_and_their_parents() -> None:
     """nato_1952 extends nato_1949, which is needed although the two cannot be compared."""
@@ -176,6 +178,7 @@ class RecordingUnpickler(pickle.Unpickler):
         return super().find_class(module, name)
 
 
+@pytest.mark.release
 @pytest.mark.end_to_end
 def test_evidence_pickle_holds_no_system_specific_class(tmp_path: Path) -> None:
     """A `WindowsPath` cannot be loaded in the browser. Evidence with an added country holds a second folder."""

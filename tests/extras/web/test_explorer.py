@@ -27,10 +27,7 @@ from sim.studies.analysis.stored_worlds import StoredWorldTrajectories
 from sim.studies.explanation.utility_breakdown import BREAKDOWN_TERMS
 from sim.studies.simulation.provenance import extract_evidence_for_analysis
 
-pytestmark = [
-    pytest.mark.slow,  # the tests share a study that takes seconds
-    pytest.mark.usefixtures("without_other_terms"),
-]
+pytestmark = pytest.mark.slow  # the tests share a study that takes seconds
 
 TITLE = "</script><b>bold</b> & {{ 7 * 7 }}"
 MAX_PAGE_BYTES = 1_000_000
@@ -171,6 +168,7 @@ def test_pact_votes_are_recomputed_for_a_subset_of_worlds(evidence: Evidence) ->
     assert low < formed < high  # of thirty worlds, by Wilson's interval
 
 
+@pytest.mark.release
 def test_only_scenarios_of_the_same_years_are_offered(page: explored.ExplorerPageData, tmp_path: Path) -> None:
     assert page.data["controls"]["scenarios"] == []  # those that ship run to 2045
     alike = sim.compare("pacific_pact_1951", "pacific_pact_1951_without_japan", replicates=2)
@@ -212,6 +210,7 @@ def test_the_map_shows_the_region_of_the_scenario(evidence: Evidence) -> None:
     assert sum(map(len, land.shapes.values())) < 40_000
 
 
+@pytest.mark.release
 @pytest.mark.parametrize("name", ["compare-status_quo-asian_nato", "compare-asian_nato-summit"])
 def test_comparisons_of_earlier_versions_open(tmp_path: Path, name: str, caplog: pytest.LogCaptureFixture) -> None:
     extract_archive(RELEASED, tmp_path)
@@ -233,6 +232,7 @@ def test_study_that_is_not_a_comparison_is_rejected(tmp_path: Path) -> None:
     assert not list(tmp_path.iterdir())
 
 
+@pytest.mark.release
 def test_link_preview_is_written_beside_the_page(study: sim.Comparison, tmp_path: Path) -> None:
     path = sim.explore(study, tmp_path / "my page.html", address="https://example.org/asia/")
     html = path.read_text(encoding="utf-8")

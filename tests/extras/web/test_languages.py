@@ -67,6 +67,7 @@ def test_every_template_has_a_row(keys: list[str], templates: set[str]) -> None:
     assert sorted(needed - set(keys)) == []
 
 
+@pytest.mark.slow
 def test_every_control_and_stored_phrase_has_a_row(keys: list[str]) -> None:
     needed = {normalize_translation_key(phrase) for phrase in (*collect_control_phrases(), *STORED_PHRASES)}
     assert sorted(needed - set(keys)) == []

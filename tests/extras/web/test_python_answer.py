@@ -72,7 +72,7 @@ def test_moves_are_absolute_and_descending(study: sim.Comparison, answer: dict[s
     assert values == sorted(values, reverse=True)
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_effects_of_a_pact_are_those_of_the_runs_that_end_with_it() -> None:
     study = sim.compare("status_quo", "asian_nato", replicates=150, keep=150)
     formed = study.table("theatre").query("year == 2045 and pact_in_force")["replicate"]

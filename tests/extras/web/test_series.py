@@ -12,8 +12,6 @@ from sim.common.schema.outcomes import UNIT_COLUMNS
 from sim.extras.web.series import REGIONAL_SERIES, SERIES_TABLES, build_yearly_series
 from sim.studies.analysis.panel import YearlyStudyTableArrays
 
-pytestmark = pytest.mark.usefixtures("without_other_terms")
-
 RUNS = 30
 ROUNDING = 1e-4
 

@@ -60,6 +60,7 @@ def test_war_that_ends_in_conquest_counts():
     assert (expected[3:, falls] == 0).all()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("step", [1, 0.5])
 def test_counted_wars_agree_within_sampling_error(step):
     """Wars are made frequent, so that 10% more or fewer would show."""

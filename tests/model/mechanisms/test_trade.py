@@ -124,6 +124,7 @@ def test_embargo_costs_the_same_after_exports_have_moved_to_other_buyers():
     assert compute_losses(lasting_embargo(0.4), goodwill=0) == pytest.approx(0.48)
 
 
+@pytest.mark.slow
 def test_wider_embargo_costs_more_in_every_year():
     losses = [compute_losses(lasting_embargo(share)) for share in (0, 0.4, 0.9, 1)]
     assert (np.diff(losses, axis=0) > 0).all()

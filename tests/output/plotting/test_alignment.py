@@ -36,6 +36,7 @@ def assert_is_legible(figure) -> None:
     assert rendered.cut_off == rendered.covered == []
 
 
+@pytest.mark.slow
 def test_lines_are_levels_on_one_scale_with_their_paired_difference(study) -> None:
     rows = study.table("countries")
     means = rows.groupby(["country", "scenario", "year"], observed=True)["alignment"].mean()
@@ -80,6 +81,7 @@ def test_single_scenario_shows_its_levels(worlds, tmp_path) -> None:
     np.testing.assert_allclose(line.get_ydata(), expected, atol=1e-6)
 
 
+@pytest.mark.slow
 def test_each_scenario_has_its_own_line(worlds, tmp_path) -> None:
     names = ("status_quo", *(f"variant_{index}" for index in range(5)))
     results = load_and_analyse_study(worlds.write_random_study(tmp_path, names).path)
@@ -89,6 +91,7 @@ def test_each_scenario_has_its_own_line(worlds, tmp_path) -> None:
     assert_is_legible(figure)
 
 
+@pytest.mark.slow
 @pytest.mark.sample(3)
 @pytest.mark.parametrize(
     ("outcome", "column"),

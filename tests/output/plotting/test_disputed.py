@@ -21,10 +21,7 @@ from sim.output.text.disputed_table import tabulate_disputed_parameter_effects
 from sim.studies.analysis.loader import load_stored_study_results
 from sim.studies.analysis.results import StudyResults
 
-pytestmark = [
-    pytest.mark.slow,  # the tests share a study that takes seconds
-    pytest.mark.usefixtures("without_other_terms"),
-]
+pytestmark = pytest.mark.slow  # the tests share a study that takes seconds
 
 PACT = "pact_in_force.ten_years"
 RELEASED = Path(__file__).parents[2] / "released" / "format_2.tar.xz"

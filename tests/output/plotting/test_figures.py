@@ -11,7 +11,7 @@ import matplotlib as mpl
 import pytest
 from legible import RenderedFigure
 from PIL import Image
-from sampling import slow_except
+from sampling import release_except
 
 from sim.common.schema.registry import all_figure_names, default_figure_names, get_figure_spec
 from sim.output.plotting.charts import SHARED_Y_LABEL_ID
@@ -65,7 +65,7 @@ def get_row_labels(figure) -> list[str]:
     return [label.get_text().replace("\n", " ") for label in figure.axes[0].get_yticklabels()]
 
 
-@pytest.mark.parametrize("name", slow_except(STUDIES, "two"))
+@pytest.mark.parametrize("name", release_except(STUDIES, "two"))
 def test_study_gets_the_expected_figures_with_legible_text(worlds, tmp_path, name) -> None:
     """No text is cut off or covers another."""
     figures = draw_all_figures(load_and_analyse_study(worlds.write_random_study(tmp_path, **STUDIES[name]).path))
@@ -149,6 +149,7 @@ def test_net_utility_is_marked_at_its_value(random_results) -> None:
     assert [line.get_xdata()[0] for line in figure.axes[0].lines] == pytest.approx([0.2, -0.35])
 
 
+@pytest.mark.slow
 @pytest.mark.sample(2)
 @pytest.mark.parametrize("name", ["two", "one"])
 def test_default_figures_have_distinct_titles_and_labelled_axes(worlds, tmp_path, name) -> None:
@@ -166,6 +167,7 @@ def test_default_figures_have_distinct_titles_and_labelled_axes(worlds, tmp_path
         assert shared_labels or all(axes.get_ylabel() for axes in numeric), stem
 
 
+@pytest.mark.release
 @pytest.mark.end_to_end
 def test_equal_studies_give_identical_files_without_importing_mesa_or_pyplot(worlds, tmp_path) -> None:
     """One study is drawn in this process and the other in a subprocess."""

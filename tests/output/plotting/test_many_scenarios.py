@@ -39,6 +39,7 @@ def test_no_two_positions_have_the_same_style() -> None:
     assert [style.colour for style in styles].count(styles[0].colour) == 1
 
 
+@pytest.mark.slow
 def test_figures_of_a_comparison(study: sim.Comparison) -> None:
     assert_lines_differ(study.figure("alignment", countries="Japan", outcome="trust"))
     assert_lines_differ(study.figure("pact"))

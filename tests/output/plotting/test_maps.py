@@ -32,7 +32,7 @@ def find_overlaps(centres, low, high) -> list[tuple[int, int]]:
     ]
 
 
-@pytest.mark.slow
+@pytest.mark.release
 @settings(max_examples=60, deadline=None)
 @given(st.lists(st.tuples(st.floats(0, 6), st.floats(0, 5)), min_size=2, max_size=16))
 def test_separated_markers_do_not_overlap_and_stay_in_bounds(anchors) -> None:

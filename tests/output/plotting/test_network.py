@@ -18,8 +18,6 @@ from sim.output.plotting.options import FigureOptions
 from sim.output.plotting.renderer import draw_figure_by_name, render_figure_to_folder
 from sim.output.plotting.style import use_figure_style
 
-pytestmark = pytest.mark.usefixtures("without_other_terms")
-
 FULL_WIDTH = 4.5
 FULL_TIE_WIDTH = 3.0
 PACT_COLOUR = POSTURE_COLOURS["pact"]

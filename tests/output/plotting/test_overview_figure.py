@@ -127,7 +127,10 @@ def draw_overview(results):
         return draw_figure_by_name("overview", results)["overview"]
 
 
-@pytest.mark.parametrize("others", [[], pytest.param([TARIFF, BOYCOTT], marks=pytest.mark.slow)], ids=["alone", "more"])
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "others", [[], pytest.param([TARIFF, BOYCOTT], marks=pytest.mark.release)], ids=["alone", "more"]
+)
 def test_offered_pact_is_drawn_on_both_bases(pact, others: list[dict]) -> None:
     """The second basis is recomputed from separate runs with the pact in force and without it."""
     study = pact
@@ -163,6 +166,7 @@ def test_offered_pact_is_drawn_on_both_bases(pact, others: list[dict]) -> None:
     assert_is_legible(figure)
 
 
+@pytest.mark.slow
 def test_title_describes_the_pact_as_offered(pact) -> None:
     formed = pact.table("theatre").query("scenario == 'easy_pact'").groupby("replicate")["pact_in_force"].any()
     figure = draw_overview(set_moves(pact.material, {"VNM": (-0.3, 0.01)}))
@@ -192,6 +196,7 @@ def test_older_study_without_alignment_if_all_join_has_one_map(pact) -> None:
     assert read_key_number(figure, "Crises by 2031", 4)[1::2] == ["as offered", "if all join"]
 
 
+@pytest.mark.slow
 def test_reversal_is_named_with_its_basis(pact) -> None:
     reversal = {"verdict": "reverses", "parameter": "parameters.provocation", "side": "below", "turning_point": 0.5}
     table = pact.table("pact_reversals").query("outcome == 'crises.sum' and scope == 'all'")
@@ -200,6 +205,7 @@ def test_reversal_is_named_with_its_basis(pact) -> None:
     assert read_key_number(figure, "Crises by 2031", 5)[-1] == "if all join, reverses at low provocation"
 
 
+@pytest.mark.slow
 def test_subtitle_states_the_scenario_and_the_overrides() -> None:
     study = sim.compare("status_quo", EASY_PACT, sets=["Japan.trust_in_us=0.3"], replicates=2, until=2028, workers=1)
     subtitle = study.figure("overview").texts[1].get_text().replace("\n", " ")
@@ -222,6 +228,7 @@ def test_every_map_has_the_note_on_borders(pact, name: str, n_maps: int) -> None
     assert len(notes) == n_maps
 
 
+@pytest.mark.slow
 def test_flashpoints_name_their_basis_and_agree_with_the_overview(pact) -> None:
     crises = f"{count_crises(pact, 'easy_pact'):.1f}"
     assert re.search(rf": {crises} crises by 2031, .* \(pact as offered\)$", read_title(pact.figure("flashpoints")))
@@ -265,6 +272,7 @@ def test_single_scenario_shows_levels_and_no_cause() -> None:
     assert_is_legible(figure)
 
 
+@pytest.mark.slow
 @pytest.mark.sample(4)
 @pytest.mark.parametrize("scenario", [ADDED_COUNTRIES, "eastern_flank_2014", "history_1951", "nato_1949"])
 def test_every_country_is_named_on_the_map_and_in_a_row(scenario) -> None:
@@ -324,7 +332,7 @@ def test_flashpoints_are_drawn_at_their_differences(war) -> None:
     assert sorted(points) == pytest.approx(sorted(expected))
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_pact_before_and_after_shares_its_figures() -> None:
     study = sim.compare(EASY_PACT, sets=["Japan.trust_in_us=0.05"], replicates=30, until=2030, workers=1)
     with use_figure_style():
@@ -338,6 +346,7 @@ def test_pact_before_and_after_shares_its_figures() -> None:
     assert_is_legible(study.figure("overview"))
 
 
+@pytest.mark.slow
 @pytest.mark.sample(2)
 @pytest.mark.parametrize(("runs", "title"), [(5, "Too few runs to tell who moves"), (30, "No country moves clearly")])
 def test_title_states_nothing_if_the_scenarios_do_not_differ(runs: int, title: str) -> None:

@@ -9,6 +9,7 @@ from sim.output.summary.build import build_summary
 from sim.output.text.screen import lay_out_findings
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("parameter", "value"), [("median_age", 30), ("working_age_change", 10), ("hub_trust", 0.3)])
 def test_capability_is_stated_after_a_demographic_change_only(parameter: str, value: float) -> None:
     horizon = {"horizon": {"end": 2030}}

@@ -87,7 +87,7 @@ def test_one_scenario_needs_a_change(sets: list[str], message: str) -> None:
         sim.compare("asian_nato", sets=sets)
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_lead_of_an_uninvited_country_matches_its_utility_terms(halved: sim.Comparison) -> None:
     match = re.search(
         r"South Korea is not invited to the pact, and values 'US ally' (\S+)% of GDP a year above 'US partner' "

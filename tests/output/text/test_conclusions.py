@@ -151,7 +151,7 @@ def test_few_runs_support_no_verdict(targeted: StudyResults) -> None:
     assert build_summary(targeted, "grand_bargain").reversal_sentence.endswith("more runs might.")
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_reversal_in_a_simulation_lies_where_fixed_values_give_opposite_effects() -> None:
     """A pact in force deters, but it also provokes China. With little provocation, it therefore prevents crises."""
     pact = {"name": "pact", "extends": "asian_nato", "policies": [{"id": "pact", "in_force": True}]}

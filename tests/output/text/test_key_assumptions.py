@@ -20,10 +20,7 @@ from sim.output.text.terminal import study_to_dict
 from sim.pipeline.save import redraw_study_figures
 from sim.studies.analysis.results import StudyResults
 
-pytestmark = [
-    pytest.mark.slow,  # the tests share a study that takes seconds
-    pytest.mark.usefixtures("without_other_terms"),
-]
+pytestmark = pytest.mark.slow  # the tests share a study that takes seconds
 
 RUNS = 600
 

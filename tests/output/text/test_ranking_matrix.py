@@ -112,6 +112,7 @@ def test_order_is_by_alignment_while_the_stored_table_keeps_its_own(study, cells
     assert stored["flashpoint_deterrence.mean"].is_monotonic_decreasing
 
 
+@pytest.mark.slow
 @pytest.mark.sample(2)
 @pytest.mark.parametrize(
     ("rank", "first", "last"), [("crises", "relents", "presses"), ("defenders_prevail", "slows", "surges")]

@@ -131,6 +131,7 @@ def test_table_follows_from_the_yearly_crises(study: sim.Comparison) -> None:
     assert (row["acted"], row["median_year"], row["worlds"]) == (len(years) / 40, years[(len(years) - 1) // 2], 40)
 
 
+@pytest.mark.slow
 def test_table_covers_runs_that_are_not_kept_in_any_batches(study: sim.Comparison, monkeypatch: Any) -> None:
     monkeypatch.setattr(runner, "MAX_BATCH_SIZE", 13)
     again = sim.compare(define(NEVER, name="before"), define(AFTER_CRISIS, IN_2029), replicates=40, keep=5, **SHORT)
@@ -158,6 +159,7 @@ def test_ranking_has_the_table_of_a_comparison(study: sim.Comparison, tmp_path: 
     ]
 
 
+@pytest.mark.slow
 def test_resumed_sweep_counts_the_units_that_had_finished(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     def sweep() -> sim.Sweep:
         return sim.sweep(
@@ -207,6 +209,7 @@ def test_page_has_the_same_lines(study: sim.Comparison) -> None:
     assert answer["overview"]["simulated"][-4:] == list(build_summary(study.material).reactions)
 
 
+@pytest.mark.slow
 def test_conditional_pact_has_no_first_vote_and_is_counted_to_the_end() -> None:
     pact = define("{type: formal_pact, invited: [JPN, PHL], when: serious_crisis}")
     study = sim.compare("status_quo", pact, replicates=20, until=2038, workers=1)
@@ -269,6 +272,7 @@ def test_single_run_says_that_a_policy_did_not_start() -> None:
     assert f"Inducement when “year > 2100”: does not start in this run. {NOTE}" in text
 
 
+@pytest.mark.slow
 def test_pact_that_is_imposed_on_a_condition_has_a_chance() -> None:
     pact = "{type: formal_pact, invited: [JPN, AUS], in_force: true, when: serious_crisis.south_china_sea}"
     study = sim.compare("status_quo", define(pact), replicates=50, **SHORT)

@@ -26,6 +26,8 @@ from sim.pipeline.simulate import simulate_study
 from sim.studies.analysis.results import StudyResults
 from sim.studies.simulation.request import RunRequest
 
+pytestmark = pytest.mark.usefixtures("with_other_terms")
+
 SHORT = "horizon.end=2030"
 SMALL: dict[str, Any] = {"replicates": 30, "workers": 1}
 FOOTER_LINES = 3
@@ -92,6 +94,7 @@ def test_numbers_are_those_of_the_tables(pact: sim.Comparison) -> None:
     check_summary(pact)
 
 
+@pytest.mark.sample(4)
 @pytest.mark.slow
 @pytest.mark.parametrize(
     "arguments",
@@ -196,6 +199,7 @@ def test_headline_states_a_large_loss_if_nobody_moves(
     assert ("clearly. Largest economic loss: South Korea, 4.2% of a year's GDP." in text) == is_stated
 
 
+@pytest.mark.slow
 def test_votes_under_a_threat_are_tabulated_without_breaking_words() -> None:
     study = sim.compare("status_quo", "pact_under_threat", sets=[SHORT], **SMALL)
     text = "\n".join(list_lines(study.material, details=True))

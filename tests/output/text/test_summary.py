@@ -33,6 +33,7 @@ def print_to_string(renderable) -> str:
     return text
 
 
+@pytest.mark.release
 @pytest.mark.end_to_end
 def test_finish_writes_the_same_files_twice(worlds, tmp_path) -> None:
     path = worlds.write_random_study(tmp_path).path

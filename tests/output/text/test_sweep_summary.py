@@ -82,6 +82,7 @@ def assert_is_legible(figure) -> None:
     assert rendered.cut_off == rendered.covered == []
 
 
+@pytest.mark.slow
 def test_stored_alignments_and_changes_equal_those_of_separate_runs(one_way: sim.Sweep) -> None:
     ends = []
     for tariff in (0, 50):
@@ -108,6 +109,7 @@ def test_countries_stay_out_of_the_listed_outcomes_but_can_be_asked_for(one_way:
         one_way.to_frame("trust.Vietnam")
 
 
+@pytest.mark.slow
 def test_screen_page_and_figure_show_the_stored_means(one_way: sim.Sweep) -> None:
     screen = lay_out(one_way.material)
     page = [line.replace("|", " ") for line in render_sweep_summary(one_way.material).splitlines()]
@@ -157,6 +159,7 @@ def test_title_states_a_clear_change_in_the_chance_of_the_pact(
     assert f"move away from the US{end}. " in text
 
 
+@pytest.mark.slow
 def test_scenarios_give_the_lines_and_their_paired_difference_is_marked_if_unclear(two_scenarios: sim.Sweep) -> None:
     screen = lay_out(two_scenarios.material)
     assert len(screen) <= 35
@@ -186,6 +189,7 @@ def test_change_is_marked_if_its_interval_includes_zero(one_way: sim.Sweep, low:
     assert f"US tariff from 0 to 50%: {finding}" in " ".join(screen)
 
 
+@pytest.mark.slow
 def test_names_run_across_and_factors_give_the_lines(two_way: sim.Sweep) -> None:
     frame = two_way.to_frame("alignment.Japan")
     means = frame.pivot(index=frame.columns[2], columns=frame.columns[1], values="mean")[

@@ -19,8 +19,6 @@ from sim.output.text.summary import format_study_summary_markdown
 from sim.studies.analysis.caveats import explain_incomparable_utilities
 from sim.studies.simulation.batches import choose_columns_to_record
 
-pytestmark = pytest.mark.usefixtures("without_other_terms")
-
 TERMS = list(UTILITY_COLUMNS)
 
 

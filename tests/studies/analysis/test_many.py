@@ -98,9 +98,10 @@ def test_outcome_table_gives_the_same_results_as_full_trajectories(small: Any, t
     assert partial["paths"]["worlds"].unique().tolist() == [SAVED_WORLDS]
 
 
+@pytest.mark.slow
 @pytest.mark.sample(2)
 @pytest.mark.parametrize("part", [False, True])
-@pytest.mark.parametrize("max_values", [pytest.param(1, marks=pytest.mark.slow), 3000])
+@pytest.mark.parametrize("max_values", [pytest.param(1, marks=pytest.mark.release), 3000])
 def test_chunk_size_does_not_affect_results(
     small: Any, tmp_path: Path, part: bool, max_values: int, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -76,7 +76,7 @@ def test_rows_match_the_parameters_that_the_model_used(
         assert own["countries.JPN.dispute"].to_numpy() == pytest.approx(means["dispute"])
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_every_column_has_a_full_label_and_a_unit(compared: sim.Comparison, tmp_path: Path) -> None:
     attrs = compared.table("tidy").attrs
     assert [label for label in attrs["labels"].values() if not label or len(label) > 80 or "..." in label] == []
@@ -203,6 +203,7 @@ def test_sweep_rows_have_the_values_of_their_points() -> None:
     assert rows["parameters.heed"].to_list() == [*baseline["parameters.heed"]] * 2
 
 
+@pytest.mark.slow
 def test_large_sweep_omits_drawn_parameters(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("sim.studies.analysis.tidy.MAX_DRAWN_VALUES", 100)
     study = sim.run_sweep("tariff_and_commitment", replicates=2, sets=SHORT)

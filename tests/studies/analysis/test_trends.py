@@ -15,8 +15,6 @@ from sim.studies.analysis.correlations import centred_unit_length_ranks
 from sim.studies.analysis.stored_worlds import StoredWorldTrajectories, open_outcome_source
 from sim.studies.analysis.trends import FALSE_DISCOVERY_RATE, MIN_RUNS, rank_trends, read_disputed_draws
 
-pytestmark = pytest.mark.usefixtures("without_other_terms")
-
 PLACEBOS: dict[str, Callable[[np.random.Generator, int], Array]] = {
     "event": lambda rng, runs: (rng.random(runs) < 0.28).astype(float),
     "rare event": lambda rng, runs: (rng.random(runs) < 0.02).astype(float),
@@ -34,7 +32,7 @@ def assert_within_stated_rate(reported: list[bool]) -> None:
 
 
 @pytest.mark.parametrize("placebo", PLACEBOS)
-@pytest.mark.parametrize(("runs", "seeds"), [(40, 400), pytest.param(1000, 3000, marks=pytest.mark.slow)])
+@pytest.mark.parametrize(("runs", "seeds"), [(40, 400), pytest.param(1000, 3000, marks=pytest.mark.release)])
 def test_placebos_are_reported_no_more_often_than_the_stated_rate(placebo: str, runs: int, seeds: int) -> None:
     reported = []
     for rng in map(np.random.default_rng, range(seeds)):
@@ -43,7 +41,7 @@ def test_placebos_are_reported_no_more_often_than_the_stated_rate(placebo: str, 
     assert_within_stated_rate(reported)
 
 
-@pytest.mark.slow
+@pytest.mark.release
 @pytest.mark.parametrize("outcome", ["pact_in_force.ten_years", "crises.sum"])
 def test_shuffled_results_of_the_model_are_reported_no_more_often_than_the_stated_rate(outcome: str) -> None:
     study = sim.compare("status_quo", "asian_nato", replicates=200, sets={"horizon.end": 2036})

@@ -81,7 +81,7 @@ def test_summary_matches_the_wars_table(study: sim.Comparison) -> None:
     assert printed == pytest.approx([*(100 * share for share in shares), rows.loc["TWN", "loss"]], abs=0.501)
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_conquered_countries_take_no_side(study: sim.Comparison) -> None:
     fallen = study.table("countries").query("fallen == 1")
     assert set(fallen["posture"]) == {"conquered"}

@@ -65,6 +65,7 @@ def test_events_and_margins_have_the_gains_of_the_explanation(australia: Any) ->
         assert row["margin"] == pytest.approx(utility[row["posture"]] - utility.drop(row["posture"]).max(), abs=1e-5)
 
 
+@pytest.mark.slow
 def test_a_new_embargo_counts_at_the_rate_of_adjustment() -> None:
     def explain(*policies: dict[str, Any]) -> pd.DataFrame:
         terms = read_terms(sim.explain(make_scenario("status_quo", *policies), "AUS", YEAR, replicates=3))
@@ -79,6 +80,7 @@ def test_the_screen_names_both_parts(australia: Any) -> None:
     assert {"gains too new to count", "announced threats"} <= set(labels)
 
 
+@pytest.mark.slow
 def test_a_threat_is_the_obstacle_and_its_withdrawal_changes_the_vote() -> None:
     scenario = make_scenario("asian_nato", BOYCOTT)
     threatened = sim.explain(scenario, "AUS", YEAR, replicates=RUNS)

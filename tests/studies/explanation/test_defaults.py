@@ -8,6 +8,8 @@ import pytest
 
 import sim
 
+pytestmark = pytest.mark.usefixtures("with_other_terms")
+
 
 @pytest.mark.sample(6)
 @pytest.mark.parametrize(
@@ -35,7 +37,7 @@ def test_a_given_year_takes_precedence() -> None:
     }
 
 
-@pytest.mark.slow
+@pytest.mark.release
 @pytest.mark.parametrize(("scenario", "country"), [("asian_nato_with_tariffs", "Japan"), ("pact_with_korea", "Korea")])
 def test_every_suggestion_gives_its_stated_result_when_typed(scenario: str, country: str) -> None:
     flips = sim.explain(scenario, country, replicates=40, until=2028).table("flips").set_index("knob")

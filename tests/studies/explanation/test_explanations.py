@@ -76,6 +76,7 @@ def test_breakdown_of_the_base_year_adds_up_to_the_utility_less_the_residual(fac
     np.testing.assert_allclose(explained, model.utility - model.residual, rtol=0, atol=1e-12)
 
 
+@pytest.mark.slow
 def test_margin_follows_from_the_explained_utilities(factory: MakeFactory) -> None:
     retreat = factory("us_retreat")
     (model,) = retreat.build_models(range(WORLDS))
@@ -151,6 +152,7 @@ def test_only_applicable_interventions_are_tried(factory: MakeFactory, pact: Tab
     assert india["tradition"]["level_a"] == 0  # it never signs while it is non-aligned
 
 
+@pytest.mark.slow
 def test_without_an_offer_the_posture_that_gains_most_is_reported(factory: MakeFactory) -> None:
     vietnam = get_flips(explain(factory("status_quo"), "VNM", 2035), "VNM")
     assert not vietnam["treaty"]["offered"]

@@ -18,6 +18,8 @@ from sim.studies.simulation.batches import simulate_world_batch
 from sim.studies.simulation.factory import ModelFactory
 from sim.studies.simulation.request import RunRequest
 
+pytestmark = pytest.mark.usefixtures("with_other_terms")
+
 MakeFactory = Callable[..., ModelFactory]
 ReadScenario = Callable[..., Scenario]
 IDS = np.arange(12)
@@ -39,6 +41,7 @@ def record(factory: ModelFactory) -> RecordedWorlds:
     return RecordedWorlds(factory, batch)
 
 
+@pytest.mark.slow
 @pytest.mark.sample(2)
 @pytest.mark.parametrize("rule", [None, GrowsImpatient])
 def test_pact_tables_are_the_same_with_recorded_worlds(

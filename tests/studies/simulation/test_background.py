@@ -14,7 +14,7 @@ from sim.common.utils import parallel
 from sim.pipeline import pact_reruns, simulate
 from sim.studies.simulation.workers import WorkerSetup
 
-pytestmark = pytest.mark.end_to_end
+pytestmark = [pytest.mark.end_to_end, pytest.mark.usefixtures("with_other_terms")]
 
 
 @pytest.fixture(autouse=True)
@@ -29,6 +29,7 @@ def compare_pacts(results: Path, *options: str) -> dict[str, bytes]:
     return {file.name: file.read_bytes() for file in results.glob("compare-*/tables/*")}
 
 
+@pytest.mark.sample(4)
 @pytest.mark.parametrize("other_process", ["finishes", "is spawned", "is killed", "finds other inputs"])
 def test_tables_are_those_of_a_single_process(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, other_process: str

@@ -134,6 +134,7 @@ def test_failed_world_is_recorded_and_dropped(model_factory: ModelFactory) -> No
     assert 'File "test_runner.py", line' in first.traceback
 
 
+@pytest.mark.slow
 def test_later_worlds_are_kept_in_place_of_failed_ones(
     model_factory: ModelFactory, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -213,6 +214,7 @@ def test_interrupt_before_the_first_batch_is_immediate(
     assert ended == ["engine"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("keep", [0, 3, 20])
 def test_only_the_first_worlds_are_kept(
     model_factory: ModelFactory, keep: int, monkeypatch: pytest.MonkeyPatch
@@ -324,6 +326,7 @@ def test_signal_handler_is_not_changed_outside_the_main_thread(model_factory: Mo
     assert counts == [2]
 
 
+@pytest.mark.release
 @pytest.mark.end_to_end
 def test_outcomes_do_not_depend_on_kept_worlds_or_workers(
     model_factory: ModelFactory, tmp_path: Path, monkeypatch: pytest.MonkeyPatch

@@ -203,6 +203,7 @@ def read_scheduler_address(file: Path) -> str | None:
         return None
 
 
+@pytest.mark.release
 def test_late_workers_are_used_and_lost_scheduler_keeps_finished_units(
     sweep: PreparedSweep, evidence: Evidence, notes: list[str], tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

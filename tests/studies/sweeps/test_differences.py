@@ -59,6 +59,7 @@ def test_text_and_figure_say_where_a_scenario_is_better(folder: Path) -> None:
     assert {"+0.200", "+0.005", "\N{MINUS SIGN}0.100"} <= set(texts)
 
 
+@pytest.mark.slow
 def test_single_scenario_has_no_differences(sweep: PreparedSweep, study: Callable[..., Path]) -> None:
     results = load_and_analyse_study(study(sweep))
     assert (describe_where_scenarios_beat_baseline(results), plot_sweep_differences(results)) == ([], {})

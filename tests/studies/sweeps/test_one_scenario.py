@@ -11,7 +11,7 @@ import sim
 PAIR = ("status_quo", "asian_nato")
 
 
-@pytest.mark.slow
+@pytest.mark.release
 @pytest.mark.parametrize(
     ("path", "value"),
     [("B:tariff", 30), ("asian_nato:Japan.trust_in_us", 0.2), ("A:allies.trust_in_us", 0.2), ("B:provocation", 1.5)],

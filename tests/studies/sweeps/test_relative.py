@@ -51,6 +51,7 @@ def simulate_with_sets(evidence: Evidence, *sets: str) -> dict[str, list[float]]
     return {outcome.name: measure_outcome(outcome, tables[outcome.table]).total.tolist() for outcome in outcomes}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("earlier", "vary", "last_point"),
     [
@@ -85,6 +86,7 @@ def test_earlier_value_is_kept_in_the_records_and_in_the_saved_file(evidence: Ev
     assert (plan.dimensions, plan.bases) == (sweep.plan.dimensions, sweep.plan.bases)
 
 
+@pytest.mark.slow
 def test_python_and_a_resumed_sweep_give_the_same_labelled_study(evidence: Evidence, tmp_path: Path) -> None:
     vary = {"Korea.trade_dependence-": [0, 10], "heed*": "1:2:1"}
     whole = sim.sweep("asian_nato", vary=vary, sets=[SHORT], replicates=RUNS, workers=1)

@@ -61,6 +61,7 @@ def select_point(frame: pd.DataFrame, point: int, replicates: int) -> dict[str, 
 
 
 # --- worlds -----------------------------------------------------------------------------------------------------------
+@pytest.mark.slow
 def test_lever_matches_run_with_override(read: Read, evidence: Evidence, factory: Make) -> None:
     """This covers levers that need separate batches, such as a quorum, and levers that vary within a batch."""
     text = f"""
@@ -180,6 +181,7 @@ def ran(monkeypatch: pytest.MonkeyPatch) -> list[int]:
     return units
 
 
+@pytest.mark.slow
 def test_resume_runs_only_missing_units_and_gives_identical_tables(
     sweep: PreparedSweep, evidence: Evidence, tmp_path: Path, study: Make, ran: list[int], digests: Digests
 ) -> None:
@@ -203,6 +205,7 @@ def test_resume_runs_only_missing_units_and_gives_identical_tables(
     assert sorted(path.name for path in folder.iterdir()) == ["manifest.json", "tables"]
 
 
+@pytest.mark.slow
 def test_resumed_sweep_keeps_its_holds(
     read: Read, evidence: Evidence, tmp_path: Path, study: Make, digests: Digests
 ) -> None:
@@ -245,6 +248,7 @@ def test_identical_sweep_resumes_automatically(
     assert other.store.find_finished_units() == set()  # the files belong to another plan
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("before", "now", "expected"),
     [

@@ -77,7 +77,7 @@ def test_largest_categorical_contrast_has_corrected_interval() -> None:
     assert effect["ci_high"] - 4 == pytest.approx(T975 * np.sqrt(2 / 2))
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_largest_categorical_contrast_keeps_its_significance_level() -> None:
     rng = np.random.default_rng(6)  # with 2000 outcomes and no true effect, at most 10% may be significant
     noise = rng.normal(size=(1, 30, 2000)) + rng.normal(size=(9, 30, 2000))
@@ -202,7 +202,7 @@ def test_failed_worlds_are_counted_and_named(read: Read, study: Callable[..., Pa
     assert summary.loc[0, "mean"].notna().all()
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_tables_do_not_depend_on_unit_size_or_format(
     read: Read, study: Callable[..., Path], monkeypatch: pytest.MonkeyPatch, digests: Callable[[Path], dict[str, str]]
 ) -> None:

@@ -21,6 +21,8 @@ from sim.common.storage.export import EXPORT_FORMATS, export_study
 from sim.common.storage.studies import StoredStudy
 from sim.errors import InputError, RunFailed
 
+pytestmark = pytest.mark.usefixtures("with_other_terms")
+
 StudyFactory = Callable[..., StoredStudy]
 
 
@@ -42,6 +44,7 @@ def test_every_table_can_be_exported(make_study: StudyFactory, tmp_path: Path, f
         assert {path.stem for path in written[:-2]} == set(TABLES)
 
 
+@pytest.mark.slow
 def test_same_study_gives_the_same_bytes(make_study: StudyFactory, tmp_path: Path) -> None:
     study = make_study("levels", "draws")
 

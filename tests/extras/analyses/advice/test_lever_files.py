@@ -136,6 +136,7 @@ def test_value_that_is_valid_with_some_other_values_is_accepted(
     assert candidates.build_scenario((("AUS", "JPN", "KOR"), 3)).policies[0].model_dump()["quorum"] == 3
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("scenario", ["status_quo", "asian_nato", "us_retreat"])
 def test_builtin_lever_files_fit_builtin_scenarios(
     scenario: str, read_scenario: ScenarioReader, evidence: Evidence

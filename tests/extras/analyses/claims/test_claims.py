@@ -263,6 +263,7 @@ def test_why_option_describes_the_experiment(tmp_path: Path, capsys: pytest.Capt
     assert "trade figure" in run_claims(capsys, tmp_path, "C015", "--why")
 
 
+@pytest.mark.slow
 def test_untested_claim_has_the_keys_of_a_tested_one(tmp_path, capsys):
     """C106 had an experiment in 0.6.0, so scripts read its keys and its study."""
     tested = json.loads(run_claims(capsys, tmp_path, "C011", "--json"))
@@ -287,6 +288,7 @@ def test_reported_view_counts_for_no_author(tmp_path: Path, capsys: pytest.Captu
     assert "| C114 (Optimists) |" in (Path(output["path"]) / "scoreboard.md").read_text(encoding="utf-8")
 
 
+@pytest.mark.slow
 def test_terminal_states_the_question_beside_its_verdict(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     lines = run_claims(capsys, tmp_path, "C047").splitlines()
     first = next(line for line in lines if line.startswith("C047"))

@@ -13,6 +13,7 @@ from sim.output.plotting.style import use_figure_style
 from sim.studies.analysis.loader import load_and_analyse_study
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("among", "options", "title"),
     [

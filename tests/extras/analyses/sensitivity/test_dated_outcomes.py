@@ -10,6 +10,7 @@ import sim
 from sim.cli.app import run_cli_app
 
 
+@pytest.mark.slow
 @pytest.mark.sample(2)
 @pytest.mark.parametrize("outcome", ["trust@2028", "alignment.allies@2028"])
 def test_indices_of_a_dated_outcome_are_drawn(outcome: str, tmp_path: Path) -> None:

@@ -227,7 +227,7 @@ def test_distances_are_scale_invariant(seed: int, several: int) -> None:
     assert ((first >= 0) & (first <= 1)).all()
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_false_positive_rate_is_low() -> None:
     called = 0
     for seed in range(60):
@@ -259,11 +259,12 @@ def digests(folder: Path) -> dict[str, str]:
     return {path.name: hashlib.sha256(path.read_bytes()).hexdigest() for path in sorted(folder.iterdir())}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("design", "measure"),
     [
-        pytest.param("{type: sobol, points: 32}", "Total Sobol' index", marks=pytest.mark.slow),
-        pytest.param("{type: morris, trajectories: 12}", "Mean change", marks=pytest.mark.slow),
+        pytest.param("{type: sobol, points: 32}", "Total Sobol' index", marks=pytest.mark.release),
+        pytest.param("{type: morris, trajectories: 12}", "Mean change", marks=pytest.mark.release),
         ("{type: one_at_a_time}", "Difference"),
     ],
 )

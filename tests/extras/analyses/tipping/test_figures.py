@@ -36,6 +36,7 @@ def draw_study(tmp_path: Path) -> Callable[..., FigureWithThresholds]:
     return make
 
 
+@pytest.mark.slow
 @pytest.mark.sample(4)
 @pytest.mark.parametrize(
     ("until", "title"),

@@ -80,6 +80,7 @@ def test_figure_shows_the_relative_lead_in_each_test(small: ModuleType, tmp_path
     assert "better in 1 of 3 tests, unclear in 1 and worse in 1" in title
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("rows", [COMPARISONS + CHECKS, COMPARISONS[:1] + CHECKS[:1]])
 def test_labels_are_not_cut_off_or_overlapping(small: ModuleType, tmp_path: Path, rows: list[dict[str, Any]]) -> None:
     layout = RenderedFigure(draw_scorecard(small, tmp_path, rows))

@@ -72,6 +72,7 @@ def test_all_recorded_responses_come_from_invited_states(evidence: Evidence) -> 
         assert {code for codes in responses.values() for code in codes} <= set(pact.invited)
 
 
+@pytest.mark.slow
 def test_signing_probabilities_match_clear_historical_cases(evidence: Evidence) -> None:
     pacts, treaties = simulate_historical_pact_offers(evidence, 40, 3)
     assert {response.country for response in pacts if response.in_sample} == {
