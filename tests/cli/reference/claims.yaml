@@ -82,8 +82,30 @@ pactsim claims C011 C015 --replicates 4 --workers 1 --no-figures --results plain
 pactsim claims C015 --why --json:
   exit: 0
   json:
-    answer: [untested]
+    answer: [authors, claims list, path str, tally, untested]
+    answer.authors: [Rust]
+    answer.authors.Rust:
+    - assumed int
+    - contradicted int
+    - depends int
+    - not tested int
+    - supported int
+    - undecided int
+    answer.tally: [rust]
+    answer.tally.rust:
+    - assumed int
+    - contradicted int
+    - depends int
+    - not tested int
+    - supported int
+    - undecided int
     answer.untested[]: [claim str, document str, reason str, reported bool, speaker str, why str]
+  files: [results/claims-*/manifest.json, results/claims-*/scoreboard.md]
+  tables:
+    untested:
+      rows: 1
+      columns: [claim, document, reason, why, speaker, reported]
+      content: f9a1a1c3
 pactsim claims C999:
   exit: 2
   names: [claims, C999, C099]
