@@ -220,6 +220,7 @@ def test_a_ranking_runs_on_dask(inside: Any, folder: Path) -> None:
     assert read_json(inside(*command, "--executor", "dask"))["ranking"] == read_json(inside(*command))["ranking"]
 
 
+@pytest.mark.usefixtures("with_other_terms")
 @pytest.mark.release
 @pytest.mark.parametrize("keep", [1000, 5])
 def test_a_long_list_has_the_same_tables_in_groups(monkeypatch: pytest.MonkeyPatch, keep: int) -> None:

@@ -145,7 +145,9 @@ def test_list_filters_comparable_scenarios(evidence: Evidence) -> None:
     def alike(one: Scenario, other: Scenario) -> bool:
         try:
             check_scenarios_comparable(
-                load_and_harmonise_scenarios([one, other.model_copy(update={"name": "other"})], [], evidence)
+                load_and_harmonise_scenarios(
+                    [one, other.model_copy(update={"name": "other"})], [], evidence, share_last_year=False
+                )
             )
         except InputError:
             return False

@@ -94,7 +94,9 @@ export function slider(id, spec, getValue, { onMove, onRelease }) {
     const low = Math.min(spec.low, scenarioValue);
     const high = Math.max(spec.high, scenarioValue);
     Object.assign(input, { min: low, max: high, value: scenarioValue });
-    const marks = { default: defaultValue, low: evidence?.low ?? defaultValue, high: evidence?.high ?? defaultValue };
+    // A rate has no default, so its mark lies outside the track.
+    const mark = evidence || spec.rest !== undefined ? defaultValue : 2 * low - high;
+    const marks = { default: mark, low: evidence?.low ?? defaultValue, high: evidence?.high ?? defaultValue };
     for (const [name, value] of Object.entries(marks)) {
       node.style.setProperty(`--${name}`, String((value - low) / (high - low)));
     }
