@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+import io
+import sys
 from collections.abc import Callable
 from typing import Any
 
 import pytest
 
-from sim.cli.terminal import stdout_console
+from sim.cli.terminal import run_tolerating_broken_pipe, stdout_console
 
 
 @pytest.mark.slow
@@ -30,3 +32,34 @@ def test_pipe_on_windows_has_the_full_width(
     line = " ".join(["word"] * 16) + "s"
     stdout_console().print(line)
     assert capsys.readouterr().out == f"{line}\n"
+
+
+@pytest.mark.parametrize(
+    ("encoding", "expected"),
+    [("cp932", "-20 pt . -"), ("cp949", "-20 pt . -"), ("gbk", "-20 pt . -"), ("cp1252", "-20\xa0pt \xb7 -")],
+)
+def test_symbols_take_one_column_in_every_code_page(
+    monkeypatch: pytest.MonkeyPatch, encoding: str, expected: str
+) -> None:
+    written = io.BytesIO()
+    monkeypatch.setattr(sys, "stdout", io.TextIOWrapper(written, encoding=encoding))
+    text = "\N{MINUS SIGN}20\N{NO-BREAK SPACE}pt \N{MIDDLE DOT} \N{BOX DRAWINGS LIGHT HORIZONTAL}"
+    run_tolerating_broken_pipe(lambda: sys.stdout.write(text))
+    assert written.getvalue().decode(encoding) == expected
+
+
+@pytest.mark.parametrize("command", ["scenarios", "levers"])
+def test_console_without_a_width_has_80_columns(inside: Callable[..., Any], command: str) -> None:
+    assert inside(command, COLUMNS="0").out == inside(command, COLUMNS="80").out != ""
+
+
+@pytest.mark.parametrize(
+    ("command", "name", "description"),
+    [("scenarios", "  status_quo", "    What if nothing"), ("levers", "formal_pact", "  A")],
+)
+def test_narrow_console_has_descriptions_below_names(
+    inside: Callable[..., Any], command: str, name: str, description: str
+) -> None:
+    lines = inside(command, COLUMNS="20").out.splitlines()
+    assert lines[lines.index(name) + 1].startswith(description)
+    assert max(map(len, lines)) <= 20

@@ -12,6 +12,7 @@ import typer
 from sim.cli.terminal import print_json, print_page, stdout_console
 from sim.common.utils.text_table import RowStyle, TextTable
 from sim.errors import EXIT_OK, InputError, suggest_similar_name
+from sim.output.text.compact_layout import MIN_TWO_COLUMN_WIDTH
 from sim.pipeline.options import JsonOption
 
 if TYPE_CHECKING:
@@ -20,6 +21,8 @@ if TYPE_CHECKING:
     from sim.scenario.catalogue import ScenarioCatalogueEntry
 
 EXAMPLES = {"scenarios": ("pactsim scenarios", "pactsim scenarios taiwan", "pactsim scenarios --details")}
+
+_NARROW_INDENT = 4
 
 MAIN_SCENARIOS = (
     "status_quo",
@@ -102,7 +105,10 @@ def _print_overview(
 
 
 def _print_hanging(console: Console, label: str, text: str, indent: int) -> None:
-    """Print a label and a text, indenting the lines after the first."""
+    """Print a label and a text, indenting the lines after the first. In a narrow terminal, the text goes below."""
+    if console.width < MIN_TWO_COLUMN_WIDTH:
+        console.print(label.rstrip())
+        label, indent = " " * _NARROW_INDENT, _NARROW_INDENT
     console.print(textwrap.fill(text, console.width, initial_indent=label, subsequent_indent=" " * indent))
 
 

@@ -21,6 +21,9 @@ _MAX_NUMBER_WIDTH = 32
 _STARTS_LIKE_NUMBER = re.compile(rf" *([<>+{MINUS}]?\d|{MISSING_VALUE})")
 _ROW_STYLES = {"group": "bold cyan", "strong": "bold", "faint": "dim", "better": "green", "worse": "red"}
 
+MIN_TWO_COLUMN_WIDTH = 48
+"""In a narrower terminal, descriptions go below their names."""
+
 _COMFORTABLE_TEXT_WIDTH = 18
 """A column of text is narrower than this only if the table does not fit otherwise."""
 
@@ -91,6 +94,8 @@ def lay_out_table(table: TextTable, width: int = SCREEN_WIDTH) -> list[StyledLin
     """
     columns = _list_columns(table)
     is_numeric = [_holds_only_numbers(column) for column in columns]
+    if len(columns) == 2 and not is_numeric[1] and width < MIN_TWO_COLUMN_WIDTH:
+        return _lay_out_as_list(table, width)
     widths, gap = _fit_columns(table, width, _list_wrapping_steps(table, is_numeric))
 
     def split(cells: Sequence[str]) -> list[list[str]]:
@@ -120,6 +125,17 @@ def lay_out_table(table: TextTable, width: int = SCREEN_WIDTH) -> list[StyledLin
         lines += [StyledLine(text, _ROW_STYLES.get(style, "")) for text in texts]
         options = " ".join(map(keep_together, re.split(" (?=--)", command)))
         lines += [StyledLine(line, "dim") for line in wrap_lines(options, "  ", width=width)]
+    return lines + [StyledLine(line, "dim") for line in wrap_lines(table.note, width=width)]
+
+
+def _lay_out_as_list(table: TextTable, width: int) -> list[StyledLine]:
+    """Lay out a table of names and descriptions with each description below its name."""
+    lines = [StyledLine(line, "bold") for text in table.title.split("\n") for line in wrap_lines(text, width=width)]
+    commands = table.commands or [""] * len(table.rows)
+    for (name, description), style, command in zip(table.rows, table.all_row_styles, commands, strict=True):
+        texts = wrap_lines(name, width=width) + wrap_lines(description, "  ", width=width)
+        lines += [StyledLine(text, _ROW_STYLES.get(style, "")) for text in texts]
+        lines += [StyledLine(line, "dim") for line in wrap_lines(command, "  ", width=width)]
     return lines + [StyledLine(line, "dim") for line in wrap_lines(table.note, width=width)]
 
 
