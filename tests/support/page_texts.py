@@ -30,7 +30,6 @@ from sim.scenario.loader import load_scenario
 from sim.studies.analysis.results import StudyResults
 
 STORED_PHRASES = (
-    "article 9",
     "other domestic factors",
     *(part.description for name, part in HOME_PARTS.items() if name != "mistrust"),
 )

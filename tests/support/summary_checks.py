@@ -7,6 +7,7 @@ from functools import lru_cache
 from typing import Any
 
 import pandas as pd
+import pytest
 import yaml
 from sentence_checks import matches_share, normalise, rounds_to
 
@@ -24,8 +25,8 @@ REGIONAL_ROWS = [
     ("Countries with", "challenger_countries.end", 1),
     ("Pact members", "members.end", 1),
     ("Defenders win", "flashpoint_deterrence.mean", 100),
-    ("Crises by", "crises.sum", 1),
-    ("Expected wars by", "expected_wars.sum", 1),
+    ("Crises", "crises.sum", 1),
+    ("Expected wars", "expected_wars.sum", 1),
     ("Defence spending", "effort.mean", 1),
     ("Nuclear-armed countries", "nuclear.end", 1),
     ("Economic loss", "economic_loss.sum", 1),
@@ -122,6 +123,9 @@ def check_screen_countries(study: sim.Study, text: str) -> None:
         name = re.escape(study.manifest.country(code))
         start, *alignment, spending, loss = read_screen_row(text, rf"{name}\s+\D+? {SHARE}")
         first, last = (rows[rows["year"] == year] for year in (rows["year"].min(), rows["year"].max()))
+        if len(study.scenarios) > 1:
+            first = study.table("countries").query("scenario == @study.scenarios[0] and country == @code")
+            first = first[first["year"] == first["year"].max()]
         assert rounds_to(start, first["alignment"].mean())
         assert rounds_to(alignment[0], last["alignment"].mean())
         check_level_and_changes(study, alignment, "alignment.end", code)
@@ -138,13 +142,24 @@ def check_screen_countries(study: sim.Study, text: str) -> None:
                 assert rounds_to(cell, select(study, "levels", outcome=outcome, scope=code)[0]["mean"])
 
 
+def check_regional_row(study: sim.Study, cells: list[str], outcome: str, scope: str, factor: int) -> None:
+    """Check a row that starts, in a comparison, with the baseline's level."""
+    if len(study.scenarios) > 1:
+        baseline, *cells = cells
+        (stored,) = select(study, "levels", scenario=study.scenarios[0], outcome=outcome, scope=scope)
+        assert rounds_to(baseline, factor * stored["mean"]) if baseline else outcome == "economic_loss.sum"
+    check_level_and_changes(study, cells, outcome, scope, factor)
+
+
 def check_screen_region(study: sim.Study, text: str) -> None:
+    _, header, text = text.partition(f"The region by {study.material.last_year}")
+    assert header
     for start, outcome, factor in SCREEN_ROWS:
-        check_level_and_changes(study, read_screen_row(text, f"{start}.*?"), outcome, "all", factor)
+        check_regional_row(study, read_screen_row(text, f"{start}.*?"), outcome, "all", factor)
     for row in select(study, "levels", outcome="conquered.end", kind="country"):
         if row["mean"] > 0:
-            cells = read_screen_row(text, rf"{re.escape(study.manifest.country(row['scope']))} conquered by \d+, %")
-            check_level_and_changes(study, cells, "conquered.end", row["scope"], 100)
+            cells = read_screen_row(text, rf"{re.escape(study.manifest.country(row['scope']))} conquered, %")
+            check_regional_row(study, cells, "conquered.end", row["scope"], 100)
 
 
 def check_regional_table(study: sim.Study) -> None:
@@ -156,26 +171,29 @@ def check_regional_table(study: sim.Study) -> None:
     rows = [list(map(normalise, row)) for row in table.rows if " conquered by " not in row[0]]
     for (label, *cells), (start, outcome, factor) in zip(rows, expected, strict=True):
         assert label.startswith(start)
-        if len(study.scenarios) > 1:
-            baseline = cells.pop(0)
-            (stored,) = select(study, "levels", scenario=study.scenarios[0], outcome=outcome, scope="all")
-            assert rounds_to(baseline, factor * stored["mean"]) if baseline else outcome == "economic_loss.sum"
-        check_level_and_changes(study, cells, outcome, "all", factor)
+        check_regional_row(study, cells, outcome, "all", factor)
 
 
 def check_pact(study: sim.Study, text: str) -> None:
     scenario = study.scenarios[-1]
     votes = select(study, "pact_votes", scenario=scenario)
-    stated = re.search(r"The pact forms by (\d+) in (\S+)% of runs(?: \(.*?\))?(?:, by (\d+) in (\S+)%)?", text)
+    stated = re.search(r"The pact forms by (\d+) in (\S+)% of runs(?: \(.*?\))?(?:, and by (\d+) in (\S+)%)?", text)
     assert stated or not votes
     for year, share in (stated.group(1, 2), stated.group(3, 4)) if stated else ():
         if year:
             years = study.table("theatre").query(f"scenario == '{scenario}' and year <= {year}")
             assert matches_share(share, (years.groupby("replicate")["pact_in_force"].max() > 0).mean())
+    earlier = {row["country"]: row["signs"] for row in select(study, "pact_votes", scenario=study.scenarios[0])}
     for vote in votes:
-        willing = re.search(rf"Willing .*?{study.manifest.country(vote['country'])} (\S+)%", text)
+        before = earlier.get(vote["country"])
+        if "Willing" not in text:
+            assert len(study.scenarios) > 1
+            assert before == pytest.approx(vote["signs"], abs=0.01)
+            continue
+        willing = re.search(rf"Willing .*?{study.manifest.country(vote['country'])} (?:(\S+)% -> )?(\S+)%", text)
         assert willing is not None
-        assert matches_share(willing[1], vote["signs"])
+        assert matches_share(willing[2], vote["signs"])
+        assert before is None or matches_share(willing[1] or willing[2], before)
 
 
 def check_wars(study: sim.Study, text: str) -> None:

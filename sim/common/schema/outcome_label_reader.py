@@ -65,7 +65,7 @@ _AGGREGATIONS = {
 """The aggregations over years that the word before a year can mean, the likeliest first."""
 
 _PRINTED_UNITS = {
-    "share of runs": ("% of runs", "runs"),
+    "share of runs": ("% of runs", "% of countries", "runs"),
     "per year": ("% a year",),
     "probability": ("0 to 1",),
     "index, 0 to 1": ("0 to 1",),

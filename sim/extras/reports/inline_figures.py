@@ -116,16 +116,16 @@ def _render_captioned_figure(results: StudyResults, name: str, figure: Figure, f
 
 def _lift_captions(figure: Figure) -> dict[str | None, str]:
     """Adapt a figure to a page, and return its captions by id. They become HTML, so that they wrap."""
-    captions = {}
+    captions: dict[str | None, list[str]] = {}
     for text in figure.texts:
         if text.get_gid() in (TITLE_ID, SUBTITLE_ID, SOURCE_ID):
-            captions[text.get_gid()] = text.get_text().replace("\n", " ")
+            captions.setdefault(text.get_gid(), []).append(text.get_text().replace("\n", " "))
             text.set_visible(False)
     figure.patch.set_visible(False)  # let the page's background show through
     for label in figure.findobj(Text):
         if isinstance(colour := label.get_color(), str) and colour in SCENARIO_COLOURS:
             label.set_color(darken_for_text(colour))
-    return captions
+    return {name: ". ".join(texts) for name, texts in captions.items()}
 
 
 def _render_figure_as_svg(figure: Figure, figure_id: str, label: str, tooltips: Sequence[TooltipBox]) -> Markup:

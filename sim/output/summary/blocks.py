@@ -23,7 +23,7 @@ def list_summary_blocks(summary: ScenarioSummary) -> list[Block]:
     blocks += [" ".join(war.sentences) for war in summary.wars]
     if summary.pact:
         blocks.append(" ".join(summary.pact.sentences))
-    blocks.append(summary.capability_sentence)
+    blocks += [" ".join(summary.futures), summary.faded_sentence, summary.capability_sentence]
     blocks += [tabulate_countries(summary), tabulate_region(summary), summary.reversal_sentence]
     return [block for block in (*blocks, " ".join(summary.notes)) if block]
 
@@ -40,17 +40,22 @@ def describe_regional_changes(summary: ScenarioSummary) -> list[str]:
 
 
 def tabulate_countries(summary: ScenarioSummary, format_change: ChangeFormat = _read_text) -> TextTable:
-    """Tabulate each country's posture, its alignment at the start and the end, and the effects on it."""
+    """Tabulate each country's posture and final alignment, beside the baseline's or else that of the first year."""
     standings = [standing for group in summary.standings for standing in group]
     headers = ["Country", f"Likeliest posture in {summary.last_year}", "Runs"]
-    headers += [f"{summary.alignment.quantity} in {year}" for year in (summary.first_year, summary.last_year)]
+    final = f"{summary.alignment.quantity} in {summary.last_year}"
+    if summary.baseline:
+        headers += [f"{final}, baseline", f"{final}, scenario"]
+    else:
+        headers += [f"{summary.alignment.quantity} in {summary.first_year}", final]
     headers += [column.heading for column in summary.columns]
     headers += [cost.label for cost in standings[0].costs]
 
     rows = []
     for standing in standings:
         row = standing.alignment
-        cells = [row.label, standing.posture, standing.posture_share, standing.start_text or MISSING_VALUE]
+        reference = row.level_text if summary.baseline else standing.start_text or MISSING_VALUE
+        cells = [row.label, standing.posture, standing.posture_share, reference]
         cells += [row.scenario_text, *_format_changes(summary, row, format_change)]
         for cost in standing.costs:
             cells.append(format_change(cost, cost.changes[ALL_RUNS]) if summary.baseline else cost.scenario_text)
@@ -71,8 +76,10 @@ def tabulate_region(summary: ScenarioSummary) -> TextTable:
 
 
 def format_regional_row(summary: ScenarioSummary, row: SummaryRow, format_change: ChangeFormat) -> list[str]:
-    """Return a row's label, its level in the summarised scenario, and its changes."""
-    return [row.full_label, row.scenario_text, *_format_changes(summary, row, format_change)]
+    """Return a row's label without the year, its levels in any baseline and in the scenario, and its changes."""
+    label = ", ".join(filter(None, [row.undated_label or row.label, row.unit]))
+    baseline = row.level_text if summary.baseline else ""
+    return [label, baseline, row.scenario_text, *_format_changes(summary, row, format_change)]
 
 
 def _format_changes(summary: ScenarioSummary, row: SummaryRow, format_change: ChangeFormat) -> list[str]:

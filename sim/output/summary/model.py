@@ -60,6 +60,7 @@ class SummaryRow:
         scenario_text: The same in the summarised scenario.
         changes: The change on each basis that the study has for this row.
         is_builtin: Whether the outcome is not the user's own, which may have the name of a built-in one.
+        undated_label: The label of a built-in outcome for a table whose heading gives the year.
     """
 
     outcome: Outcome
@@ -71,6 +72,7 @@ class SummaryRow:
     scenario_text: str
     changes: Mapping[str, Change]
     is_builtin: bool = True
+    undated_label: str = ""
 
     def format_level(self, value: float) -> str:
         """Format a level of the outcome, with a per cent sign if it is a share."""
@@ -119,6 +121,21 @@ class Alignment:
 
 
 @dataclass(frozen=True)
+class FadedEffect:
+    """The peak of an effect on a country's alignment that is too small to count in the last year.
+
+    Attributes:
+        country: The country's code.
+        year: The year of the peak.
+        text: Its signed size.
+    """
+
+    country: str
+    year: float
+    text: str
+
+
+@dataclass(frozen=True)
 class Assumption:
     """A sampled parameter.
 
@@ -150,6 +167,7 @@ class Vote:
         code: The country's code.
         name: Its name.
         willing: The share of runs in which it is willing to sign.
+        willing_text: That share, after the baseline's if that is another, as in "22% -> 30%".
         obstacle: What weighs most against signing. Empty if it nearly always signs.
         text: All of these in a phrase.
     """
@@ -157,6 +175,7 @@ class Vote:
     code: str
     name: str
     willing: float
+    willing_text: str
     obstacle: str
     text: str
 
@@ -176,7 +195,9 @@ class Pact:
         change: The change in the chance, if the baseline offers a pact too.
         range: The chance across the most influential assumption, if any clearly matters.
         votes: The answers of the invited countries in alphabetical order, and then the hub's.
-        offer_year: The year of these answers. None if the pact is offered on a condition or by a custom policy.
+        has_new_votes: Whether there are answers, and they are not those of the baseline.
+        offer_year: The year of these answers. None if the pact is offered on a condition or by a custom policy, or if
+            the baseline offers it in another year.
         chance_sentence: The chance.
         quorum_sentence: Who must agree. Empty if that is not known, or if the pact is always in force.
         range_sentence: The range. Empty if the study has not examined the assumptions.
@@ -193,6 +214,7 @@ class Pact:
     change: Change | None
     range: ChanceRange | None
     votes: tuple[Vote, ...]
+    has_new_votes: bool
     offer_year: int | None
     chance_sentence: str
     quorum_sentence: str
@@ -231,17 +253,15 @@ class Reversal:
         outcomes: The names of the outcomes that reverse.
         assumption: The assumption.
         side: Whether they reverse `below` or `above` the turning point.
-        threshold: The side and the turning point in words, as a range if the outcomes turn at different values.
+        turning_point: The value at which they reverse, or a range if they do so at different values.
         effects: The reversed changes in words.
-        sentence: All of these in words.
     """
 
     outcomes: tuple[str, ...]
     assumption: Assumption
     side: str
-    threshold: str
+    turning_point: str
     effects: str
-    sentence: str
 
 
 @dataclass(frozen=True)
@@ -269,9 +289,12 @@ class ScenarioSummary:
         sides: The number of countries on each side, and in the pact if both scenarios have one.
         outcomes: The fixed list of outcomes, followed by the user's own.
         conquests: How often each country that can be conquered is.
-        reversals: What would reverse a change, starting with what does so in most runs. If a pact is the scenario's
-            only change, these are the changes if all join.
-        reversal_sentence: The same in words. Empty if the study has not examined the assumptions.
+        futures: After a scripted attack, who moves where its victim falls and where it holds out.
+        faded: The effects on alignment that have faded by the last year, largest first.
+        faded_sentence: The same in words. Empty if there are none.
+        reversal_basis: The basis of the changes whose reversals are stated: if all join, if a pact is the scenario's
+            only change.
+        reversal_sentence: What would reverse a change. Empty if the study has not examined the assumptions.
         caveats: What could be misread in this scenario's numbers.
         notes: How to read a table of the rows. They include the caveats.
         legend: How to read the table of the standings. It takes the place of the other notes.
@@ -298,7 +321,10 @@ class ScenarioSummary:
     sides: tuple[SummaryRow, ...]
     outcomes: tuple[SummaryRow, ...]
     conquests: tuple[SummaryRow, ...]
-    reversals: tuple[Reversal, ...]
+    futures: tuple[str, ...]
+    faded: tuple[FadedEffect, ...]
+    faded_sentence: str
+    reversal_basis: str
     reversal_sentence: str
     caveats: tuple[str, ...]
     notes: tuple[str, ...]

@@ -1,4 +1,4 @@
-"""Summarise a scenario's pact: its chance, its quorum, and who holds back and why."""
+"""Summarise a scenario's pact: its terms, its chance, and the assumption that matters most for it."""
 
 from __future__ import annotations
 
@@ -13,23 +13,22 @@ from sim.common.utils.formatting import format_percent
 from sim.common.utils.messages import Message, join_commas
 from sim.common.utils.statistics import CONFIDENCE_LEVEL, MIN_RUNS_FOR_SHARE, student_t_quantile, wilson_interval
 from sim.output.summary.assumptions import describe_assumption
-from sim.output.summary.model import ChanceRange, Change, Pact, Vote
+from sim.output.summary.model import ChanceRange, Change, Pact
 from sim.output.summary.policies import (
     find_offered_alliance,
     find_offered_pact,
     find_pact,
-    find_year_of_offer,
     get_pact_formation_outcome,
     has_conditional_pact,
 )
 from sim.output.summary.rows import build_change
 from sim.output.summary.shares import format_share, format_share_of_runs
-from sim.output.text.pacts import (
-    NEAR_CERTAIN,
-    describe_domestic_obstacles,
-    is_voluntary_refusal,
-    read_hub_share,
-    read_terms,
+from sim.output.summary.votes import (
+    describe_votes,
+    find_common_year_of_offer,
+    has_new_votes,
+    list_votes,
+    needs_hub_consent,
 )
 from sim.output.text.phrases import format_share_interval, get_great_power_names
 from sim.studies.analysis.results import Row, StudyResults
@@ -67,7 +66,8 @@ def build_pact(results: StudyResults, scenario: str) -> Pact | None:
     if results.is_comparison and _read_terms(results, results.scenarios[0]):
         change = build_change(results.outcomes[outcome], results.comparison_rows(outcome, scenario)[ALL])
 
-    votes = _list_votes(results, scenario)
+    votes = list_votes(results, scenario, compares=True)
+    offer_year = find_common_year_of_offer(results, scenario)
     is_always_imposed = terms.is_imposed and not has_conditional_pact(results, scenario)
     if is_always_imposed:
         chance_sentence: str = Message("All invited countries join the pact; none is asked.")
@@ -87,11 +87,12 @@ def build_pact(results: StudyResults, scenario: str) -> Pact | None:
         change=change,
         range=chance_range,
         votes=tuple(votes),
-        offer_year=find_year_of_offer(results, scenario),
+        has_new_votes=has_new_votes(results, scenario),
+        offer_year=offer_year,
         chance_sentence=chance_sentence,
         quorum_sentence="" if is_always_imposed else _describe_who_must_agree(results, scenario, terms),
         range_sentence=_describe_range(chance_range, rows[0]) if rows else "",
-        votes_sentence=_describe_votes(results, scenario, votes) or _describe_members(results, scenario, terms),
+        votes_sentence=describe_votes(votes, offer_year) or _describe_members(results, scenario, terms),
     )
 
 
@@ -131,7 +132,7 @@ def _describe_who_must_agree(results: StudyResults, scenario: str, terms: _Terms
     if terms.quorum is None:
         return ""
     return Message(
-        "It {needs} and {hub}." if _needs_hub_consent(results, scenario) else "It {needs} to ratify.",
+        "The pact {needs} and {hub}." if needs_hub_consent(results, scenario) else "The pact {needs} to ratify.",
         needs=_describe_quorum(terms),
         **get_great_power_names(results),
     )
@@ -155,18 +156,17 @@ def _describe_chance_in_full(results: StudyResults, scenario: str, chance: float
     """State the chance of a pact with its margin of error, if that is wide, and with its chance by the last year."""
     _, deadline = get_pact_formation_outcome(results, scenario)
     runs = format_share_of_runs(chance, results.world_count)
-    if MIN_RUNS_FOR_SHARE <= results.world_count < _MIN_RUNS_WITHOUT_MARGIN:
+    # A paired change can be clear although the interval includes the baseline's chance, which would confuse.
+    has_changed = change is not None and change.is_clear
+    if MIN_RUNS_FOR_SHARE <= results.world_count < _MIN_RUNS_WITHOUT_MARGIN and not has_changed:
         low, high = wilson_interval(np.array(chance * results.world_count), results.world_count)
         runs = Message("{runs} ({interval})", runs=runs, interval=format_share_interval(float(low), float(high)))
-        if change is not None and change.is_clear:  # the interval may include the baseline's chance all the same
-            sentence = describe_chance(results, deadline, runs, change)
-            return Message("{chance} Run by run, the change is clear.", chance=sentence)
 
     ever = results.level_rows(scenario, _EVER_IN_FORCE).get(ALL)
     if change is not None or ever is None or int(deadline) == results.last_year:
         return describe_chance(results, deadline, runs, change)
     return Message(
-        "The pact forms by {year} in {runs}, by {last} in {share}.",
+        "The pact forms by {year} in {runs}, and by {last} in {share}.",
         year=deadline,
         runs=runs,
         last=results.last_year,
@@ -218,57 +218,7 @@ def _describe_range(chance_range: ChanceRange | None, first: Row) -> str:
     )
 
 
-# --- Who holds back ---
-
-
-def _list_votes(results: StudyResults, scenario: str) -> list[Vote]:
-    votes = []
-    for row in sorted(results.scenario_rows("pact_votes", scenario), key=lambda row: str(row["country"])):
-        name = results.manifest.country(row["country"])
-        votes.append(_build_vote(results, row["country"], name, row["signs"], _name_main_obstacle(results, row)))
-    hub = results.manifest.facts.hub
-    if hub is not None and _needs_hub_consent(results, scenario):
-        name = get_great_power_names(results)["hub"]
-        consents = read_hub_share(results, scenario, "hub_consents")
-        votes.append(_build_vote(results, hub.code, name, consents, Message("America First")))
-    return votes
-
-
-def _needs_hub_consent(results: StudyResults, scenario: str) -> bool:
-    return read_hub_share(results, scenario, "hub_consents") < 1
-
-
-def _build_vote(results: StudyResults, code: str, name: str, willing: float, obstacle: str) -> Vote:
-    text = Message(
-        "{country} {share} ({obstacle})" if obstacle else "{country} {share}",
-        country=name,
-        share=format_share(willing, results.world_count),
-        obstacle=obstacle,
-    )
-    return Vote(code, name, float(willing), obstacle, text)
-
-
-def _name_main_obstacle(results: StudyResults, vote: Row) -> str:
-    """Name what weighs most against signing: a utility term, or the part of domestic politics behind it."""
-    if vote["signs"] >= NEAR_CERTAIN:
-        return ""
-    if not is_voluntary_refusal(vote):
-        return Message("set by the scenario")
-    terms = read_terms(vote)
-    term = min(terms, key=terms.__getitem__)
-    obstacle = describe_domestic_obstacles(results, vote["scenario"], vote["country"], 1) if term == "home" else ""
-    return obstacle or results.term_label(term)
-
-
-def _describe_votes(results: StudyResults, scenario: str, votes: Sequence[Vote]) -> str:
-    if not votes:
-        return ""
-    year = find_year_of_offer(results, scenario)
-    return Message(
-        "Willing in {year} (main obstacle): {votes}." if year else "Willing at first (main obstacle): {votes}.",
-        year=year or "",
-        votes=join_commas([vote.text for vote in votes]),
-    )
+# --- Who joins ---
 
 
 def _describe_members(results: StudyResults, scenario: str, terms: _Terms) -> str:
@@ -276,8 +226,8 @@ def _describe_members(results: StudyResults, scenario: str, terms: _Terms) -> st
     rows = results.level_rows(scenario, "members.ever", "country")
     if terms.is_imposed or not rows:
         return ""
-    shares = [
-        _build_vote(results, code, results.manifest.country(code), rows[code]["mean"], "").text
-        for code in terms.invited
-    ]
+    shares = []
+    for code in terms.invited:
+        share = format_share(rows[code]["mean"], results.world_count)
+        shares.append(Message("{country} {share}", country=results.manifest.country(code), share=share))
     return Message("Members by {year}: {shares}.", year=results.last_year, shares=join_commas(shares))

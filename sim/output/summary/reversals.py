@@ -3,12 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import replace
 
 from sim.common.schema.outcomes import ALL
 from sim.common.schema.tables import IF_IMPOSED
 from sim.common.utils.formatting import attach_unit, format_number, format_unit
-from sim.common.utils.messages import Message, join_list, join_semicolons, join_sentences
+from sim.common.utils.messages import Message, join_list, join_semicolons, join_sentences, translatable
 from sim.output.summary.assumptions import describe_assumption, label_assumption
 from sim.output.summary.model import Reversal, SummaryRow
 from sim.output.summary.rows import rounds_to_zero
@@ -41,7 +40,7 @@ def build_reversals(
         return (), Message("These runs show no assumption that reverses a change; more runs might.")
 
     groups = sorted(by_end.values(), key=lambda rows: -max(float(row["reversed_share"]) for row in rows))
-    reversals = tuple(_build_reversal(results, basis, rows) for rows in groups)
+    reversals = tuple(_build_reversal(results, rows) for rows in groups)
     described = list(dict.fromkeys(reversal.assumption for reversal in reversals))[:_MAX_DESCRIBED]
     clauses = [
         _describe_reversals([reversal for reversal in reversals if reversal.assumption == assumption])
@@ -62,7 +61,7 @@ def _introduce(basis: str, clauses: Sequence[str]) -> str:
     )
 
 
-def _build_reversal(results: StudyResults, basis: str, rows: Sequence[Row]) -> Reversal:
+def _build_reversal(results: StudyResults, rows: Sequence[Row]) -> Reversal:
     """Describe the effects that reverse at the same end of one assumption."""
     side = rows[0]["side"]
     turning_points = [Conclusion(results, row).turning_point for row in rows]
@@ -70,16 +69,18 @@ def _build_reversal(results: StudyResults, basis: str, rows: Sequence[Row]) -> R
     value = attach_unit(format_number(highest, 4), format_unit(rows[0]["unit"]))
     if lowest < highest:
         value = Message("{low} to {high}", low=format_number(lowest, 4), high=value)
-    threshold = Message("below about {value}" if side == "below" else "above about {value}", value=value)
-    reversal = Reversal(
+    return Reversal(
         outcomes=tuple(row["outcome"] for row in rows),
         assumption=describe_assumption(results, rows[0]),
         side=side,
-        threshold=threshold,
+        turning_point=value,
         effects=join_list([Conclusion(results, {**row, "sign": -row["sign"]}).direction for row in rows]),
-        sentence="",
     )
-    return replace(reversal, sentence=_introduce(basis, [_describe_reversals([reversal])]))
+
+
+def _describe_threshold(reversal: Reversal) -> str:
+    template = translatable("below about {value}" if reversal.side == "below" else "above about {value}")
+    return Message(template, value=reversal.turning_point)
 
 
 def _describe_reversals(reversals: Sequence[Reversal]) -> str:
@@ -91,10 +92,11 @@ def _describe_reversals(reversals: Sequence[Reversal]) -> str:
         else "{effects} if “{meaning}” is {threshold}",
         effects=first.effects,
         meaning=first.assumption.meaning,
-        threshold=first.threshold,
+        threshold=_describe_threshold(first),
         span=first.assumption.span,
     )
-    rest = [Message("{effects} if it is {threshold}", effects=end.effects, threshold=end.threshold) for end in others]
+    template = translatable("{effects} if it is {threshold}")
+    rest = [Message(template, effects=end.effects, threshold=_describe_threshold(end)) for end in others]
     return join_semicolons([clause, *rest])
 
 

@@ -11,7 +11,8 @@ from numpy.typing import NDArray
 
 from sim.common.schema.outcomes import ALL
 from sim.common.utils.formatting import MINUS, SMALLEST_MOVE, append_unit_to_label, join_words
-from sim.output.summary.build import MIN_RELIABLE_RUNS, warn_of_few_runs
+from sim.output.summary.build import warn_of_few_runs
+from sim.output.summary.moves import MIN_RELIABLE_RUNS
 from sim.output.summary.policies import get_pact_formation_outcome, has_pact
 from sim.output.summary.rows import (
     ECONOMIC_LOSS,

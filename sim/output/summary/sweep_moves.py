@@ -9,7 +9,7 @@ import numpy as np
 
 from sim.common.utils.formatting import SMALLEST_MOVE, add_article_to_country_name, join_words
 from sim.common.utils.statistics import CONFIDENCE_LEVEL, bonferroni_confidence_level, student_t_quantile
-from sim.output.summary.build import MIN_RELIABLE_RUNS
+from sim.output.summary.moves import MIN_RELIABLE_RUNS
 from sim.output.summary.sweep_model import SweepFactor, SweepRow
 from sim.studies.analysis.results import StudyResults
 from sim.studies.sweeps.design import Floats

@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
+from functools import partial
 from itertools import combinations, product
 from typing import Any
 
@@ -93,7 +94,9 @@ class WorldSubsetAnalyser:
     def select_worlds(self, mask: Flags, tables: Mapping[str, Sequence[Row]]) -> StudyResults:
         """Return the results on the worlds in `mask`, with additional `tables` that were computed for them."""
         wars = self._wars.build_rows(self.replicates[mask])
-        return self._in_memory.select_worlds(mask, wars=wars, politics=self.results.rows("politics"), **tables)
+        subset = self._in_memory.select_worlds(mask, wars=wars, politics=self.results.rows("politics"), **tables)
+        runs = self.results.alignment_runs
+        return subset if runs is None else replace(subset, read_runs=partial(runs.select, self.replicates[mask]))
 
     def rank_belief_trends(self, scenario: str, measure: BeliefTableMeasure) -> list[dict[str, Any]]:
         """Test the disputed parameters for a trend in the level that a scenario's table of answers shows."""

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import math
+import re
 from collections.abc import Sequence
 
 from sim.common.schema.tables import PACT_TERMS
@@ -105,17 +106,19 @@ def describe_domestic_obstacles(results: StudyResults, scenario: str, country: s
     rows = [row for row in results.scenario_rows("politics", scenario) if row["country"] == country]
     obstacles = sorted((row for row in rows if row["value"] < 0), key=lambda row: float(row["value"]))
     largest = [row for row in obstacles[:most] if row["value"] <= obstacles[0]["value"] / 2]
-    # Put mistrust last, because "mistrust of Japan and article 9" would be misread.
+    # Put mistrust last, because "mistrust of Japan and Article 9" would be misread.
     largest.sort(key=lambda row: bool(row["part"] == "mistrust"))
     return join_list([_look_up_obstacle_message(results, str(row["meaning"])) for row in largest])
 
 
 def _look_up_obstacle_message(results: StudyResults, meaning: str) -> str:
-    """Return the message whose English equals a stored obstacle. Other texts are translated as whole phrases."""
+    """Return the message for a stored obstacle. Other texts are translated as whole phrases."""
     for country in (*_list_country_names(results), Message("other members")):
         message = Message("mistrust of {country}", country=country)
         if message == meaning:
             return message
+    if article := re.fullmatch(r"article (\d+)", meaning):
+        return Message("Article {number} of its constitution", number=article[1])
     return meaning
 
 

@@ -47,7 +47,7 @@ def build_ranking_page(results: StudyResults) -> list[Section]:
         matrix, "Change in outcomes", [_align_digits(column) for column in matrix.format_outcomes()]
     )
     tables = [*outcomes, *countries] if matrix.is_ranked else [*countries, *outcomes]
-    tables += _tabulate_for_terminal(matrix, "Pacts", matrix.pacts, levels=False)
+    tables += _tabulate_for_terminal(matrix, "Pacts", [*matrix.pacts, *matrix.refusals], levels=False)
     tables += _tabulate_for_terminal(matrix, "Scripted wars and conquests", matrix.wars, levels=False)
 
     notes = [*describe_all_reactions(results, _MAX_REACTION_LINES), *matrix.list_notes()]
@@ -78,7 +78,7 @@ def _tabulate_in_full(matrix: RankingMatrix) -> TextTable:
     results = matrix.results
     before, after = matrix.list_columns_around_countries()
     countries = [_format_country(matrix, column) for column in matrix.countries]
-    columns = [*before, *countries, *after]
+    columns = [*before, *countries, *after, *matrix.refusals]
     scale = results.insert_power_names("{challenger} \N{MINUS SIGN}1, {hub} +1")
     return replace(
         _tabulate(matrix, columns, [_join_header(column) for column in columns]),

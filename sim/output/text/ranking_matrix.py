@@ -30,11 +30,19 @@ from sim.common.utils.formatting import (
     format_outcome_value,
     join_words,
 )
+from sim.common.utils.messages import capitalize_first
 from sim.common.utils.statistics import MIN_RUNS_FOR_SHARE
 from sim.errors import SourceLocation
 from sim.output.summary.model import UNCLEAR_MARK
-from sim.output.summary.policies import find_offered_alliance, find_pact, get_pact_formation_outcome, imposes_war
+from sim.output.summary.policies import (
+    find_offered_alliance,
+    find_pact,
+    get_pact_formation_outcome,
+    imposes_war,
+    offers_pact,
+)
 from sim.output.summary.shares import format_share
+from sim.output.summary.votes import list_votes
 from sim.scenario.description import list_countries_attacked_on_condition
 from sim.studies.analysis.caveats import is_void, list_imposed_conquests, list_study_caveats
 from sim.studies.analysis.ranking import (
@@ -330,6 +338,19 @@ class RankingMatrix:
         ]
         return [column for column in columns if column.cells]
 
+    @cached_property
+    def refusals(self) -> list[TextColumn]:
+        """Who is least willing to sign each pact at its first offer, and why."""
+        countries = {}
+        obstacles = {}
+        for scenario in self.results.scenarios:
+            if votes := list_votes(self.results, scenario):
+                least = min(votes, key=lambda vote: vote.willing)
+                countries[scenario] = f"{capitalize_first(least.name)} {least.willing_text}"
+                obstacles[scenario] = least.obstacle
+        columns = [TextColumn("Least willing", "at first", countries), TextColumn("Main obstacle", "", obstacles)]
+        return [column for column in columns if any(column.cells.values())]
+
     def _find_pact(self, scenario: str) -> Row | None:
         """Return a scenario's formal pact, or else the terms of an alliance that it offers without the hub."""
         if pact := find_pact(self.results, scenario):
@@ -416,6 +437,8 @@ class RankingMatrix:
     def list_notes(self) -> list[str]:
         """Say how to read the marks, and what limits the meaning of a column."""
         notes = [f"Blank: a move under {SMALLEST_MOVE}. ?: unclear, as the 90% interval includes zero."]
+        if any(offers_pact(self.results, scenario) for scenario in self.results.scenarios):
+            notes.append("The changes include the runs in which no pact forms.")
         if self.is_ranked:
             notes.append("A rank such as 2-5 means that the runs cannot tell these places apart.")
         shown = [column.selected for column in self.outcomes]

@@ -43,6 +43,8 @@ _OUTCOMES_READ_BY_COUNTRY = (
     "side.end",
 )
 
+_TABLES_READ_WHOLE = ("ranking", "reactions", "pact_votes", "politics")
+
 
 def has_ranking(manifest: Manifest) -> bool:
     """Return whether a study is shown as a ranking. A new one then has the table `ranking`."""
@@ -70,7 +72,7 @@ def is_ranked_on_request(manifest: Manifest) -> bool:
 def select_ranking_results(results: StudyResults) -> StudyResults:
     """Return the part of a study that a ranking reads, because indexing all rows of many scenarios is slow."""
     by_unit = [get_ranked_outcome(results.manifest).outcome.name, *_OUTCOMES_READ_BY_COUNTRY]
-    tables = {name: table for name, table in results.tables.items() if name in ("ranking", "reactions")}
+    tables = {name: table for name, table in results.tables.items() if name in _TABLES_READ_WHOLE}
     for name in ("levels", "comparison"):
         frame = results.frame(name)
         tables[name] = frame[(frame["scope"] == ALL) | frame["outcome"].isin(by_unit)]

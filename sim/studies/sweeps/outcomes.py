@@ -53,11 +53,17 @@ class SweptOutcome(ScopedOutcome):
         unit = self.outcome.unit
         if self.outcome.display == "percent":
             unit = {"share of runs": "% of runs", "per year": "% per year"}.get(unit, "%")
+            if self.outcome.unit == "share of runs" and self._is_mean_of_countries:
+                unit = "% of countries"
         elif unit.startswith("index"):
             unit = "\N{MINUS SIGN}1 to +1" if "-1" in unit else "0 to 1"
         elif unit in _UNITS_IN_LABEL:
             unit = ""
         return format_unit(unit)
+
+    @property
+    def _is_mean_of_countries(self) -> bool:
+        return self.outcome.table == "countries" and self.outcome.across == "mean" and len(self.members) != 1
 
     def format_number(self, value: float, finer: int = 0) -> str:
         """Format a value without its unit, with `finer` additional decimals."""

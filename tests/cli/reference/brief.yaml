@@ -12,10 +12,10 @@ pactsim brief results/compare-*:
   text:
   - '# What if Asia were offered its own NATO?'
   - 'In # the United States offers Australia, Japan and the Philippines a pact in which an attack on one is an attack
-    on all.'
+    on all (quorum: # of #).'
   - '**The pact forms by # in # of # runs. Too few runs to tell who moves.**'
-  - 'It needs all # and the US. Willing in # (main obstacle): Australia # of # (trade with China), Japan # of #
-    (article #), Philippines # of #, the US # of # (America First).'
+  - 'The pact needs all # and the US. Willing in # (main obstacle): Australia # of # (trade with China), Japan #
+    of # (Article # of its constitution), Philippines # of #, the US # of # (America First).'
   - '| The region | Status quo | Asian NATO | Effect | If all join |'
   - '| --- | ---: | ---: | ---: | ---: |'
   - '| Mean alignment of unconquered countries | # | # | #? | #? |'

@@ -46,7 +46,7 @@ def make_results(*rows: dict[str, Any]) -> StudyResults:
 
 @pytest.mark.parametrize(
     ("share", "text"),
-    [(0.47, ", against 47%: no clear change."), (0.3, ", instead of 30%. Run by run, the change is clear.")],
+    [(0.47, " (90% CI 44-56%), against 47%: no clear change."), (0.3, ", instead of 30%.")],
 )
 def test_baseline_formation_is_a_change_only_if_it_clearly_differs(share: float, text: str) -> None:
     base = make_results(make_row("pact_in_force.ten_years", "all", share, 0.5, half_width=0.05))
@@ -60,7 +60,7 @@ def test_baseline_formation_is_a_change_only_if_it_clearly_differs(share: float,
     )
     pact = build_pact(results, "storm")
     assert pact is not None
-    assert pact.chance_sentence == f"The pact forms by 2035 in 50% of runs (90% CI 44-56%){text}"
+    assert pact.chance_sentence == f"The pact forms by 2035 in 50% of runs{text}"
     assert pact.votes_sentence == "Willing at first (main obstacle): Aaa 100%."
 
 
@@ -84,7 +84,7 @@ def test_refusal_names_domestic_obstacles_and_payment() -> None:
     base = make_results(make_row("crises.sum", "all", 10, 10))
     with_politics = StudyResults(base.manifest, {**base.tables, "politics": pd.DataFrame(parts)})
     assert "domestic politics" in pacts.describe_refusal_reason(base, vote)  # older studies have no `politics` table
-    assert pacts.describe_refusal_reason(with_politics, vote).endswith("by article 9")
+    assert pacts.describe_refusal_reason(with_politics, vote).endswith("by Article 9 of its constitution")
     rich = base.manifest.facts.countries["AAA"].model_copy(update={"gdp": 4000.0})
     facts = base.manifest.facts.model_copy(update={"countries": {"AAA": rich}})
     with_gdp = StudyResults(base.manifest.model_copy(update={"facts": facts}), base.tables)

@@ -220,3 +220,20 @@ def test_title_names_no_winner_that_the_runs_do_not_show(study, changes, title):
         comparison.loc[rows, ["difference", "ci_low", "ci_high"]] = list(changes.get(scenario, (0.0, 0.0, 0.0)))
     figure = plot_scenario_ranking(replace(results, tables={**results.tables, "comparison": comparison}))["ranking"]
     assert " ".join(figure.texts[0].get_text().split()) == title
+
+
+def test_a_pact_names_its_least_willing_country_and_that_countrys_obstacle(study, cells):
+    votes = study.table("pact_votes").query("scenario == 'seven'").set_index("country")
+    assert (votes["signs"].idxmin(), votes["signs"].min()) == ("IND", 0)
+    assert cells["seven"]["Least willing, at first"] == "India 0%"
+    assert cells["seven"]["Main obstacle"] == "its non-alignment"
+    assert cells["retreat"]["Least willing, at first"] == ""
+    assert "India 0%" in str(study)
+    assert "The changes include the runs in which no pact forms." in str(study)
+
+
+@pytest.mark.slow
+def test_a_folder_has_the_votes_of_a_comparison(study):
+    alone = sim.compare("status_quo", "pact_of_seven", replicates=RUNS, until=2036, workers=1).table("pact_votes")
+    ranked = study.table("pact_votes").query("scenario == 'seven'")
+    assert ranked.drop(columns="scenario").to_csv(index=False) == alone.drop(columns="scenario").to_csv(index=False)

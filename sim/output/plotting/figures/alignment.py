@@ -1,4 +1,4 @@
-"""The `alignment` figure: each country's alignment over time, with a line for each scenario."""
+"""The `alignment` figure: each country's alignment over time, run by run or, for many scenarios, as their means."""
 
 from __future__ import annotations
 
@@ -8,8 +8,8 @@ import numpy as np
 from matplotlib.figure import Figure
 
 from sim.common.schema.replaceable import find_columns_replaced_by_rule
-from sim.common.schema.tables import ALL_RUNS
 from sim.common.utils.formatting import MINUS
+from sim.output.plotting.figures.alignment_runs import draw_runs
 from sim.output.plotting.figures.level_panels import (
     LevelPanel,
     choose_scenario_styles,
@@ -19,12 +19,10 @@ from sim.output.plotting.figures.level_panels import (
 from sim.output.plotting.figures.yearly import has_yearly_paths, plot_yearly_levels, read_yearly_paths
 from sim.output.plotting.panel_grid import build_year_axis
 from sim.output.plotting.quantities import ALIGNMENT, SIDE, YearlyQuantity, find_yearly_quantity
-from sim.output.summary.model import UNCLEAR_MARK
 from sim.output.summary.rows import build_alignment
 from sim.output.summary.sweep import NOT_A_FORECAST
-from sim.output.text.changes import describe_changes, is_before_after
-from sim.output.text.findings import describe_compared_scenarios, name_baseline, name_cause, name_scenario
-from sim.output.text.sweep_grid import UNCLEAR_NOTE
+from sim.output.text.changes import describe_changes
+from sim.output.text.findings import describe_compared_scenarios, name_scenario
 from sim.studies.analysis.results import StudyResults
 
 _MAX_LISTED_CHANGES = 2
@@ -38,14 +36,17 @@ def plot_alignment_over_time(
     Args:
         results: The study.
         countries: Codes of the countries to draw, in order. By default, all.
-        outcome: A yearly quantity to draw instead, with its spread over runs.
+        outcome: Another yearly quantity to draw instead, with its spread over runs.
     """
     if not has_yearly_paths(results):
         return {}
-    if outcome is not None:
-        return plot_yearly_levels(results, find_yearly_quantity(results, outcome), countries)
     # Older studies did not record alignment, and a custom rule may record something else under that name.
     is_replaced = ALIGNMENT.column in find_columns_replaced_by_rule(results.manifest.options)
+    if outcome is not None:
+        selected = find_yearly_quantity(results, outcome)
+        if selected != ALIGNMENT or is_replaced:
+            return plot_yearly_levels(results, selected, countries)
+
     for quantity in (SIDE,) if is_replaced else (ALIGNMENT, SIDE):
         if panels := _build_panels(results, quantity):
             return {"alignment": _draw_alignment(results, quantity, panels, countries)}
@@ -58,9 +59,7 @@ def _build_panels(results: StudyResults, quantity: YearlyQuantity) -> list[Level
     panels = []
     for row in build_alignment(results, results.scenarios[-1]).countries if paths else ():
         means = [path.set_index("year")["mean"].reindex(results.years) for path in paths[row.scope].values()]
-        has_one_change = len(results.scenarios) == 2 and row.outcome.column == quantity.column
-        change = row.changes.get(ALL_RUNS) if has_one_change else None
-        panels.append(LevelPanel(row.label, quantity.definition, np.array(means), change, row.scope))
+        panels.append(LevelPanel(row.label, quantity.definition, np.array(means), country=row.scope))
     return panels
 
 
@@ -70,24 +69,18 @@ def _draw_alignment(
     shown, omission = select_most_changed(panels)
     if countries:
         shown, omission = [panel for code in countries for panel in panels if panel.country == code], ""
-
     sentences = [_describe_overrides(results), omission]
+    if results.alignment_runs is not None:
+        return draw_runs(results, results.alignment_runs, [panel.country for panel in shown], sentences)
+
     if any(results.scenario_rows("pact_votes", name) for name in results.scenarios):
         sentences.append("The lines include the runs in which no pact forms.")
-    if changes := [panel.change.text for panel in shown if panel.change]:
-        sentences.append(f"Beside each name: the difference from {name_baseline(results)} in {results.last_year}.")
-    if any(text.endswith(UNCLEAR_MARK) for text in changes):
-        sentences.append(UNCLEAR_NOTE)
-
     means = f"Means over runs; a conquered country counts as {MINUS}1."
     names = [name_scenario(results, scenario) for scenario in results.scenarios]
-    subject = describe_compared_scenarios(results)
-    if is_before_after(results):
-        subject = name_cause(results, results.scenarios[-1])
     scale = results.insert_power_names(f"{{challenger}} {MINUS}1, {{hub}} +1")
     return draw_level_panels(
         results,
-        f"{subject}: each country's {quantity.label.lower()}, year by year",
+        f"{describe_compared_scenarios(results)}: each country's {quantity.label.lower()}, year by year",
         " ".join(filter(None, [*sentences, means, NOT_A_FORECAST])),
         build_year_axis(results.years),
         list(zip(names, choose_scenario_styles(len(names)), strict=True)),

@@ -94,7 +94,7 @@ def _draw_differences(results: StudyResults, flashpoints: Sequence[str]) -> Figu
     scopes = [ALL, *flashpoints]
     names = ["Whole region", *map(results.manifest.flashpoint, flashpoints)]
     subtitle = f"Difference from {name_baseline(results)}, over all runs. Lines: 90% CI."
-    subtitle += " Labelled: statistically significant."
+    subtitle += " Labelled: statistically significant, and not about zero."
     if results.rows("wars"):
         subtitle += " The counts include wars that a scenario starts."
     if any(map(list_imposed_conquests, results.manifest.scenarios.values())):
@@ -128,15 +128,16 @@ def _draw_differences(results: StudyResults, flashpoints: Sequence[str]) -> Figu
 
 
 def _draw_change(axes: Axes, results: StudyResults, index: int, row: Row, y: float, name: str, decimals: int) -> None:
-    """Draw the difference of the scenario at `index`, and label it if it is significant."""
+    """Draw the difference of the scenario at `index`, and label it if it is significant and does not round to zero."""
     style = scenario_style(index)
     colour = style.colour
+    is_labelled = is_significant_row(row) and round(row["difference"], decimals) != 0
     if len(results.scenarios) == 2:
-        colour = TEXT_COLOUR if is_significant_row(row) else UNCLEAR_COLOUR
+        colour = TEXT_COLOUR if is_labelled else UNCLEAR_COLOUR
     text = format_signed(row["difference"], decimals)
     tooltip = f"{name}, {results.scenario_title(results.scenarios[index])}: {text}"
     draw_difference(axes, y, row["difference"], (row["ci_low"], row["ci_high"]), colour, tooltip, style.marker)
-    if is_significant_row(row):
+    if is_labelled:
         is_rise = row["difference"] > 0
         placement: Any = {"ha": "left" if is_rise else "right", "size": 8.5, "color": colour, "weight": "bold"}
         add_text_annotation(

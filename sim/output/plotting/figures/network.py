@@ -43,6 +43,7 @@ from sim.output.plotting.style import (
     wrap_to_width,
 )
 from sim.output.plotting.tooltips import add_area_tooltip, add_point_tooltip
+from sim.output.summary.rows import sort_countries
 from sim.output.text.findings import name_scenario
 from sim.output.text.phrases import format_run_share
 from sim.studies.analysis.results import StudyResults
@@ -77,9 +78,8 @@ _EDGE_LABELS = {
     _WEAKER: "Below the baseline",
 }
 
-# Line widths in points, for a share or a depth of 1.
-_FULL_WIDTH = 4.5
-_FULL_TIE_WIDTH = 3.0
+_FULL_WIDTH = 4.0
+"""The width, in points, of a link that has full depth in every run."""
 
 # Lengths in inches.
 _NODE_RADIUS = 0.175
@@ -101,7 +101,7 @@ def plot_alliance_network(results: StudyResults, *, countries: Sequence[str] = (
     panels = list_network_panels(results)
     if not panels:
         return {}
-    codes = list(countries) or _order_countries(results, panels)
+    codes = list(countries) or _order_countries(results)
 
     inner_width = FIGURE_WIDTH - 2 * FIGURE_MARGIN
     node_margin = _NODE_RADIUS + _PANEL_PADDING
@@ -142,18 +142,16 @@ def plot_alliance_network(results: StudyResults, *, countries: Sequence[str] = (
 # --- Data ---
 
 
-def _order_countries(results: StudyResults, panels: Sequence[NetworkPanel]) -> list[str]:
-    """Order the countries from the closest to the hub to the furthest, but spread pact members around the ring."""
-
-    def mean_rank(code: str) -> float:
-        return sum(rank * panels[0].postures[code][posture] for rank, posture in enumerate(results.postures))
-
-    ranked = sorted(results.countries, key=lambda code: (-round(mean_rank(code), 2), code))
-    members = [code for code in ranked if any(panel.postures[code].get(PACT, 0) >= MIN_DRAWN_SHARE for panel in panels)]
-    ordered = [code for code in ranked if code not in members]
-    # Evenly spaced members form a polygon around the hub. Two are placed as if there were three.
-    for index, member in enumerate(members):
-        ordered.insert(index * len(ranked) // max(len(members), 3), member)
+def _order_countries(results: StudyResults) -> list[str]:
+    """Order the countries by their posture in the base year, so that no result moves one. Spread the allies evenly."""
+    ranked = sort_countries(results)
+    treaties = [posture.name for posture in results.manifest.facts.postures if posture.treaty]
+    observed = results.manifest.facts.countries
+    allies = [code for code in ranked if code in observed and observed[code].posture in treaties]
+    ordered = [code for code in ranked if code not in allies]
+    # They are the likeliest members of a pact, which then forms a polygon around the hub.
+    for index, ally in enumerate(allies):
+        ordered.insert(index * len(ranked) // max(len(allies), 3), ally)
     return ordered
 
 
@@ -228,12 +226,8 @@ def _iter_notes(results: StudyResults, panels: Sequence[NetworkPanel], codes: Se
         for code in codes
     ):
         note += f"; the baseline's posture if that is within {100 * MAX_NEAR_TIE:.0f} points"
-    note += ". Widths (legend: 1): "
-    if panels[0].cooperation:
-        note += results.insert_power_names("cooperation with {hub} for spokes, share of runs between pact members")
-    else:
-        note += "share of runs for blue lines"
-    note += f", depth for ties. Links in under {format_percent(MIN_DRAWN_SHARE)} of runs are omitted"
+    note += ". Width: a link's mean depth over all runs; the legend has that of a pact in force, which is 1."
+    note += f" Links in under {format_percent(MIN_DRAWN_SHARE)} of runs are omitted"
     note += f", as are unchanged ties below {MIN_DRAWN_TIE}."
     if "ties" not in results.tables and _select_ties(panels, codes):
         note += " Ties are those of the base year, because this study did not record later ones."
@@ -272,9 +266,8 @@ def _build_legend(results: StudyResults, panels: Sequence[NetworkPanel], codes: 
     handles: list[Artist] = []
     for kind, colour in EDGE_COLOURS.items():
         if kind in kinds:
-            width = _FULL_TIE_WIDTH if kind in (_TIE, _DEEPER, _WEAKER) else _FULL_WIDTH
             label = capitalize_first(results.insert_power_names(_EDGE_LABELS[kind]))
-            handles.append(Line2D([], [], color=colour, linewidth=width, solid_capstyle="butt", label=label))
+            handles.append(Line2D([], [], color=colour, linewidth=_FULL_WIDTH, solid_capstyle="butt", label=label))
 
     drawn_postures = {panel.choose_drawn_posture(code, panels[0]) for panel in panels for code in codes}
     marker: Any = {"marker": "o", "markersize": 9, "linestyle": "none"}
@@ -304,7 +297,7 @@ def _draw_panel(
     for first, second in sorted(panel.ties.keys() & pairs, key=lambda pair: (abs(panel.ties[pair].change), pair)):
         tie = panel.ties[first, second]
         points = _trace_chord(positions[first], positions[second], ring)
-        edges.append((points, _name_change(tie.change), _FULL_TIE_WIDTH * tie.depth))
+        edges.append((points, _name_change(tie.change), _FULL_WIDTH * tie.depth))
         if tie.change:
             pair = f"{results.manifest.country(first)} and {results.manifest.country(second)}"
             x, y = points[len(points) // 2]

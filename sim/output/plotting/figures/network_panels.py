@@ -6,10 +6,10 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import NamedTuple
 
-from sim.common.schema.outcomes import ALL
 from sim.common.schema.tables import CONQUERED
 from sim.common.utils.formatting import format_count, format_percent, join_words
 from sim.output.text.findings import describe_compared_scenarios, is_finding, name_cause
+from sim.output.text.pacts import NEAR_CERTAIN
 from sim.output.text.phrases import MIN_HEADLINE_EFFECT, format_country_name, format_run_share
 from sim.studies.analysis.results import Row, StudyResults, dataframe_to_dicts
 
@@ -136,12 +136,12 @@ def format_network_title(results: StudyResults, panels: Sequence[NetworkPanel], 
 
     if len(others) == 1:
         (panel,) = others
-        pact = _describe_pact(results, panel, codes)
+        pact = _describe_pact(results, panel, panels[0], codes)
         ties = _describe_tie_changes(results, panel, codes)
         conquests = _describe_conquests(results, panel, codes)
         # A conquered country stops cooperating, which is no choice.
         cooperation = _describe_cooperation_changes(results, panel, [code for code in codes if code not in conquests])
-        clauses = [*conquests.values(), *([pact, ties] if pact else [ties, cooperation])]
+        clauses = [*conquests.values(), pact, ties, cooperation]
         if stated := list(filter(None, clauses))[:_MAX_TITLE_CLAUSES]:
             return f"{name_cause(results, panel.scenario)}: {'; '.join(stated)}"
     return f"The alliance network in {results.last_year}: {describe_compared_scenarios(results)}"
@@ -183,12 +183,13 @@ def _describe_conquests(results: StudyResults, panel: NetworkPanel, codes: Seque
     return clauses
 
 
-def _describe_pact(results: StudyResults, panel: NetworkPanel, codes: Sequence[str]) -> str:
-    """Say how often a pact is in force at the end, if one is drawn."""
-    if len(_list_pact_members(panel, codes)) < 2:
+def _describe_pact(results: StudyResults, panel: NetworkPanel, baseline: NetworkPanel, codes: Sequence[str]) -> str:
+    """Name the countries that a pact links in the drawing, unless it links the same in the baseline's."""
+    members = _list_pact_members(panel, codes)
+    if len(members) < 2 or members == _list_pact_members(baseline, codes):
         return ""
-    share = results.level_rows(panel.scenario, "pact_in_force.end")[ALL]["mean"]
-    return f"a pact is in force in {results.last_year} in {format_run_share(share)}"
+    is_certain = all(panel.postures[code][PACT] >= NEAR_CERTAIN for code in members)
+    return f"a pact {'links' if is_certain else 'can link'} {_name_countries(results, members)}"
 
 
 def _describe_tie_changes(results: StudyResults, panel: NetworkPanel, codes: Sequence[str]) -> str:

@@ -1,7 +1,7 @@
 """The `overview` figure, which renders a study's summary: four key numbers, maps, and each country's alignment.
 
-It always draws the scenario as written. A scenario that offers a pact gets a second map, mark and number beside the
-first, for the case that all invited countries join.
+It always draws the scenario as written. A scenario that offers a pact gets a second mark and number beside the first,
+for the case that all invited countries join. In a comparison, it gets a second map too.
 """
 
 from __future__ import annotations
@@ -79,7 +79,7 @@ _LINE_WIDTHS = {ALL_RUNS: 2.0, IF_IMPOSED: 1.0}
 _MARK_GAP = 0.42
 """Distance between a country's two marks, as a fraction of its row."""
 
-# Lengths in inches. Mappings are by the number of maps.
+# Lengths in inches. Mappings are by the number of maps, or of marks in a row.
 _WIDTH = 9.4
 _TWO_BASES_WIDTH = 11.6
 _MAP_WIDTHS = {1: 4.4, 2: 3.4}
@@ -130,7 +130,8 @@ def plot_overview(results: StudyResults) -> dict[str, Figure]:
         return {}
     rows = sorted(summary.alignment.countries, key=lambda row: -row.level)
     numbers = list_key_numbers(results, summary)
-    n_maps = len(marks)
+    mapped = list(marks) if summary.baseline else [ALL_RUNS]  # two maps of levels would look the same
+    n_maps = len(mapped)
     width = _TWO_BASES_WIDTH if _has_second_basis(summary) else _WIDTH
     inner_width = width - 2 * FIGURE_MARGIN
     map_width = _MAP_WIDTHS[n_maps]
@@ -139,7 +140,7 @@ def plot_overview(results: StudyResults) -> dict[str, Figure]:
 
     rule_top = measure_key_numbers(numbers)
     panel_top = rule_top + _HEADING_HEIGHT
-    panel_height = max(map_height + _KEY_HEIGHT, _ROW_HEIGHTS[n_maps] * len(rows) + _AXIS_HEIGHT)
+    panel_height = max(map_height + _KEY_HEIGHT, _ROW_HEIGHTS[len(marks)] * len(rows) + _AXIS_HEIGHT)
     note_top = panel_top + panel_height + 0.15
     layout = FigureLayout(
         title=describe_finding(results, summary).removesuffix("."),
@@ -157,7 +158,7 @@ def plot_overview(results: StudyResults) -> dict[str, Figure]:
     draw_key_numbers(header, numbers, inner_width)
     header.axhline(rule_top, color=GRID_COLOUR, linewidth=0.6)
 
-    for index, basis in enumerate(marks):
+    for index, basis in enumerate(mapped):
         left = index * (map_width + _MAP_GAP)
         heading, caption = _label_map(results, summary, basis)
         header.text(left, rule_top + 0.28, heading, **_HEADING_STYLE)
@@ -174,7 +175,7 @@ def plot_overview(results: StudyResults) -> dict[str, Figure]:
     header.text(rows_left, rule_top + 0.28, quantity, **_HEADING_STYLE)
     _draw_mark_legend(header, summary, list(marks), (rows_left, rule_top + 0.44))
     axes_left = rows_left + 0.1 + max(estimate_text_width(_shorten(row.label), 9.5) for row in rows)
-    axes_width = inner_width - axes_left - n_maps * _VALUE_WIDTH
+    axes_width = inner_width - axes_left - len(marks) * _VALUE_WIDTH
     axes = layout.add_axes(panel_top, panel_height - _AXIS_HEIGHT, axes_left, axes_width)
     _draw_rows(axes, rows, marks)
     axes.set_xlabel(results.insert_power_names(f"{MINUS}1: {{challenger}}, or conquered. +1: {{hub}}"), size=8.5)
@@ -195,10 +196,10 @@ def name_compared_scenarios(results: StudyResults) -> str:
 
 
 def _describe_simulation(results: StudyResults, summary: ScenarioSummary, width: float) -> str:
-    """Say what happens in the scenarios and, in a second paragraph, which values were changed."""
+    """Say what happens in the scenarios, which values were changed, and which futures the means combine."""
     changes = [f"{change.removesuffix('.')}.".replace("->", _ARROW) for change in summary.brief_changes]
     lines = []
-    for sentences in ([name_compared_scenarios(results), *summary.simulated], changes):
+    for sentences in ([name_compared_scenarios(results), *summary.simulated], changes, summary.futures):
         # A user's own sentence may be in wide characters, without spaces.
         lines += wrap_lines(" ".join(sentences), width=int(width / CHAR_WIDTH))
     return "\n".join(lines)

@@ -146,7 +146,8 @@ def _draw_heatmaps(
     height = _PANEL_HEIGHT if n_rows == 1 else 0.7 * _PANEL_HEIGHT
     row_height = _PANEL_TITLE_HEIGHT + height + _X_AXIS_HEIGHT
     runs = format_count(results.manifest.replicates, "run")
-    cells = f"Each cell is the mean of {runs}.{_describe_defaults(results)}"
+    margin = _format_margin(results, panels)
+    cells = f"Each cell is the mean of {runs}{margin and f' ({margin})'}.{_describe_defaults(results)}"
     layout = FigureLayout(
         title=_format_title(results, panels, (y_axis, x_axis)),
         subtitle=f"{format_sweep_title(results, None)} {cells} {NOT_A_FORECAST}",
@@ -274,34 +275,52 @@ def _describe_period(results: StudyResults, outcome: Outcome) -> str:
     return f"{years[0]}\N{EN DASH}{years[1]}"
 
 
+def _format_margin(results: StudyResults, panels: Sequence[_HeatmapPanel]) -> str:
+    """Format the widest margin of error among the cells that are drawn. Empty if they have none."""
+    scenarios = [panel.scenario for panel in panels]
+    rows = []
+    for outcome in dict.fromkeys(panel.outcome for panel in panels):
+        rows += [row for row in outcome.select_rows(results, "summary") if row["scenario"] in scenarios]
+    return format_widest_margin(panels[0].outcome, rows)
+
+
 def _format_title(results: StudyResults, panels: Sequence[_HeatmapPanel], axes: Sequence[SweepGridAxis]) -> str:
-    """State the range of the values that are drawn, and the direction of the largest significant effect on them."""
+    """State the range of the values that are drawn and, if a dimension clearly affects them, where its ends are."""
     outcome = panels[0].outcome
     is_single_outcome = all(panel.outcome == outcome for panel in panels)
     label = outcome.label if is_single_outcome else outcome.outcome.label
-    low, high = format_outcome_value_pair(outcome.outcome, *_find_range(panels))
+    lowest, highest = _find_range(panels)
+    low, high = format_outcome_value_pair(outcome.outcome, lowest, highest)
     if period := _describe_period(results, outcome.outcome):
         label += f", {period}"
     if low == high:
         return f"{label}: {low} at every point"
-    title = f"{label}: from {low} to {high}"
-    scenarios = [panel.scenario for panel in panels]
-    rows = [
-        row
-        for shown in dict.fromkeys(panel.outcome for panel in panels)
-        for row in shown.select_rows(results, "summary")
-    ]
-    if margin := format_widest_margin(outcome, [row for row in rows if row["scenario"] in scenarios]):
-        title += f" ({margin})"
+    if not _has_clear_effect(results, panels):
+        return f"{label}: from {low} to {high}, with no clear effect of either dimension"
+    start = _locate_value(results, panels, axes, lowest, names_axes=True)
+    end = _locate_value(results, panels, axes, highest, names_axes=False)
+    return f"{label}: from {low} ({start}) to {high} ({end})"
 
-    effects = [effect for effect in outcome.rank_effects(results) if effect.row["scenario"] in scenarios]
-    significant = [effect.row for effect in effects if effect.is_significant]
-    if not significant or not is_single_outcome:
-        return title
-    strongest = max(significant, key=lambda row: abs(row["difference"]))
-    axis = axes[strongest["number"] - 1]
-    qualifier = f" under {results.scenario_title(strongest['scenario'])}" if len(panels) > 1 else ""
-    if not axis.values:
-        return f"{title}, depending most on {axis.subject}{qualifier}"
-    direction = "rises" if strongest["difference"] > 0 else "falls"
-    return f"{title}; on average it {direction}{qualifier} as {axis.span}"
+
+def _has_clear_effect(results: StudyResults, panels: Sequence[_HeatmapPanel]) -> bool:
+    for panel in panels:
+        for effect in panel.outcome.rank_effects(results):
+            if effect.row["scenario"] == panel.scenario and effect.is_significant:
+                return True
+    return False
+
+
+def _locate_value(
+    results: StudyResults,
+    panels: Sequence[_HeatmapPanel],
+    axes: Sequence[SweepGridAxis],
+    value: float,
+    *,
+    names_axes: bool,
+) -> str:
+    """Name the first cell that has a value, by its panel and its level on both axes."""
+    panel = next(panel for panel in panels if (panel.means == value).any())
+    parts = [_name_panel(results, panel)] if len(panels) > 1 else []
+    for axis, level in zip(axes, np.argwhere(panel.means == value)[0].tolist(), strict=True):
+        parts.append(f"{axis.subject} at {axis.format_level(level)}" if names_axes else axis.format_level(level))
+    return ", ".join(parts)

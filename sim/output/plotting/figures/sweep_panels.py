@@ -61,8 +61,6 @@ def draw_sweep_summary(results: StudyResults, selected: Sequence[SweptOutcome] =
 
     changes = [panel.change.text for panel in (countries or outcomes) if panel.change and (countries or selected)]
     sentences = [*summary.findings[1:], format_sweep_title(results, None), omission]
-    if len(summary.factors) > 1 and not is_by_scenario:
-        sentences.append(f"Colours: {summary.factors[1].title}.")
     if len(lines) < summary.count_lines():
         sentences.append(f"{len(lines)} of {summary.count_lines():,} lines are shown.")
     if changes:
@@ -76,6 +74,7 @@ def draw_sweep_summary(results: StudyResults, selected: Sequence[SweptOutcome] =
         _build_axis(summary),
         list(zip(map(summary.name_line, lines), _choose_styles(summary, lines), strict=True)),
         {summary.alignment_heading: countries, heading: outcomes},
+        legend_title="" if is_by_scenario else ", ".join(factor.title for factor in summary.factors[:0:-1]),
     )
 
 

@@ -1,0 +1,103 @@
+"""Summarise the answers to the first offer of a pact: who holds back, and why."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Sequence
+
+from sim.common.utils.messages import Message, join_commas
+from sim.output.summary.model import Vote
+from sim.output.summary.policies import find_year_of_offer
+from sim.output.summary.shares import format_share
+from sim.output.text.pacts import (
+    NEAR_CERTAIN,
+    describe_domestic_obstacles,
+    is_voluntary_refusal,
+    read_hub_share,
+    read_terms,
+)
+from sim.output.text.phrases import get_great_power_names
+from sim.studies.analysis.results import Row, StudyResults
+
+
+def list_votes(results: StudyResults, scenario: str, *, compares: bool = False) -> list[Vote]:
+    """List the answers of the invited countries and of the hub. With `compares`, add the baseline's if it differs."""
+    shares = _format_shares(results, scenario)
+    before = _format_shares(results, results.scenarios[0]) if compares else {}
+
+    def build_vote(code: str, name: str, willing: float, obstacle: str) -> Vote:
+        share = shares[code]
+        if before.get(code, share) != share:
+            share = Message("{before} -> {after}", before=before[code], after=share)
+        text = Message(
+            "{country} {share} ({obstacle})" if obstacle else "{country} {share}",
+            country=name,
+            share=share,
+            obstacle=obstacle,
+        )
+        return Vote(code, name, float(willing), share, obstacle, text)
+
+    votes = []
+    for row in sorted(results.scenario_rows("pact_votes", scenario), key=lambda row: str(row["country"])):
+        name = results.manifest.country(row["country"])
+        votes.append(build_vote(row["country"], name, row["signs"], _name_main_obstacle(results, row)))
+
+    hub = results.manifest.facts.hub
+    is_asked = needs_hub_consent(results, scenario)
+    if hub and hub.code in shares and (is_asked or (before and needs_hub_consent(results, results.scenarios[0]))):
+        consents = read_hub_share(results, scenario, "hub_consents")
+        obstacle = Message("America First") if is_asked else ""
+        votes.append(build_vote(hub.code, get_great_power_names(results)["hub"], consents, obstacle))
+    return votes
+
+
+def has_new_votes(results: StudyResults, scenario: str) -> bool:
+    """Return whether a scenario has answers that, as they are shown, are not those of the baseline."""
+    shares = _format_shares(results, scenario)
+    return bool(shares) and not (results.is_comparison and shares == _format_shares(results, results.scenarios[0]))
+
+
+def needs_hub_consent(results: StudyResults, scenario: str) -> bool:
+    """Return whether the hub refuses a scenario's pact in some runs."""
+    return read_hub_share(results, scenario, "hub_consents") < 1
+
+
+def find_common_year_of_offer(results: StudyResults, scenario: str) -> int | None:
+    """Return the year of a scenario's first offer, unless the baseline's answers are those of another year."""
+    year = find_year_of_offer(results, scenario)
+    baseline = results.scenarios[0]
+    if results.scenario_rows("pact_votes", baseline) and find_year_of_offer(results, baseline) != year:
+        return None
+    return year
+
+
+def describe_votes(votes: Sequence[Vote], year: int | None) -> str:
+    """Put the answers in a sentence. Empty if there are none."""
+    if not votes:
+        return ""
+    return Message(
+        "Willing in {year} (main obstacle): {votes}." if year else "Willing at first (main obstacle): {votes}.",
+        year=year or "",
+        votes=join_commas([vote.text for vote in votes]),
+    )
+
+
+def _format_shares(results: StudyResults, scenario: str) -> dict[str, str]:
+    """Return how often each invited country and the hub are willing to sign, by code."""
+    shares = {row["country"]: row["signs"] for row in results.scenario_rows("pact_votes", scenario)}
+    consents = read_hub_share(results, scenario, "hub_consents")
+    if results.manifest.facts.hub and not math.isnan(consents):
+        shares[results.manifest.facts.hub.code] = consents
+    return {code: format_share(share, results.world_count) for code, share in shares.items()}
+
+
+def _name_main_obstacle(results: StudyResults, vote: Row) -> str:
+    """Name what weighs most against signing: a utility term, or the part of domestic politics behind it."""
+    if vote["signs"] >= NEAR_CERTAIN:
+        return ""
+    if not is_voluntary_refusal(vote):
+        return Message("set by the scenario")
+    terms = read_terms(vote)
+    term = min(terms, key=terms.__getitem__)
+    obstacle = describe_domestic_obstacles(results, vote["scenario"], vote["country"], 1) if term == "home" else ""
+    return obstacle or results.term_label(term)
