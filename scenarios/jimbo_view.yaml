@@ -13,7 +13,7 @@ description: >-
   Their sizes are assumptions, chosen by a language model and not measured: crises over the members' claims double at
   first (pact_probing 1), and partners such as India and South Korea lean less towards the US and give the members 30%
   less help (pact_alienation 0.3). Neither has an effect without a pact, so both sides share these assumptions in:
-  pactsim compare deepen_the_network jimbo_view
+  pactsim compare network_alone jimbo_view
 extends: status_quo
 parameters:
   pact_probing: 1

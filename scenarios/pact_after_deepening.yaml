@@ -10,8 +10,9 @@ events:
   2033: the pact is offered
 group: Pacts
 description: >-
-  The network comes first, then the treaty. Minilateral cooperation deepens from 2027, and the pact of the core four is
-  not offered until 2033. Jimbo warns against haste. Compare with asian_nato, which offers it at once.
+  The network comes first, then the treaty. From 2027 minilateral cooperation deepens and the US reassures its allies.
+  The pact of the core four is not offered until 2033.
+  Jimbo warns against haste. Compare with asian_nato, which offers it at once.
 extends: deepen_the_network
 policies:
   - {id: pact, type: formal_pact, start: 2033, invited: [AUS, JPN, PHL], quorum: 3, minimum: 2, preparedness: 0.6}

@@ -12,7 +12,7 @@ description: >-
   A pact in force, assuming no added anger, no probing and no alienation. The three zeros are assumptions, chosen by a
   language model to represent Ratner's case and not measured. Siding fully with the US still provokes China.
   pact_anger also applies to deeper ties, so give the network the same value:
-  pactsim compare deepen_the_network ratner_view --set parameters.pact_anger=0
+  pactsim compare network_alone ratner_view --set parameters.pact_anger=0
 extends: status_quo
 parameters:
   pact_anger: 0

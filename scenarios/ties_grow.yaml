@@ -1,7 +1,7 @@
 # Claims: C041, C046, C150
-title: Ties keep growing
-question: What if security ties across Asia kept growing without any grand design?
-label: Ties keep growing
+title: Ties grow by one step
+question: What if security ties across Asia grew a little, without any grand design?
+label: Ties grow by one step
 sentence: From 2027 all countries but Taiwan may work a little more closely with each other on security, with no treaty.
 events:
   2027: ties begin to grow
@@ -9,8 +9,8 @@ group: Networks and dialogue
 description: >-
   Security ties grow a little across the region, without a treaty (Jimbo). From 2027 every country but Taiwan may deepen
   its tie with each of the others by 0.08, on a scale from 0 to 1, and does so if that raises its utility. The size is an
-  assumption, close to the pace of defence agreements in the 1990s. Compare with deepen_the_network, which deepens a few
-  ties much more.
+  assumption, close to the pace of defence agreements in the 1990s. ties_keep_growing repeats this step, and network_alone
+  deepens a few ties much more.
 extends: status_quo
 policies:
   - {id: mesh, type: minilateral, start: 2027, members: [AUS, IDN, IND, JPN, KOR, MYS, NZL, PHL, SGP, THA, VNM], depth: 0.08}

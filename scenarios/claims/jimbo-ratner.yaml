@@ -5,10 +5,10 @@
 C033:
   question: Does a pact bring more crises and cost more trade than a deepened network?
   because: >-
-    Harm is read as crises a year and trade lost; the alternative is the network that Jimbo prefers. The pact is put in
-    force.
+    Harm is read as crises a year and trade lost; the alternative is the network that Jimbo prefers, without any
+    reassurance by the US. The pact is put in force.
   assumption: pact_anger adds crises under a pact, and pact_price adds a loss of trade
-  without: deepen_the_network
+  without: network_alone
   with:
     extends: status_quo
     policies:
@@ -50,9 +50,9 @@ C042:
     What works is read as the cooperation of India and South Korea with the US. Both take part in the network but not in
     the pact, which is put in force on Jimbo's assumptions. The ties themselves keep their depth.
   assumption: pact_alienation lowers the leaning of partners outside a pact
-  without: deepen_the_network
+  without: network_alone
   with:
-    extends: [deepen_the_network, jimbo_view]
+    extends: [network_alone, jimbo_view]
   expect:
     - {outcome: cooperation.mean, countries: [IND, KOR], change: lower}
 C043:

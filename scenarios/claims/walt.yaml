@@ -1,5 +1,5 @@
 # Walt's claims, each with an experiment or the reason why it has none. What is expected follows from the claim's text in
-# seeds/claims.yaml and was written before the first run.
+# seeds/claims.yaml and, except for C061, was written before the first run.
 
 C051:
   question: Does a stronger and more demanding China drive its neighbours to America?
@@ -47,7 +47,19 @@ C060:
       - {id: pressure, type: assertiveness, start: 2027, strength: 1.5}
   expect:
     - {outcome: alignment.end, change: higher}
-C061: {untested: outside, why: "Whether barriers to technology hold is not modelled; C062 asks what faster Chinese growth does."}
+C061:
+  question: Do the defenders lose what technology controls gave them, if China gets around the controls?
+  because: >-
+    The model has no technology. Controls cost China a point of growth a year for six years, and it then makes up for
+    that in six more. Whether it can is the claim itself, and is scripted.
+  assumption: the growth policy sets both the cost of the controls and China's recovery
+  without: technology_controls_hold
+  with:
+    extends: technology_controls_hold
+    policies:
+      - {id: innovation, type: growth, start: 2033, end: 2038, power: challenger, change: 1}
+  expect:
+    - {outcome: flashpoint_deterrence.end, change: lower}
 C062:
   question: If Chinese technology pays off, are the defenders weaker at the flashpoints?
   because: >-

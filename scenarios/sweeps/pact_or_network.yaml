@@ -6,7 +6,9 @@ description: >-
   it, and China's anger at it. Ratner's view is the point where all three are 0. Jimbo's has probing 1 and alienation 0.3.
 claims: [C033, C042, C043, C044, C045, C047, C048]
 base:
-  - deepen_the_network
+  - extends: network_alone
+    name: deepen_the_network  # scripts may select its rows by this name
+    title: The network alone
   - extends: asian_nato
     name: pact_in_force
     title: The pact in force

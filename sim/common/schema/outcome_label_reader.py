@@ -43,6 +43,8 @@ _TEMPLATES = (
     # Labels of earlier versions.
     ("war_loss.sum", "Losses from invasions"),
     ("war_loss.sum", "Invasion losses"),
+    ("war_loss.sum", "First-year invasion losses"),
+    ("war_loss.sum", "First-year losses from invasions"),
 )
 """The labels that are printed in place of the catalogue's, each after the name of its outcome."""
 

@@ -33,7 +33,7 @@ CONQUEST_LABEL = translatable("{country} conquered by {year}")
 MATRIX_LABELS = {
     "alignment.end": "Mean alignment",
     "side.end": "Mean side",
-    "war_loss.sum": "First-year invasion losses",
+    "war_loss.sum": "First-year war losses",
 }
 """The further columns of the matrix of scenarios."""
 

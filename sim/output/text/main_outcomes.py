@@ -22,10 +22,10 @@ _MAIN_OUTCOMES = {
     "crises.sum": ("Crises, total", 2),
     "wars.sum": ("Wars, total", 3),
     "expected_wars.sum": ("Expected wars, total", 3),
-    WAR_LOSS: ("First-year invasion losses, % of a year's GDP", 1),
+    WAR_LOSS: ("First-year war losses, % of a year's GDP", 1),
     "effort.mean": ("Defence spending, % of GDP", 3),
 }
-"""Label and decimals of the main outcomes. Losses from invasions are too noisy unless a scenario imposes a war."""
+"""Label and decimals of the main outcomes. Losses from wars are too noisy unless a scenario imposes a war."""
 
 _FURTHER_OUTCOMES = {
     "trust.mean": ("Trust in the hub, 0 to 1", 3),

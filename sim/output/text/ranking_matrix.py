@@ -375,7 +375,7 @@ class RankingMatrix:
         losses = {}
         for scenario in self.results.scenarios:
             invaded = self._list_invaded_countries(scenario)
-            if invaded:
+            if imposes_war(self.results, scenario):
                 losses[scenario] = format_fixed_decimals(self._read_levels(scenario, _WAR_LOSS, ALL)[ALL], 1)
             conquered = self._read_levels(scenario, CONQUERED_AT_END.name, "country")
             for code in [

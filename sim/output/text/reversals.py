@@ -25,7 +25,7 @@ _REGIONAL_DIRECTIONS = translatable(
         "crises.sum": ("more crises", "fewer crises"),
         "wars.sum": ("more wars", "fewer wars"),
         "expected_wars.sum": ("more wars", "fewer wars"),
-        "war_loss.sum": ("higher losses from invasions", "lower losses from invasions"),
+        "war_loss.sum": ("higher losses from wars", "lower losses from wars"),
         "effort.mean": ("higher defence spending", "lower defence spending"),
         "trust.mean": ("more trust in {hub}", "less trust in {hub}"),
         "trade_loss.mean": ("higher trade losses", "lower trade losses"),

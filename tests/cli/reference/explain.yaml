@@ -76,7 +76,7 @@ pactsim explain asian_nato JPN --year 2030 --against status_quo --worlds 4 --no-
         fallen, attack_risk, conquest_risk, war, war_loss, alignment, cooperation, reputation, reliability, sanction,
         export_share, median_age, accepts_ties, utility, utility_security, utility_yielding, utility_trade, utility_market,
         utility_demands, utility_home, utility_unexplained, economic_loss]
-      content: bad49374
+      content: 9bf2c650
     draws:
       rows: 1580
       columns: [replicate, parameter, value]
@@ -103,10 +103,10 @@ pactsim explain asian_nato JPN --year 2030 --against status_quo --worlds 4 --no-
       columns: [scenario, replicate, year, flashpoint, deterrence, provocation, hazard, severity, expected_wars]
       content: 975ab7f0
     flips:
-      rows: 28
+      rows: 30
       columns: [scenario, knob, meaning, unit, now, posture, needed, rival, country, year, offered, towards, level_a,
         level_b, difference, ci_low, ci_high, worlds, sets]
-      content: 58cb54b8
+      content: 668b124b
     hub_consent:
       rows: 2
       columns: [scenario, year, hub_blocks]
@@ -114,7 +114,7 @@ pactsim explain asian_nato JPN --year 2030 --against status_quo --worlds 4 --no-
     numbers:
       rows: 790
       columns: [scenario, path, low, value, high, first, set_for, set_to, unit, meaning]
-      content: dd4f5ce7
+      content: 09d67bd8
     politics:
       rows: 0
       columns: [scenario, country, part, meaning, value, worlds, year]
@@ -183,7 +183,7 @@ pactsim explain asian_nato all --year 2028 --worlds 2 --no-figures --json:
         fallen, attack_risk, conquest_risk, war, war_loss, alignment, cooperation, reputation, reliability, sanction,
         export_share, median_age, accepts_ties, utility, utility_security, utility_yielding, utility_trade, utility_market,
         utility_demands, utility_home, utility_unexplained, economic_loss]
-      content: 5db86297
+      content: 6b817226
     draws:
       rows: 790
       columns: [replicate, parameter, value]
@@ -210,10 +210,10 @@ pactsim explain asian_nato all --year 2028 --worlds 2 --no-figures --json:
       columns: [scenario, replicate, year, flashpoint, deterrence, provocation, hazard, severity, expected_wars]
       content: 0aa6230e
     flips:
-      rows: 146
+      rows: 152
       columns: [scenario, knob, meaning, unit, now, posture, needed, rival, country, year, offered, towards, level_a,
         level_b, difference, ci_low, ci_high, worlds, sets]
-      content: fa1dff3f
+      content: ffc4cc95
     hub_consent:
       rows: 1
       columns: [scenario, year, hub_blocks]
@@ -221,7 +221,7 @@ pactsim explain asian_nato all --year 2028 --worlds 2 --no-figures --json:
     numbers:
       rows: 395
       columns: [scenario, path, low, value, high, first, set_for, set_to, unit, meaning]
-      content: 0a11d577
+      content: 26ade6a1
     politics:
       rows: 4
       columns: [scenario, country, part, meaning, value, worlds, year]

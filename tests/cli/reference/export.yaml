@@ -20,7 +20,7 @@ pactsim export results/run-* --table countries --table levels --json:
     codebook:
       rows: 51
       columns: [table, variable, name, label, unit, definition, type, low, high, missing, key]
-      content: 9d323515
+      content: 096daed4
     countries:
       rows: 240
       columns: [scenario, replicate, year, country, posture, signed, member, side, trust, effort, capability, gdp,

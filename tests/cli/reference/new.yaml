@@ -26,4 +26,4 @@ pactsim new x.txt:
   names: [x.txt]
 pactsim new x --extends no:
   exit: 2
-  names: [--extends, 'no']
+  names: [--extends, 'no', japan_says_no]

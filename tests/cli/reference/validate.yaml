@@ -28,7 +28,7 @@ pactsim validate --replicates 2 --workers 1 --no-figures --json:
     development_checks:
       rows: 136
       columns: [number, measure, model, least, most, verdict, note, alignment, alignment_verdict]
-      content: 4c1d86a4
+      content: ae99fd42
     rivals:
       rows: 43
       columns: [number, rival, value]

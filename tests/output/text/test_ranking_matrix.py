@@ -137,7 +137,7 @@ def test_a_pact_has_its_basis_chance_quorum_and_absentees(study, cells):
 
 
 def test_a_scripted_war_has_its_result_and_cost(study, cells):
-    falls, losses = "Taiwan conquered, % of runs, by 2036", "First-year invasion losses, % of a year's GDP, by 2036"
+    falls, losses = "Taiwan conquered, % of runs, by 2036", "First-year war losses, % of a year's GDP, by 2036"
     conquered = read_rows(study, "conquered.end").loc[("attacked", "TWN"), "level_b"]
     assert to_number(cells["attacked"][falls]) == pytest.approx(100 * conquered, abs=0.5)
     cost = read_rows(study, "war_loss.sum").loc[("attacked", "all"), "level_b"]

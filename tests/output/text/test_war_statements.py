@@ -38,7 +38,6 @@ def test_imposed_war_is_reported_with_its_cost(results):
     summary = build_summary(results, "taiwan_attacked")
     assert summary.wars[0].sentences[-1].startswith("The war costs Taiwan")
     assert "Crises and wars include the scripted ones." in summary.notes
-    assert "Only an invasion has a cost." in summary.caveats
     assert summary.find_row("economic_loss.sum").changes["all"].difference > 1
 
 
@@ -57,7 +56,7 @@ def test_crises_that_a_conquest_ends_are_no_finding():
 
 def test_losses_from_a_few_random_invasions_are_no_finding(results):
     (losses,) = (
-        column for column in RankingMatrix(results).list_all_outcomes() if column.name == "First-year invasion losses"
+        column for column in RankingMatrix(results).list_all_outcomes() if column.name == "First-year war losses"
     )
     assert list(losses.changes) == ["taiwan_attacked"]
 

@@ -19,7 +19,7 @@ from sim.scenario.models import Scenario
 RATNERS_CLAIM = "C049"
 JIMBOS_CLAIM = "C033"
 
-_NETWORK = "deepen_the_network"
+_NETWORK = "network_alone"
 
 _RATNERS_CASE = (
     ClaimPrediction(outcome="flashpoint_deterrence.mean", change="higher"),
@@ -110,7 +110,7 @@ def format_pact_or_network_table(rows: Sequence[Mapping[str, Any]]) -> TextTable
         for row in rows
     ]
     headers = ("assumptions", "defenders prevail, points", "expected crises", "runs with fewer crises")
-    return TextTable(headers, cells, "Ratner or Jimbo? A pact that all join, against a deepened network", _NOTE)
+    return TextTable(headers, cells, "Ratner or Jimbo? A pact that all join, against deeper ties alone", _NOTE)
 
 
 def _format_change(row: Mapping[str, Any], column: str, factor: float, decimals: int) -> str:

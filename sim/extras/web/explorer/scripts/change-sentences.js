@@ -11,11 +11,14 @@ import { getCentralValue, getStartYear } from "./scenario.js";
 
 /** @import { FieldSpec, Message, Phrase, Policy } from "./types.js" */
 
+/** The labels of a pact's `command`. */
+export const COMMAND_LABELS = { us: "the US alone", national: "each member", veto: "all, by veto" };
+
 /**
  * The labels of the values of policy fields that are stored as keywords.
  * @type {Record<string, Phrase | undefined>}
  */
-const KEYWORD_LABELS = { "article 5": "choose, as in NATO", treaties: "Existing treaties" };
+const KEYWORD_LABELS = { "article 5": "choose, as in NATO", treaties: "Existing treaties", ...COMMAND_LABELS };
 
 /** Policy fields that hold a calendar year. */
 const YEAR_FIELDS = ["start", "end"];
