@@ -15,10 +15,10 @@ from sim.studies.analysis.caveats import is_void
 if TYPE_CHECKING:
     import pandas as pd
 
-    from sim.common.schema.outcome_resolver import ScopedOutcome
+    from sim.common.schema.outcomes.resolver import ScopedOutcome
     from sim.common.storage.studies import StoredStudy
     from sim.studies.analysis.results import Row, StudyResults
-    from sim.studies.analysis.samples import OutcomeSamples
+    from sim.studies.analysis.runs.samples import OutcomeSamples
 
 _DIFFERENCE_COLUMNS = ("difference", "ci_low", "ci_high", "p_better")
 
@@ -39,7 +39,7 @@ def resolve_outcome_argument(results: StudyResults, name: str, of: str | None = 
 
 def find_level_rows(study: StoredStudy, selected: ScopedOutcome) -> pd.DataFrame:
     """Return an outcome's rows of the table `levels`, computing them if the table lacks them."""
-    from sim.studies.analysis.comparison import build_outcome_levels_table
+    from sim.studies.analysis.tables.comparison import build_outcome_levels_table
 
     table = study.table("levels")
     rows = table[(table["outcome"] == selected.outcome.name) & (table["scope"] == selected.scope)]
@@ -48,8 +48,8 @@ def find_level_rows(study: StoredStudy, selected: ScopedOutcome) -> pd.DataFrame
 
 def find_comparison_row(study: StoredStudy, results: StudyResults, selected: ScopedOutcome, scenario: str) -> Row:
     """Return an outcome's row of the table `comparison`, computing it if the table lacks it."""
-    from sim.studies.analysis.comparison import build_comparison_table
     from sim.studies.analysis.results import dataframe_to_dicts
+    from sim.studies.analysis.tables.comparison import build_comparison_table
 
     row = results.comparison_rows(selected.outcome.name, scenario, selected.kind).get(selected.scope)
     if row is None:
@@ -62,9 +62,9 @@ def find_comparison_row(study: StoredStudy, results: StudyResults, selected: Sco
 
 def _read_samples(study: StoredStudy, selected: ScopedOutcome) -> OutcomeSamples:
     """Read an outcome run by run, and warn if that leaves out the runs without yearly detail."""
-    from sim.studies.analysis.samples import OutcomeSamples, OutcomeSeriesKey
-    from sim.studies.analysis.scoped_values import read_scoped_values
-    from sim.studies.analysis.stored_worlds import StoredWorldTrajectories
+    from sim.studies.analysis.runs.samples import OutcomeSamples, OutcomeSeriesKey
+    from sim.studies.analysis.runs.scoped_values import read_scoped_values
+    from sim.studies.analysis.runs.stored_worlds import StoredWorldTrajectories
 
     values = read_scoped_values(StoredWorldTrajectories(study), selected, "outcome")[:, None]
     n_runs = study.manifest.replicates

@@ -10,14 +10,14 @@ from sim.common.schema.outcomes import ALL
 from sim.common.schema.parameter_names import to_display_path
 from sim.common.utils.formatting import strip_setting_path_section
 from sim.errors import InputError, log_warning
+from sim.output.sweeps.outcomes import find_overview_outcome, find_swept_outcome
 from sim.studies.analysis.caveats import list_study_caveats
-from sim.studies.sweeps.outcomes import find_overview_outcome, find_swept_outcome
 from sim.studies.sweeps.overview import OVERVIEW_TABLES
 
 if TYPE_CHECKING:
     import pandas as pd
 
-    from sim.common.schema.outcome_resolver import ScopedOutcome
+    from sim.common.schema.outcomes.resolver import ScopedOutcome
     from sim.common.storage.studies import StoredStudy
     from sim.studies.analysis.results import StudyResults
 

@@ -11,7 +11,7 @@ from sim.pipeline.options import make_cli_value_option
 
 if TYPE_CHECKING:
     from sim.pipeline.question import QuestionSession
-    from sim.studies.sweeps.dask_runner import DaskSweepExecutor
+    from sim.studies.sweeps.execution.dask_runner import DaskSweepExecutor
 
 
 class SweepExecutorChoice(StrEnum):
@@ -45,6 +45,6 @@ def connect_dask_cluster(
         return nullcontext()
 
     require_optional_package("--executor dask", "distributed", "distributed")
-    from sim.studies.sweeps.dask_runner import DaskSweepExecutor
+    from sim.studies.sweeps.execution.dask_runner import DaskSweepExecutor
 
     return DaskSweepExecutor(scheduler, session.workers, lambda line: session.warn([line]))

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from typing import TYPE_CHECKING
 
 from sim.scenario.models import Scenario, ScenarioOverride
-from sim.scenario.variants import disambiguate_scenario_names
+from sim.scenario.wording.variant_names import disambiguate_scenario_names
 
 if TYPE_CHECKING:
     from sim.agents.country import Country

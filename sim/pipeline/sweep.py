@@ -113,8 +113,8 @@ def run_parameter_sweep(
     (`pip show pactsim` prints its location).
     """  # noqa: D301  the backspace character stops Click from rewrapping the paragraph
     from sim.studies.sweeps.job import create_or_reuse_sweep_job, execute_sweep, resume_sweep
-    from sim.studies.sweeps.loader import load_scenario_sweep, load_sweep_file
-    from sim.studies.sweeps.saved_file import render_sweep_files
+    from sim.studies.sweeps.reading.loader import load_scenario_sweep, load_sweep_file
+    from sim.studies.sweeps.reading.saved_file import render_sweep_files
 
     sources = _expand_collections(session, _to_list(file), has_vary=bool(vary))
     if resume is not None:
@@ -187,8 +187,13 @@ def _to_list(values: str | Sequence[Any] | None) -> list[Any]:
 
 def _expand_collections(session: QuestionSession, sources: Sequence[Any], *, has_vary: bool) -> list[Any]:
     """Replace each folder or pattern with the scenarios in it."""
-    from sim.scenario.collection import describe_skipped_scenarios, expand_collection, is_collection, point_to_compare
-    from sim.scenario.file_kinds import infer_file_kind
+    from sim.scenario.comparison.collection import (
+        describe_skipped_scenarios,
+        expand_collection,
+        is_collection,
+        point_to_compare,
+    )
+    from sim.scenario.files.kinds import infer_file_kind
 
     expanded = []
     for source in sources:
@@ -216,8 +221,8 @@ def _format_example(scenarios: Sequence[str] = ("asian_nato",)) -> str:
 
 def _locate_sweep_file(sources: Sequence[Any], *, has_vary: bool) -> Path | None:
     """Return the sweep file that the positional arguments name, or None if they are scenarios to be varied."""
-    from sim.scenario.files import find_scenario_files, locate_scenario_file
-    from sim.studies.sweeps.file_schema import refers_to_sweep
+    from sim.scenario.files.search import find_scenario_files, locate_scenario_file
+    from sim.studies.sweeps.reading.file_schema import refers_to_sweep
 
     sweeps = [source for source in sources if isinstance(source, str) and refers_to_sweep(source)]
     if sweeps and len(sources) > 1:

@@ -12,7 +12,7 @@ from explorer_browser import evaluate, load_explorer
 
 import sim
 from sim.extras.web.endpoint import answer_explorer_request
-from sim.scenario.catalogue import list_scenarios
+from sim.scenario.files.catalogue import list_scenarios
 
 pytestmark = pytest.mark.browser
 

@@ -86,7 +86,7 @@ def inside(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.Captu
             here.chdir(cwd)
             here.setattr("sim.policy.builtin._REGISTRY", registry())
             here.setattr("sim.policy.plugins._loaded", {})
-            here.setattr("sim.common.schema.outcome_catalogue._CUSTOM_OUTCOMES", {})
+            here.setattr("sim.common.schema.outcomes.catalogue._CUSTOM_OUTCOMES", {})
             here.setattr("sys.argv", ["pactsim", *words])
             for name, value in extra.items():
                 here.setenv(name, value)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from sim.output.text.compact_layout import SCREEN_WIDTH
+from sim.output.terminal_layout import SCREEN_WIDTH
 
 SCREEN_LINES = 45
 QUICK = ("--runs", "4", "--until", "2028", "--no-figures")

@@ -12,7 +12,7 @@ from xlsxwriter import Workbook
 import sim
 from sim.evidence.loader import Evidence
 from sim.extras.web.explorer.controls import build_explorer_controls
-from sim.scenario.input_warnings import describe_scenario_warnings
+from sim.scenario.comparison.input_warnings import describe_scenario_warnings
 from sim.scenario.loader import load_scenario
 
 CONTROLS = {"type": "export_controls", "start": 2027, "countries": ["Japan"], "share": "50%"}

@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 
-from sim.studies.sweeps.checkpoint import SweepCheckpoint
+from sim.studies.sweeps.execution.checkpoint import SweepCheckpoint
 
 QUICK = ("--runs", "2", "--until", "2029", "--no-figures", "--workers", "1")
 RESUME = ("sweep", "--resume", "latest", "--no-figures", "--workers", "1")
@@ -34,7 +34,7 @@ def interrupt(inside: Any, *command: str) -> str:
 
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr("sim.studies.sweeps.ranking.choose_worlds_per_unit", lambda *_: 2)
-        patch.setattr("sim.studies.sweeps.loader.choose_worlds_per_unit", lambda *_: 2)
+        patch.setattr("sim.studies.sweeps.reading.loader.choose_worlds_per_unit", lambda *_: 2)
         patch.setattr(SweepCheckpoint, "write_unit", write_and_interrupt)
         output = inside(*command, *QUICK)
     assert output.code == 130, output.err

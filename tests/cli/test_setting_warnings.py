@@ -6,11 +6,11 @@ import pytest
 import yaml
 
 from sim.errors import InputError
-from sim.scenario.input_warnings import describe_scenario_warnings
+from sim.scenario.comparison.input_warnings import describe_scenario_warnings
+from sim.scenario.comparison.study import load_and_harmonise_scenarios
 from sim.scenario.loader import load_scenario
-from sim.scenario.study import load_and_harmonise_scenarios
-from sim.studies.sweeps.loader import load_sweep_file
 from sim.studies.sweeps.plan import SweepCommandLineOverrides
+from sim.studies.sweeps.reading.loader import load_sweep_file
 
 IN_FORCE = "{type: formal_pact, start: 2027, invited: [JPN, AUS], in_force: true}"
 ALLIANCE = "{type: minilateral, start: 2027, members: [JPN, AUS], depth: 0.6, duty: true}"

@@ -15,8 +15,8 @@ import sim
 from sim.common.schema.events import GAIN_TERMS, RunEvent
 from sim.common.storage.studies import StoredStudy, open_study
 from sim.errors import InputError
-from sim.output.text.story import explain_event
-from sim.studies.analysis.run_selection import find_typical_run, select_run
+from sim.output.explanation.story_events import explain_event
+from sim.studies.analysis.runs.selection import find_typical_run, select_run
 
 
 @pytest.fixture(scope="module")

@@ -208,7 +208,7 @@ def test_unreachable_scheduler_is_reported(
     inside: Callable[..., Any], monkeypatch: pytest.MonkeyPatch, tmp_path: Path
 ) -> None:
     """The error comes before any work. The scheduler is a local socket that accepts connections and never replies."""
-    from sim.studies.sweeps import dask_runner
+    from sim.studies.sweeps.execution import dask_runner
 
     monkeypatch.setattr(dask_runner, "TIMEOUT_SECONDS", 1)
     with socket.create_server(("127.0.0.1", 0)) as silent:

@@ -15,8 +15,8 @@ import sim
 from sim.evidence.loader import Evidence
 from sim.output.plotting.style import use_figure_style
 from sim.studies.sweeps.job import create_or_reuse_sweep_job
-from sim.studies.sweeps.loader import load_scenario_sweep
 from sim.studies.sweeps.plan import SweepCommandLineOverrides
+from sim.studies.sweeps.reading.loader import load_scenario_sweep
 
 QUICK = ("--replicates", "8", "--until", "2029", "--workers", "1", "--no-figures")
 SHORT = {"horizon.end": 2029}

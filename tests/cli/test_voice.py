@@ -17,7 +17,7 @@ from sim.cli import main
 from sim.cli.terminal import print_errors, print_json, run_with_error_handling
 from sim.errors import InputError, InputProblem, PactsimError, RunFailed, SourceLocation
 from sim.evidence.loader import Evidence, load_evidence
-from sim.scenario.study import load_and_harmonise_scenarios
+from sim.scenario.comparison.study import load_and_harmonise_scenarios
 
 SEEDS = Path(__file__).parents[2] / "seeds"
 

@@ -9,12 +9,12 @@ import numpy as np
 import pytest
 
 import sim
+from sim.cli.evidence_checks import validate_evidence_folder
 from sim.errors import InputError
 from sim.evidence import paths
 from sim.evidence.loader import Evidence, load_evidence
 from sim.evidence.records import COORDINATES
-from sim.scenario.evidence_checks import validate_evidence_folder
-from sim.scenario.input_warnings import describe_input_warnings
+from sim.scenario.comparison.input_warnings import describe_input_warnings
 from sim.scenario.loader import load_scenario
 
 SEEDS = Path(__file__).parents[2] / "seeds"

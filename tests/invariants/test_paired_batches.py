@@ -14,7 +14,7 @@ from sim.extras.web.single_pass import (
     iter_simulation_steps,
 )
 from sim.model.recorder import ALL_COLUMNS
-from sim.scenario.catalogue import list_scenarios
+from sim.scenario.files.catalogue import list_scenarios
 from sim.scenario.loader import load_scenario
 from sim.studies.simulation.factory import ModelFactory
 from sim.studies.simulation.model_cache import ModelCache

@@ -13,9 +13,9 @@ from sim.common.schema.stored_policies import ANNOUNCEABLE_TYPES
 from sim.errors import InputError
 from sim.output.summary.reactions import describe_all_reactions, describe_reactions
 from sim.policy.builtin import BUILTIN_TYPES, get_policy_type_name
-from sim.scenario.description import get_or_generate_scenario_texts
 from sim.scenario.ineffective import find_ineffective_settings
 from sim.scenario.loader import load_scenario
+from sim.scenario.wording.description import get_or_generate_scenario_texts
 
 BOYCOTT = "{id: boycott, type: embargo, share: 100%, when: member, announced: true}"
 NOTE = "Countries believe announced threats and weigh them, but foresee nothing else."

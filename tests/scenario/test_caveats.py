@@ -11,7 +11,7 @@ import yaml
 import sim
 from sim.errors import InputError
 from sim.policy.builtin import registry
-from sim.scenario.input_warnings import describe_scenario_warnings
+from sim.scenario.comparison.input_warnings import describe_scenario_warnings
 from sim.scenario.loader import load_scenario
 from sim.scenario.schedule import apply_policies_to_neutral_levers, build_time_grid
 

@@ -5,14 +5,14 @@ import yaml
 
 import sim
 from sim.errors import InputError
-from sim.output.text.ranking_matrix import RankingMatrix
-from sim.scenario import description
-from sim.scenario.catalogue import list_scenarios
-from sim.scenario.input_warnings import describe_scenario_warnings
+from sim.output.sections.ranking_matrix import RankingMatrix
+from sim.scenario.comparison.input_warnings import describe_scenario_warnings
+from sim.scenario.files.catalogue import list_scenarios
 from sim.scenario.loader import load_scenario
 from sim.scenario.reactions import Spell, build_reaction_schedule
 from sim.scenario.schedule import build_time_grid
-from sim.studies.analysis.run_selection import select_run
+from sim.scenario.wording import description
+from sim.studies.analysis.runs.selection import select_run
 
 TARIFF = "{type: tariff, change: 25, %s}"
 RATE = "{type: tariff, rate: %s}"

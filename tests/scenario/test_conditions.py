@@ -11,7 +11,7 @@ import yaml
 from sim.errors import InputError
 from sim.policy import Policy, builtin
 from sim.policy.base import MAX_CONDITION_LENGTH, get_condition, get_duration
-from sim.scenario.input_warnings import describe_scenario_warnings
+from sim.scenario.comparison.input_warnings import describe_scenario_warnings
 from sim.scenario.loader import load_scenario, scenario_from_resolved_dict
 from sim.scenario.reactions import MAX_REACTIONS, Spell, build_reaction_schedule
 from sim.scenario.schedule import apply_policies_to_neutral_levers, build_time_grid

@@ -8,12 +8,12 @@ from pathlib import Path
 import pytest
 
 from sim.evidence.loader import Evidence
-from sim.scenario.catalogue import list_scenarios
-from sim.scenario.description import get_or_generate_scenario_texts
-from sim.scenario.files import find_scenario_files
+from sim.scenario.files.catalogue import list_scenarios
+from sim.scenario.files.search import find_scenario_files
 from sim.scenario.loader import load_scenario
 from sim.scenario.models import Scenario
 from sim.scenario.templates import render_copied_scenario_file
+from sim.scenario.wording.description import get_or_generate_scenario_texts
 
 Write = Callable[[str, str], Path]
 SOURCE = find_scenario_files()["asian_nato"]

@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from sim.evidence.loader import Evidence
-from sim.scenario.files import find_scenario_files
+from sim.scenario.files.search import find_scenario_files
 from sim.scenario.loader import load_scenario
 from sim.scenario.templates import render_copied_scenario_file
 

@@ -16,8 +16,8 @@ import sim
 from sim.errors import InputError
 from sim.scenario.country_table.writer import build_country_table, render_country_csv, render_country_workbook
 from sim.scenario.loader import scenario_from_resolved_dict
-from sim.scenario.lookup import get_numeric_scenario_setting
 from sim.scenario.models import Scenario
+from sim.scenario.names.lookup import get_numeric_scenario_setting
 from sim.scenario.templates import build_scenario_json_schema, render_copied_scenario_file
 from sim.studies.simulation.factory import ModelFactory
 

@@ -12,7 +12,7 @@ import pytest
 import sim
 from sim.errors import InputError
 from sim.scenario.country_table.writer import build_country_table, render_country_csv, render_country_workbook
-from sim.scenario.files import find_scenario_files
+from sim.scenario.files.search import find_scenario_files
 from tests.scenario.test_country_table import export, list_changes, load
 
 WIDE_DOWNLOAD = [

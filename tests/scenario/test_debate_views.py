@@ -8,7 +8,7 @@ import numpy as np
 import pytest
 
 from sim.evidence.loader import Evidence
-from sim.scenario.input_warnings import describe_scenario_warnings
+from sim.scenario.comparison.input_warnings import describe_scenario_warnings
 from sim.scenario.models import Scenario
 from sim.studies.simulation.factory import ModelFactory
 from sim.studies.simulation.measurement import OutcomeToMeasure, simulate_and_measure_outcomes

@@ -11,8 +11,8 @@ import pytest
 from sim.common.parsing.yaml_reader import parse_yaml
 from sim.evidence.loader import Evidence
 from sim.policy.builtin import registry
-from sim.scenario.description import ScenarioDescription, get_or_generate_scenario_texts
 from sim.scenario.loader import load_scenario, scenario_from_resolved_dict
+from sim.scenario.wording.description import ScenarioDescription, get_or_generate_scenario_texts
 
 Write = Callable[[str, str], Path]
 Refusal = Callable[..., list[str]]

@@ -9,10 +9,10 @@ import pytest
 
 from sim.errors import InputError
 from sim.evidence.loader import Evidence
-from sim.scenario.country_resolvers import build_scenario_resolver
-from sim.scenario.input_warnings import describe_scenario_warnings
+from sim.scenario.comparison.input_warnings import describe_scenario_warnings
+from sim.scenario.comparison.study import load_and_harmonise_scenarios
 from sim.scenario.loader import load_scenario
-from sim.scenario.study import load_and_harmonise_scenarios
+from sim.scenario.names.country_resolvers import build_scenario_resolver
 
 Write = Callable[[str, str], Path]
 Refusal = Callable[..., list[str]]

@@ -12,10 +12,10 @@ import pytest
 from sampling import release_except
 
 from sim.common.parsing.yaml_reader import read_yaml
-from sim.common.schema.outcome_catalogue import build_outcome_catalogue
+from sim.common.schema.outcomes.catalogue import build_outcome_catalogue
 from sim.common.utils.statistics import mean_with_confidence_interval
 from sim.evidence.loader import Evidence
-from sim.scenario.catalogue import list_scenarios
+from sim.scenario.files.catalogue import list_scenarios
 from sim.studies.simulation.factory import ModelFactory
 from sim.studies.simulation.measurement import OutcomeToMeasure, simulate_and_measure_outcomes
 from sim.studies.simulation.output import Floats

@@ -5,10 +5,10 @@ from __future__ import annotations
 import pytest
 
 from sim.evidence.loader import Evidence
+from sim.scenario.comparison.input_warnings import describe_scenario_warnings
+from sim.scenario.comparison.study import load_and_harmonise_scenarios, restrict_overrides_to_second_scenario
 from sim.scenario.effective import EffectiveValues
-from sim.scenario.input_warnings import describe_scenario_warnings
 from sim.scenario.loader import load_scenario
-from sim.scenario.study import load_and_harmonise_scenarios, restrict_overrides_to_second_scenario
 
 ALLIES = ["AUS", "JPN", "KOR", "PHL"]
 TIMOR = "title: With Timor-Leste\nextends: status_quo\ncountries:\n  TLS: {name: Timor-Leste, like: KHM, near: IDN}\n"

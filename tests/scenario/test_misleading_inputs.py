@@ -8,9 +8,9 @@ import pytest
 
 import sim
 from sim.cli import main
-from sim.scenario.input_warnings import describe_scenario_warnings
-from sim.studies.sweeps.loader import load_scenario_sweep
+from sim.scenario.comparison.input_warnings import describe_scenario_warnings
 from sim.studies.sweeps.plan import SweepCommandLineOverrides
+from sim.studies.sweeps.reading.loader import load_scenario_sweep
 
 THREAT = {"type": "tariff", "change": 25, "announced": True}
 TABLE = "extends: status_quo\ncountry_table:\n- [country, trust_in_us, working_age_change]\n"

@@ -11,9 +11,9 @@ import sim
 from sim.errors import InputError
 from sim.evidence.loader import Evidence
 from sim.output.text.evidence_lookup import look_up_evidence
-from sim.scenario.study import restrict_overrides_to_second_scenario
-from sim.studies.sweeps.loader import load_sweep_file
+from sim.scenario.comparison.study import restrict_overrides_to_second_scenario
 from sim.studies.sweeps.plan import SweepCommandLineOverrides
+from sim.studies.sweeps.reading.loader import load_sweep_file
 
 
 def test_runs_and_a_last_year_are_inherited_and_overridden(tmp_path: Path) -> None:

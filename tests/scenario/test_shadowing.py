@@ -9,8 +9,8 @@ import pytest
 
 from sim.errors import InputError
 from sim.evidence.loader import Evidence
-from sim.scenario.files import find_scenario_files
-from sim.scenario.input_warnings import describe_input_warnings
+from sim.scenario.comparison.input_warnings import describe_input_warnings
+from sim.scenario.files.search import find_scenario_files
 from sim.scenario.loader import load_scenario
 from sim.scenario.templates import render_copied_scenario_file
 

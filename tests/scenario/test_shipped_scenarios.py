@@ -16,13 +16,13 @@ from sim.evidence.loader import Evidence
 from sim.model.inputs import ScenarioArrays
 from sim.policy.base import Policy, get_condition
 from sim.policy.levers import Levers
-from sim.scenario.catalogue import list_scenarios
-from sim.scenario.comparability import check_scenarios_comparable
-from sim.scenario.files import is_built_in_scenario_file
+from sim.scenario.comparison.comparability import check_scenarios_comparable
+from sim.scenario.comparison.study import load_and_harmonise_scenarios
+from sim.scenario.files.catalogue import list_scenarios
+from sim.scenario.files.search import is_built_in_scenario_file
 from sim.scenario.loader import load_scenario, scenario_from_resolved_dict
 from sim.scenario.models import Scenario
 from sim.scenario.schedule import list_dated_policies
-from sim.scenario.study import load_and_harmonise_scenarios
 from sim.studies.simulation.batches import simulate_world_batch
 from sim.studies.simulation.factory import ModelFactory
 

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import pytest
 
-from sim.scenario.input_warnings import describe_scenario_warnings
+from sim.scenario.comparison.input_warnings import describe_scenario_warnings
+from sim.scenario.comparison.study import load_and_harmonise_scenarios
 from sim.scenario.loader import load_scenario
 from sim.scenario.schedule import apply_policies_to_neutral_levers, build_time_grid
-from sim.scenario.study import load_and_harmonise_scenarios
 from sim.scenario.tariffs import EffectiveTariffs
 
 ON_VIETNAM = {"type": "tariff", "start": 2027, "rate": 46, "countries": ["VNM"]}

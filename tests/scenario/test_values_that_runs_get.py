@@ -6,8 +6,8 @@ import numpy as np
 import pytest
 
 from sim.evidence.loader import Evidence
+from sim.scenario.comparison.study import load_and_harmonise_scenarios
 from sim.scenario.loader import load_scenario
-from sim.scenario.study import load_and_harmonise_scenarios
 from sim.studies.simulation.factory import ModelFactory
 
 

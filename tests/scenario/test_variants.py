@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from sim.evidence.loader import Evidence
-from sim.scenario.study import load_and_harmonise_scenarios
+from sim.scenario.comparison.study import load_and_harmonise_scenarios
 
 
 def names(given: list[object], sets: list[str], evidence: Evidence) -> list[tuple[str, str]]:

@@ -22,11 +22,11 @@ from sim.extras.web.explorer.page import build_explorer_and_dashboard_data, buil
 from sim.extras.web.explorer.translations import TRANSLATIONS_FILE, iter_translatable_texts
 from sim.model.utility import HOME_PARTS
 from sim.output.plotting.basemap import BORDERS_NOTE
-from sim.output.text.phrases import format_posture_as_verb_phrase
-from sim.output.text.scorecard import describe_model_limitations
-from sim.scenario.catalogue import list_scenarios
-from sim.scenario.description import get_or_generate_scenario_texts
+from sim.output.wording.limitations import describe_model_limitations
+from sim.output.wording.phrases import format_posture_as_verb_phrase
+from sim.scenario.files.catalogue import list_scenarios
 from sim.scenario.loader import load_scenario
+from sim.scenario.wording.description import get_or_generate_scenario_texts
 from sim.studies.analysis.results import StudyResults
 
 STORED_PHRASES = (

@@ -15,8 +15,8 @@ import sim
 from sim.errors import InputError
 from sim.output.summary.blocks import tabulate_region
 from sim.output.summary.build import build_summary
-from sim.scenario.catalogue import list_scenarios
-from sim.scenario.comparability import check_scenarios_comparable
+from sim.scenario.comparison.comparability import check_scenarios_comparable
+from sim.scenario.files.catalogue import list_scenarios
 
 SCENARIO_FILES = {entry.name: entry.path for entry in list_scenarios()}
 REGIONAL_ROWS = [

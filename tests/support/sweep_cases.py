@@ -10,16 +10,16 @@ import numpy as np
 import pyarrow.parquet as pq
 import yaml
 
-from sim.common.schema.measurement import measure_outcome
-from sim.common.schema.outcome_catalogue import build_outcome_catalogue
+from sim.common.schema.outcomes.catalogue import build_outcome_catalogue
+from sim.common.schema.outcomes.measurement import measure_outcome
 from sim.evidence.loader import load_evidence
 from sim.scenario.models import Scenario
 from sim.studies.simulation.batches import simulate_world_batch
 from sim.studies.simulation.factory import ModelFactory
 from sim.studies.simulation.output import get_result_tables_of_scenario
-from sim.studies.sweeps.loader import load_sweep_file
+from sim.studies.sweeps.execution.runner import SweepUnitRunner
 from sim.studies.sweeps.plan import SweepCommandLineOverrides
-from sim.studies.sweeps.runner import SweepUnitRunner
+from sim.studies.sweeps.reading.loader import load_sweep_file
 
 OUTCOMES = (
     "margin.mean",

@@ -165,12 +165,12 @@ def _copy_evidence_folder(seeds: Path | None, target: Path) -> tuple[dict[str, A
 
 def _validate_evidence_editions(seeds: Path | None) -> tuple[dict[str, Any], str]:
     """Validate all editions, and return the JSON output and a confirmation. Raise `InputError` with every problem."""
+    from sim.cli.evidence_checks import validate_evidence_folder
     from sim.common.parsing.files import display_path
     from sim.evidence.citations import iter_parameters
     from sim.evidence.history_loader import validate_history_files
     from sim.evidence.loader import load_evidence
     from sim.evidence.paths import find_evidence_folder
-    from sim.scenario.evidence_checks import validate_evidence_folder
 
     root = find_evidence_folder(seeds)
     problems = [*validate_evidence_folder(root), *validate_history_files(root)]

@@ -89,7 +89,7 @@ def export_study_tables(
     from sim.common.storage.output_files import check_output_folder
     from sim.common.storage.studies import find_study_folder
     from sim.policy.plugins import load_plugins
-    from sim.studies.analysis.tidy import TIDY_TABLE, add_tidy_table
+    from sim.studies.analysis.tables.tidy import TIDY_TABLE, add_tidy_table
 
     stored_study = _open_possibly_unfinished_study(find_study_folder(study, results or DEFAULT_RESULTS_DIR))
     table_names = tables or []

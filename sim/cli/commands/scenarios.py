@@ -12,13 +12,13 @@ import typer
 from sim.cli.terminal import print_json, print_page, stdout_console
 from sim.common.utils.text_table import RowStyle, TextTable
 from sim.errors import EXIT_OK, InputError, suggest_similar_name
-from sim.output.text.compact_layout import MIN_TWO_COLUMN_WIDTH
+from sim.output.terminal_layout import MIN_TWO_COLUMN_WIDTH
 from sim.pipeline.options import JsonOption
 
 if TYPE_CHECKING:
     from rich.console import Console
 
-    from sim.scenario.catalogue import ScenarioCatalogueEntry
+    from sim.scenario.files.catalogue import ScenarioCatalogueEntry
 
 EXAMPLES = {"scenarios": ("pactsim scenarios", "pactsim scenarios taiwan", "pactsim scenarios --details")}
 
@@ -49,7 +49,7 @@ def list_scenarios_and_sweeps(
     scenarios. To use a file from anywhere else, give its path.
     """
     from sim.common.parsing.files import display_path
-    from sim.scenario.catalogue import list_scenarios, list_sweeps
+    from sim.scenario.files.catalogue import list_scenarios, list_sweeps
 
     scenarios: Sequence[ScenarioCatalogueEntry] = list_scenarios()
     sweeps: Sequence[ScenarioCatalogueEntry] = list_sweeps()
@@ -85,7 +85,7 @@ def _print_overview(
     console: Console, scenarios: Sequence[ScenarioCatalogueEntry], sweeps: Sequence[ScenarioCatalogueEntry]
 ) -> None:
     """Describe the main scenarios, and list the others by name."""
-    from sim.scenario.catalogue import group_scenarios_by_heading
+    from sim.scenario.files.catalogue import group_scenarios_by_heading
 
     by_name = {entry.name: entry for entry in scenarios}
     main_scenarios = [by_name.pop(name) for name in MAIN_SCENARIOS if name in by_name]
@@ -115,7 +115,7 @@ def _print_hanging(console: Console, label: str, text: str, indent: int) -> None
 def _print_descriptions(console: Console, heading: str, entries: Sequence[ScenarioCatalogueEntry]) -> None:
     """Print a table of names and summaries for each folder."""
     from sim.common.parsing.files import display_path
-    from sim.scenario.catalogue import group_scenarios_by_heading
+    from sim.scenario.files.catalogue import group_scenarios_by_heading
 
     for folder in sorted({entry.path.parent for entry in entries}, key=display_path):
         folder_entries = [entry for entry in entries if entry.path.parent == folder]

@@ -13,7 +13,7 @@ from sim.errors import EXIT_OK, InputError
 from sim.pipeline.options import DEFAULT_RESULTS_DIR, DEFAULT_STUDY, ResultsOption, StudyArgument, make_cli_value_option
 
 if TYPE_CHECKING:
-    from sim.output.text.story_page import RunStory
+    from sim.output.explanation.story_page import RunStory
 
 EXAMPLES = {
     "story": ("pactsim story", "pactsim story latest --run 7", 'pactsim story latest --where "pact_in_force.end > 0"')
@@ -55,9 +55,9 @@ def tell_story_of_run(
     """
     from sim.cli.footer import format_story_footer
     from sim.common.storage.studies import open_study
-    from sim.output.text.story_page import RunStory
+    from sim.output.explanation.story_page import RunStory
     from sim.output.text.terminal import render_story
-    from sim.studies.analysis.run_selection import select_run
+    from sim.studies.analysis.runs.selection import select_run
 
     stored = open_study(_find_or_create_study(study, results or DEFAULT_RESULTS_DIR, as_json=json))
     selected = select_run(stored, run, where, scenario)
@@ -79,8 +79,8 @@ def _find_or_create_study(study: Path, results_dir: Path, *, as_json: bool) -> P
     """Return the folder of the study. `latest` is the latest run or comparison, which is created if there is none."""
     from sim.common.storage.studies import find_study_folder
     from sim.common.utils.quoting import format_shell_command
-    from sim.scenario.catalogue import list_scenarios
-    from sim.studies.analysis.run_selection import KINDS_WITH_STORIES
+    from sim.scenario.files.catalogue import list_scenarios
+    from sim.studies.analysis.runs.selection import KINDS_WITH_STORIES
 
     try:
         folder = find_study_folder(study, results_dir, *KINDS_WITH_STORIES)

@@ -83,7 +83,7 @@ def find_nested_pydantic_model(annotation: Any) -> type[BaseModel] | None:
 class ValidationErrorConverter:
     """Converts the errors from validating a YAML node into located problems.
 
-    Subclasses add advice for a particular kind of file; see `sim.scenario.error_messages`.
+    Subclasses add advice for a particular kind of file; see `sim.scenario.validation.error_messages`.
 
     Attributes:
         model: The model that the node was validated against; None for a value of another type.

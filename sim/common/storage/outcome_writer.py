@@ -12,8 +12,8 @@ from typing import TYPE_CHECKING, Self
 import numpy as np
 from numpy.typing import NDArray
 
-from sim.common.schema.outcome_columns import OutcomeColumns
 from sim.common.schema.outcomes import Array
+from sim.common.schema.outcomes.stored_columns import OutcomeColumns
 from sim.common.storage.output_files import convert_write_errors
 
 if TYPE_CHECKING:

@@ -13,7 +13,7 @@ from types import MappingProxyType
 from typing import TYPE_CHECKING
 
 from sim.common.schema.manifest import Manifest, TableFormat
-from sim.common.schema.replaceable import find_columns_replaced_by_rule
+from sim.common.schema.outcomes.reserved_names import find_columns_replaced_by_rule
 from sim.common.storage.layout import (
     MANIFEST_FILE,
     MAX_NAME_LENGTH,

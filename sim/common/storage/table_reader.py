@@ -7,7 +7,7 @@ from collections.abc import Iterator
 import pyarrow as pa
 import pyarrow.parquet as pq
 
-from sim.common.schema.replaceable import find_columns_replaced_by_rule
+from sim.common.schema.outcomes.reserved_names import find_columns_replaced_by_rule
 from sim.common.storage.studies import StoredStudy
 from sim.common.storage.tables import verify_table_file
 from sim.common.storage.validation import conform_to_schema

@@ -20,8 +20,8 @@ from sim.extras.classroom.rollout import ScoredClassroomSimulation, simulate_cla
 from sim.extras.essays.speakers import get_claim_author_and_text
 from sim.extras.essays.verdicts import VERDICT_CONFIDENCE
 from sim.model.numerics import Flags, Floats
-from sim.scenario.claim_files import read_raw_claim_entry
 from sim.scenario.effective import EffectiveValues
+from sim.scenario.files.claims import read_raw_claim_entry
 
 NOT_TESTED = "Not tested in your game"
 

@@ -95,7 +95,7 @@ def host_classroom_game(
 
 def _check_save_file_path(file: Path) -> Path:
     """Return the save file's path, adding a missing suffix. It must be a valid path for a scenario file."""
-    from sim.scenario.files import YAML_SUFFIXES
+    from sim.scenario.files.search import YAML_SUFFIXES
 
     path = file if file.suffix else file.with_suffix(YAML_SUFFIXES[0])
     if path.suffix not in YAML_SUFFIXES:
@@ -114,7 +114,7 @@ def _path_relative_to_save_file(path: Path, save_file: Path) -> str:
 
 def _normalise_scenario_option(scenario: str | None, save_file: Path) -> str | None:
     """Return a scenario's name unchanged, or its path relative to the save file."""
-    from sim.scenario.files import looks_like_file_path
+    from sim.scenario.files.search import looks_like_file_path
 
     if scenario and looks_like_file_path(scenario):
         return _path_relative_to_save_file(Path(scenario), save_file)
@@ -124,7 +124,7 @@ def _normalise_scenario_option(scenario: str | None, save_file: Path) -> str | N
 def _expand_seats(text: str) -> tuple[str, ...]:
     """Return the codes for `--seats`. The deck reports unknown names."""
     from sim.evidence.loader import load_evidence
-    from sim.scenario.country_resolvers import build_evidence_resolver
+    from sim.scenario.names.country_resolvers import build_evidence_resolver
 
     resolver = build_evidence_resolver(load_evidence())
     return tuple(code for name in resolver.split_list(text) for code in resolver.expand(name))

@@ -37,9 +37,9 @@ from sim.extras.classroom.deck_schema import (
 )
 from sim.policy.base import get_condition, list_timing_fields
 from sim.policy.builtin import find_policy_class, registry
-from sim.scenario.country_resolvers import build_evidence_resolver
-from sim.scenario.files import find_scenario_files
+from sim.scenario.files.search import find_scenario_files
 from sim.scenario.loader import load_inline_scenario
+from sim.scenario.names.country_resolvers import build_evidence_resolver
 
 DEFAULT_DECK = "asia"
 """The name of the built-in deck."""

@@ -18,10 +18,10 @@ from sim.extras.classroom.rollout import ScoredClassroomSimulation, simulate_cla
 from sim.extras.web.endpoint import drop_policy_defaults
 from sim.policy.base import get_duration
 from sim.policy.builtin import registry
-from sim.scenario.file_schema import build_policy_pydantic_context
 from sim.scenario.loader import load_scenario
 from sim.scenario.models import Scenario
 from sim.scenario.reactions import reject_conditions
+from sim.scenario.validation.file_schema import build_policy_pydantic_context
 
 LOOKAHEAD_YEARS = 6
 """Number of years for which a card is assumed to stay in effect when advice is computed."""

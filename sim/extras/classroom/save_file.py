@@ -34,8 +34,8 @@ from sim.errors import (
 from sim.extras.classroom.deck import NO_CHANGE_CARD, ActionCard, ClassroomGameMaterials, load_game_deck
 from sim.extras.classroom.game import ClassroomGameState, create_initial_game_state
 from sim.extras.classroom.news import describe_pact_status, describe_round_actions, list_round_headlines
-from sim.scenario.error_messages import validate_yaml_node
-from sim.scenario.files import looks_like_file_path
+from sim.scenario.files.search import looks_like_file_path
+from sim.scenario.validation.error_messages import validate_yaml_node
 from sim.version import program_version
 
 FILE_HEADER = """\

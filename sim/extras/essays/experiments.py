@@ -16,7 +16,7 @@ from typing import NamedTuple
 import numpy as np
 from numpy.typing import NDArray
 
-from sim.common.schema.expressions import snap_to_threshold
+from sim.common.schema.grammar.expressions import snap_to_threshold
 from sim.errors import RunFailed
 from sim.evidence.loader import Evidence
 from sim.extras.essays.loader import ClaimExperiment, ClaimPrediction
@@ -27,7 +27,7 @@ from sim.extras.essays.verdicts import (
     compute_claim_verdict,
 )
 from sim.scenario.models import DESCRIPTIVE_KEYS, Scenario
-from sim.studies.analysis.terciles import assign_terciles
+from sim.studies.analysis.uncertainty.terciles import assign_terciles
 from sim.studies.simulation.factory import ModelFactory
 from sim.studies.simulation.measurement import OutcomeToMeasure, simulate_and_measure_outcomes
 from sim.studies.simulation.output import WorldFailure

@@ -13,21 +13,21 @@ from pydantic import BaseModel, ConfigDict, Field, create_model, model_validator
 from sim.common.parsing.files import display_path
 from sim.common.parsing.yaml_reader import read_yaml
 from sim.common.parsing.yaml_tree import YamlNode
-from sim.common.schema.outcome_catalogue import build_outcome_catalogue
-from sim.common.schema.outcome_label_reader import OutcomeLabelReader
-from sim.common.schema.outcome_resolver import OutcomeResolver
 from sim.common.schema.outcomes import UNIT_COLUMNS
+from sim.common.schema.outcomes.catalogue import build_outcome_catalogue
+from sim.common.schema.outcomes.label_reader import OutcomeLabelReader
+from sim.common.schema.outcomes.resolver import OutcomeResolver
 from sim.errors import InputError, InputProblem, KeyPath, SourceLocation, format_key_path, suggest_similar_name
 from sim.evidence.loader import Evidence
 from sim.evidence.records import EssayClaim
 from sim.policy.base import CountryName, FlashpointName, make_known_name_validator
-from sim.scenario.claim_files import find_claims_folder
-from sim.scenario.country_resolvers import build_evidence_resolver
-from sim.scenario.error_messages import validate_yaml_node
-from sim.scenario.files import locate_scenario_file
-from sim.scenario.held_values import hold_one_sided_ranges
+from sim.scenario.comparison.held_values import hold_one_sided_ranges
+from sim.scenario.files.claims import find_claims_folder
+from sim.scenario.files.search import locate_scenario_file
 from sim.scenario.loader import load_inline_scenario, load_scenario
 from sim.scenario.models import Scenario
+from sim.scenario.names.country_resolvers import build_evidence_resolver
+from sim.scenario.validation.error_messages import validate_yaml_node
 from sim.studies.analysis.outcome_resolvers import build_scenario_outcome_resolver
 from sim.studies.simulation.provenance import extract_evidence_for_analysis
 

@@ -74,7 +74,7 @@ def show_posture_history(
     from sim.evidence.history_loader import load_alignment_history
     from sim.evidence.loader import load_evidence
     from sim.evidence.records import ALL_COUNTRIES
-    from sim.scenario.country_resolvers import build_evidence_resolver
+    from sim.scenario.names.country_resolvers import build_evidence_resolver
 
     evidence = load_evidence(seeds)
     resolver = build_evidence_resolver(evidence)

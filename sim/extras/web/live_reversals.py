@@ -6,17 +6,17 @@ from dataclasses import replace
 
 from sim.common.schema.outcomes import ALL
 from sim.evidence.loader import Evidence
-from sim.output.summary.policies import get_pact_formation_outcome
-from sim.output.text.assumptions import choose_main_differences
-from sim.studies.analysis.assumptions import (
+from sim.output.sections.assumptions import choose_main_differences
+from sim.output.wording.scenario_facts import get_pact_formation_outcome
+from sim.studies.analysis.results import StudyResults
+from sim.studies.analysis.uncertainty.assumptions import (
     find_changed_parameters,
     list_sampled_parameters,
     make_draw_reader,
     rank_assumptions,
     read_outcome_by_scenario,
 )
-from sim.studies.analysis.results import StudyResults
-from sim.studies.analysis.reversals import assess_differences, build_pact_reversal_rows
+from sim.studies.analysis.uncertainty.reversals import assess_differences, build_pact_reversal_rows
 from sim.studies.explanation.pact_terms import PACT_REVERSAL_OUTCOMES, OutcomePairs
 from sim.studies.simulation.factory import WorldIds
 from sim.studies.simulation.parameter_table import tabulate_parameters_from_scenarios

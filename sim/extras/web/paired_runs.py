@@ -12,7 +12,7 @@ import numpy as np
 
 from sim.common.utils.statistics import CONFIDENCE_LEVEL, student_t_quantile
 from sim.model.numerics import Floats
-from sim.studies.analysis.in_memory import InMemoryOutcomes
+from sim.studies.analysis.runs.in_memory import InMemoryOutcomes
 from sim.studies.explanation.pact_terms import OutcomePairs
 
 _FINAL_OUTCOMES = ("alignment.end", "conquered.end")

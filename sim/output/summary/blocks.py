@@ -8,7 +8,7 @@ from sim.common.schema.tables import ALL_RUNS
 from sim.common.utils.formatting import MISSING_VALUE
 from sim.common.utils.page import Block
 from sim.common.utils.text_table import TextTable
-from sim.output.summary.model import Change, ScenarioSummary, SummaryRow
+from sim.output.summary.parts import Change, ScenarioSummary, SummaryRow
 
 ChangeFormat = Callable[[SummaryRow, Change], str]
 

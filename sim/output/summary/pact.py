@@ -13,14 +13,7 @@ from sim.common.utils.formatting import format_percent
 from sim.common.utils.messages import Message, join_commas
 from sim.common.utils.statistics import CONFIDENCE_LEVEL, MIN_RUNS_FOR_SHARE, student_t_quantile, wilson_interval
 from sim.output.summary.assumptions import describe_assumption
-from sim.output.summary.model import ChanceRange, Change, Pact
-from sim.output.summary.policies import (
-    find_offered_alliance,
-    find_offered_pact,
-    find_pact,
-    get_pact_formation_outcome,
-    has_conditional_pact,
-)
+from sim.output.summary.parts import ChanceRange, Change, Pact
 from sim.output.summary.rows import build_change
 from sim.output.summary.shares import format_share, format_share_of_runs
 from sim.output.summary.votes import (
@@ -30,7 +23,14 @@ from sim.output.summary.votes import (
     list_votes,
     needs_hub_consent,
 )
-from sim.output.text.phrases import format_share_interval, get_great_power_names
+from sim.output.wording.phrases import format_share_interval, get_great_power_names
+from sim.output.wording.scenario_facts import (
+    find_offered_alliance,
+    find_offered_pact,
+    find_pact,
+    get_pact_formation_outcome,
+    has_conditional_pact,
+)
 from sim.studies.analysis.results import Row, StudyResults
 
 _FIFTHS = 5

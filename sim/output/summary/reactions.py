@@ -8,7 +8,7 @@ from sim.common.schema.stored_policies import is_stored_as_announced
 from sim.common.utils.messages import Message, translatable
 from sim.common.utils.statistics import MIN_RUNS_FOR_SHARE
 from sim.output.summary.shares import format_share_of_runs
-from sim.scenario.reaction_texts import describe_foresight, label_reaction
+from sim.scenario.wording.reaction_phrases import describe_foresight, label_reaction
 from sim.studies.analysis.results import Row, StudyResults
 
 _STARTS = translatable(

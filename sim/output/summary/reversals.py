@@ -9,9 +9,9 @@ from sim.common.schema.tables import IF_IMPOSED
 from sim.common.utils.formatting import attach_unit, format_number, format_unit
 from sim.common.utils.messages import Message, join_list, join_semicolons, join_sentences, translatable
 from sim.output.summary.assumptions import describe_assumption, label_assumption
-from sim.output.summary.model import Reversal, SummaryRow
+from sim.output.summary.parts import Reversal, SummaryRow
+from sim.output.summary.reversal_phrases import Conclusion, find_effect_rows
 from sim.output.summary.rows import rounds_to_zero
-from sim.output.text.reversals import Conclusion, find_effect_rows
 from sim.studies.analysis.caveats import is_ended_by_conquest
 from sim.studies.analysis.results import Row, StudyResults
 

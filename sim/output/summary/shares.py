@@ -5,7 +5,7 @@ from __future__ import annotations
 from sim.common.utils.formatting import format_percent
 from sim.common.utils.messages import Message
 from sim.common.utils.statistics import MIN_RUNS_FOR_SHARE
-from sim.output.text.phrases import format_run_share
+from sim.output.wording.phrases import format_run_share
 
 
 def format_share(share: float, runs: int) -> str:

@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Mapping
 from itertools import groupby
 
-from sim.common.schema.builtin_outcomes import CONQUERED_AT_END
+from sim.common.schema.outcomes.builtin import CONQUERED_AT_END
 from sim.common.schema.tables import CONQUERED
-from sim.output.summary.model import Alignment, Standing, SummaryRow
+from sim.output.summary.parts import Alignment, Standing, SummaryRow
 from sim.output.summary.rows import build_builtin_rows, list_cost_outcomes
 from sim.output.summary.shares import format_share
 from sim.studies.analysis.results import StudyResults

@@ -6,17 +6,17 @@ import math
 from collections.abc import Sequence
 
 from sim.common.utils.messages import Message, join_commas
-from sim.output.summary.model import Vote
-from sim.output.summary.policies import find_year_of_offer
+from sim.output.summary.parts import Vote
 from sim.output.summary.shares import format_share
-from sim.output.text.pacts import (
+from sim.output.wording.pacts import (
     NEAR_CERTAIN,
     describe_domestic_obstacles,
     is_voluntary_refusal,
     read_hub_share,
     read_terms,
 )
-from sim.output.text.phrases import get_great_power_names
+from sim.output.wording.phrases import get_great_power_names
+from sim.output.wording.scenario_facts import find_year_of_offer
 from sim.studies.analysis.results import Row, StudyResults
 
 

@@ -5,16 +5,16 @@ from __future__ import annotations
 import math
 from collections.abc import Mapping
 
-from sim.common.schema.builtin_outcomes import CONQUERED_AT_END
 from sim.common.schema.outcomes import ALL
+from sim.common.schema.outcomes.builtin import CONQUERED_AT_END
 from sim.common.schema.tables import HUB_COMES, HUB_STAYS_OUT
 from sim.common.utils.formatting import format_percent
 from sim.common.utils.messages import Message, capitalize_first, make_sentence, translatable
-from sim.output.summary.model import ScriptedWar
+from sim.output.summary.parts import ScriptedWar
 from sim.output.summary.shares import format_share, format_share_of_runs
-from sim.output.text.phrases import format_country_name, get_great_power_names, is_significant_row, round_half_up
-from sim.output.text.wars import find_scripted_response, group_war_rows_by_year_and_target, has_enough_runs
-from sim.scenario.description import list_countries_attacked_on_condition
+from sim.output.wording.phrases import format_country_name, get_great_power_names, is_significant_row, round_half_up
+from sim.output.wording.wars import find_scripted_response, group_war_rows_by_year_and_target, has_enough_runs
+from sim.scenario.wording.description import list_countries_attacked_on_condition
 from sim.studies.analysis.results import Row, StudyResults
 
 _CONDITIONAL_RESULTS = translatable(

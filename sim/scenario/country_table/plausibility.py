@@ -14,7 +14,7 @@ from sim.evidence.records import MeasurementUnit
 from sim.scenario.country_table.cells import advise_on_relative_change, has_percent_sign
 from sim.scenario.country_table.columns import label_parameter_unit
 from sim.scenario.country_table.header import CellError, ParameterColumn
-from sim.scenario.unit_warnings import LARGE_PERCENTAGE, is_too_small_for_percent
+from sim.scenario.validation.unit_warnings import LARGE_PERCENTAGE, is_too_small_for_percent
 
 _TROOP_UNIT = "thousand_persons"
 _SCALED_UNITS = ("billion_usd", "billion_intl_usd", "km")

@@ -15,8 +15,8 @@ from sim.errors import InputError
 from sim.evidence.what_if import WHAT_IF
 from sim.scenario.country_table.inline import InlineTableReader
 from sim.scenario.country_table.values import collect_scenario_values
+from sim.scenario.files.table_references import COUNTRY_TABLE
 from sim.scenario.models import Scenario
-from sim.scenario.table_references import COUNTRY_TABLE
 
 _EMPTY_CELL = "n/a"
 _UNQUOTED_CELL = re.compile(r"[-+.\w][-+.\w %()/]*")

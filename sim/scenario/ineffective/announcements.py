@@ -12,7 +12,7 @@ from sim.policy.base import get_condition
 from sim.scenario.ineffective.context import IneffectiveSetting, IneffectiveSettingContext, format_no_effect_warning
 from sim.scenario.ineffective.obstacles import can_gain_treaty
 from sim.scenario.models import Scenario
-from sim.scenario.paths import get_policy_path_in_scenario
+from sim.scenario.names.setting_paths import get_policy_path_in_scenario
 from sim.scenario.reactions import Reaction, find_open_steps, iter_reactions, list_policy_countries
 
 

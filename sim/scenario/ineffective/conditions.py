@@ -9,14 +9,14 @@ from itertools import combinations, pairwise
 
 import numpy as np
 
-from sim.common.schema.condition_names import YEAR, Value
-from sim.common.schema.conditions import Combination, Condition, ValueTest
+from sim.common.schema.grammar.condition_names import YEAR, Value
+from sim.common.schema.grammar.condition_notes import ConditionSetting, iter_doubts
+from sim.common.schema.grammar.conditions import Combination, Condition, ValueTest
 from sim.policy.base import get_condition
 from sim.policy.builtin import Tariff, War
-from sim.scenario.condition_notes import ConditionSetting, iter_doubts
 from sim.scenario.ineffective.context import IneffectiveSetting, IneffectiveSettingContext, format_no_effect_warning
 from sim.scenario.models import Scenario
-from sim.scenario.paths import get_policy_path_in_scenario
+from sim.scenario.names.setting_paths import get_policy_path_in_scenario
 from sim.scenario.reactions import Reaction, find_open_steps, iter_reactions, list_policy_countries
 
 _COUNTRY_PACT_COLUMNS = ("member", "signed")

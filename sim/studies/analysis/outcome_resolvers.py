@@ -6,10 +6,10 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from sim.common.schema.manifest import Manifest, find_common_year_range
-from sim.common.schema.outcome_catalogue import build_outcome_catalogue
-from sim.common.schema.outcome_label_reader import OutcomeLabelReader
-from sim.common.schema.outcome_resolver import OutcomeResolver
-from sim.scenario.country_resolvers import build_scenario_resolver, build_study_resolver
+from sim.common.schema.outcomes.catalogue import build_outcome_catalogue
+from sim.common.schema.outcomes.label_reader import OutcomeLabelReader
+from sim.common.schema.outcomes.resolver import OutcomeResolver
+from sim.scenario.names.country_resolvers import build_scenario_resolver, build_study_resolver
 from sim.studies.simulation.provenance import extract_evidence_for_analysis
 
 if TYPE_CHECKING:

@@ -7,8 +7,8 @@ from typing import Any
 
 import numpy as np
 
-from sim.common.schema.measurement import YearlyTableArrays, name_outcome_path, trace_outcome
 from sim.common.schema.outcomes import Array, Outcome
+from sim.common.schema.outcomes.measurement import YearlyTableArrays, name_outcome_path, trace_outcome
 
 
 class YearlyMeans:

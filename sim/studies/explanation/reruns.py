@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 
 import numpy as np
 
-from sim.common.schema.table_arrays import YearlyTableArrays
+from sim.common.schema.outcomes.table_arrays import YearlyTableArrays
 from sim.model.inputs import ScenarioArrays
 from sim.model.recorder import NO_COLUMNS, RecordedColumns
 from sim.scenario.models import Scenario

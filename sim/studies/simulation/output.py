@@ -13,9 +13,9 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 
-from sim.common.schema.measurement import BatchTableArrays, YearlyTableArrays
-from sim.common.schema.outcome_columns import OutcomeColumns
 from sim.common.schema.outcomes import ALL
+from sim.common.schema.outcomes.measurement import BatchTableArrays, YearlyTableArrays
+from sim.common.schema.outcomes.stored_columns import OutcomeColumns
 from sim.model.event_log import EVENT_DTYPE, EventArray
 from sim.model.numerics import Ints
 from sim.model.recorder import BatchResultRecorder

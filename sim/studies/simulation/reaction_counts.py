@@ -15,7 +15,7 @@ import numpy as np
 from sim.model.inputs import ScenarioArrays
 from sim.model.numerics import Ints
 from sim.policy.base import get_condition
-from sim.scenario.reaction_texts import name_reaction
+from sim.scenario.wording.reaction_phrases import name_reaction
 from sim.studies.simulation.factory import ModelFactory
 
 

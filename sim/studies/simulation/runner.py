@@ -8,8 +8,8 @@ from contextlib import closing
 from dataclasses import replace
 from typing import TYPE_CHECKING, NamedTuple
 
-from sim.common.schema.outcome_catalogue import build_outcome_catalogue
-from sim.common.schema.outcome_columns import measure_outcome_columns
+from sim.common.schema.outcomes.catalogue import build_outcome_catalogue
+from sim.common.schema.outcomes.stored_columns import measure_outcome_columns
 from sim.studies.simulation.batches import choose_columns_to_record, simulate_world_batch, split_into_batches
 from sim.studies.simulation.factory import ModelFactory, WorldIds
 from sim.studies.simulation.interrupts import DeferredInterrupt

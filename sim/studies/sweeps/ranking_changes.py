@@ -12,7 +12,7 @@ from sim.common.utils.quoting import format_shell_command
 from sim.errors import InputError
 from sim.policy.plugins import get_loaded_plugins
 from sim.scenario.models import Scenario
-from sim.studies.sweeps.checkpoint import SweepCheckpoint
+from sim.studies.sweeps.execution.checkpoint import SweepCheckpoint
 from sim.studies.sweeps.plan import SweepPlan
 
 _MAX_LISTED_CHANGES = 6

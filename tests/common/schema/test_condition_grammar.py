@@ -5,12 +5,12 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from sim.common.parsing.country_resolver import CountryResolver
-from sim.common.schema.condition_names import ConditionResolver
-from sim.common.schema.conditions import parse_condition
+from sim.common.schema.grammar.condition_names import ConditionResolver
+from sim.common.schema.grammar.conditions import parse_condition
 from sim.common.schema.metadata import StudyReferenceData
-from sim.common.schema.outcome_catalogue import build_outcome_catalogue
-from sim.common.schema.outcome_label_reader import OutcomeLabelReader
-from sim.common.schema.outcome_resolver import OutcomeResolver
+from sim.common.schema.outcomes.catalogue import build_outcome_catalogue
+from sim.common.schema.outcomes.label_reader import OutcomeLabelReader
+from sim.common.schema.outcomes.resolver import OutcomeResolver
 from sim.errors import InputError, SourceLocation
 
 HERE = SourceLocation("condition", 1)

@@ -10,7 +10,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from sim.common.schema.expressions import (
+from sim.common.schema.grammar.expressions import (
     ComparisonWithConstant,
     ExpressionParser,
 )

@@ -19,7 +19,7 @@ from sim.common.utils.hashing import hash_file_content
 from sim.errors import InputError
 from sim.evidence.loader import load_evidence
 from sim.evidence.paths import find_evidence_folder
-from sim.scenario.files import find_scenario_files
+from sim.scenario.files.search import find_scenario_files
 
 
 def convert_to_crlf(folder: Path, pattern: str) -> None:

@@ -23,7 +23,7 @@ from sim.extras.classroom.news import (
 )
 from sim.extras.classroom.pages import render_debrief_page
 from sim.extras.classroom.rollout import simulate_classroom_game_points
-from sim.scenario.claim_files import read_raw_claim_entry
+from sim.scenario.files.claims import read_raw_claim_entry
 
 SIGNED = {"JPN": "sign", "KOR": "sign_if", "PHL": "sign", "USA": "usa_trade", "CHN": "chn_ease"}
 LATER = {"JPN": "arm", "USA": "usa_arms", "AUS": "step_back", "CHN": "chn_peace"}

@@ -19,7 +19,7 @@ from sim.extras.classroom.save_file import (
     write_game_save_file,
 )
 from sim.extras.classroom.session import ActionRefusedError, ClassroomGameSession
-from sim.scenario.files import find_scenario_files
+from sim.scenario.files.search import find_scenario_files
 
 START = ["decide", 0]
 CARDS = {"JPN": "sign", "PHL": "sign_if", "USA": "usa_ships"}

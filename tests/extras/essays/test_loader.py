@@ -17,7 +17,7 @@ from sim.extras.essays.loader import (
     UntestedClaim,
     load_claim_experiments,
 )
-from sim.scenario.claim_files import read_raw_claim_entry
+from sim.scenario.files.claims import read_raw_claim_entry
 
 FOLDER = Path(__file__).parents[3] / "scenarios" / "claims"
 WORDS = "  question: q\n  because: b\n"

@@ -15,7 +15,7 @@ from sim.extras.essays.verdicts import (
     ClaimVerdict,
     compute_claim_verdict,
 )
-from sim.studies.analysis.terciles import assign_terciles
+from sim.studies.analysis.uncertainty.terciles import assign_terciles
 
 NAMES = ("law.one", "law.two")
 ENOUGH = 3 * MIN_WORLDS_PER_TERCILE

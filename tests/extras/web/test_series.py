@@ -10,7 +10,7 @@ import pytest
 import sim
 from sim.common.schema.outcomes import UNIT_COLUMNS
 from sim.extras.web.series import REGIONAL_SERIES, SERIES_TABLES, build_yearly_series
-from sim.studies.analysis.panel import YearlyStudyTableArrays
+from sim.studies.analysis.runs.yearly_arrays import YearlyStudyTableArrays
 
 RUNS = 30
 ROUNDING = 1e-4

@@ -11,7 +11,7 @@ import small_study as small
 
 from sim.common.schema.tables import PACT_TERMS
 from sim.output.summary.pact import build_pact
-from sim.output.text import pacts, phrases
+from sim.output.wording import pacts, phrases
 from sim.studies.analysis.results import StudyResults
 
 

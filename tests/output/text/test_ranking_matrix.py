@@ -9,9 +9,9 @@ import pytest
 
 import sim
 from sim.output.plotting.figures.ranking import plot_scenario_ranking
-from sim.output.text.ranking import build_ranking_page, tabulate_ranking_in_full
-from sim.output.text.ranking_matrix import MatrixChange, RankingMatrix
-from sim.output.text.terminal_page import lay_out_page
+from sim.output.sections.ranking import build_ranking_page, tabulate_ranking_in_full
+from sim.output.sections.ranking_matrix import MatrixChange, RankingMatrix
+from sim.output.terminal_page import lay_out_page
 
 RUNS = 60
 SMALL = {"replicates": 4, "until": 2029, "workers": 1}

@@ -10,8 +10,8 @@ from rich.console import Console
 
 from sim.common.utils.page import Section, drop_empty_sections, format_markdown_page
 from sim.common.utils.text_table import TextTable
-from sim.output.text.compact_layout import lay_out_table
-from sim.output.text.terminal_page import TerminalText
+from sim.output.terminal_layout import lay_out_table
+from sim.output.terminal_page import TerminalText
 
 
 def render(*parts, width: int = 80) -> list[str]:

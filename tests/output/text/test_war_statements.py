@@ -6,8 +6,8 @@ import pytest
 
 import sim
 from sim.errors import SourceLocation
+from sim.output.sections.ranking_matrix import RankingMatrix
 from sim.output.summary.build import build_summary
-from sim.output.text.ranking_matrix import RankingMatrix
 from sim.studies.analysis.caveats import list_study_caveats
 from sim.studies.analysis.results import StudyResults
 

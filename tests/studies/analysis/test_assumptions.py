@@ -9,10 +9,10 @@ import numpy as np
 import pytest
 
 from sim.common.schema.outcomes import Array
-from sim.studies.analysis import assumptions
-from sim.studies.analysis.assumptions import rank_assumptions
 from sim.studies.analysis.results import Row
-from sim.studies.analysis.trends import adjust_for_false_discovery
+from sim.studies.analysis.uncertainty import assumptions
+from sim.studies.analysis.uncertainty.assumptions import rank_assumptions
+from sim.studies.analysis.uncertainty.trends import adjust_for_false_discovery
 
 CANDIDATES = 350
 

@@ -8,7 +8,7 @@ import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
-from sim.studies.analysis.choice_tables import (
+from sim.studies.analysis.tables.choices import (
     build_posture_utility_table,
     build_utility_gaps_table,
     build_utility_terms_table,

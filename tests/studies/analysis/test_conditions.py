@@ -11,12 +11,12 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from sim.common.schema.expressions import ComparisonWithConstant
-from sim.common.schema.outcome_catalogue import build_outcome_catalogue
+from sim.common.schema.grammar.expressions import ComparisonWithConstant
+from sim.common.schema.outcomes.catalogue import build_outcome_catalogue
 from sim.errors import InputError
 from sim.scenario.models import Scenario
-from sim.studies.analysis.conditions import OutcomeThresholdCondition, parse_outcome_condition
 from sim.studies.analysis.outcome_resolvers import build_scenario_outcome_resolver
+from sim.studies.analysis.runs.aggregate_conditions import OutcomeThresholdCondition, parse_outcome_condition
 from sim.studies.simulation.measurement import OutcomeToMeasure
 
 Parse = Callable[[str], OutcomeThresholdCondition]

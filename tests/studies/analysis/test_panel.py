@@ -6,7 +6,7 @@ import numpy as np
 import pytest
 
 from sim.errors import InputError
-from sim.studies.analysis.panel import YearlyStudyTableArrays
+from sim.studies.analysis.runs.yearly_arrays import YearlyStudyTableArrays
 
 
 def test_panel_is_indexed_by_scenario_world_year_and_unit(small) -> None:

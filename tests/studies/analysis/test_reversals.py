@@ -10,9 +10,9 @@ import pytest
 
 from sim.common.schema.outcomes import Array
 from sim.common.schema.tables import SIGN_ERROR_RATE
-from sim.studies.analysis import assumptions
 from sim.studies.analysis.results import Row
-from sim.studies.analysis.reversals import assess_signs
+from sim.studies.analysis.uncertainty import assumptions
+from sim.studies.analysis.uncertainty.reversals import assess_signs
 
 SEEDS = 200
 

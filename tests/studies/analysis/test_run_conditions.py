@@ -8,14 +8,14 @@ import numpy as np
 import pytest
 
 from sim.common.parsing.country_resolver import CountryResolver
-from sim.common.schema.condition_names import ConditionResolver
-from sim.common.schema.conditions import Condition
+from sim.common.schema.grammar.condition_names import ConditionResolver
+from sim.common.schema.grammar.conditions import Condition
 from sim.common.schema.metadata import StudyReferenceData
-from sim.common.schema.outcome_catalogue import build_outcome_catalogue
-from sim.common.schema.outcome_label_reader import OutcomeLabelReader
-from sim.common.schema.outcome_resolver import OutcomeResolver
+from sim.common.schema.outcomes.catalogue import build_outcome_catalogue
+from sim.common.schema.outcomes.label_reader import OutcomeLabelReader
+from sim.common.schema.outcomes.resolver import OutcomeResolver
 from sim.errors import InputError
-from sim.studies.analysis.run_conditions import describe_run_condition, format_value_range, parse_run_condition
+from sim.studies.analysis.runs.where import describe_run_condition, format_value_range, parse_run_condition
 
 OUTCOME_NAMES = (
     "hazard.mean", "hub_side.end", "pact_in_force.end", "pact_in_force.ten_years",

@@ -10,7 +10,7 @@ import pytest
 
 from sim.studies.analysis.loader import analyse_stored_worlds
 from sim.studies.analysis.results import StudyResults
-from sim.studies.analysis.stored_worlds import StoredWorldTrajectories, open_outcome_source
+from sim.studies.analysis.runs.stored_worlds import StoredWorldTrajectories, open_outcome_source
 
 WORLDS = 40
 

@@ -16,9 +16,9 @@ from sim.cli import main
 from sim.common.storage.studies import StoredStudy
 from sim.errors import InputError
 from sim.evidence.loader import Evidence
-from sim.scenario.held_values import hold_one_sided_ranges
+from sim.scenario.comparison.held_values import hold_one_sided_ranges
 from sim.scenario.models import Scenario
-from sim.studies.analysis.tidy import add_tidy_table
+from sim.studies.analysis.tables.tidy import add_tidy_table
 from sim.studies.simulation.factory import ModelFactory
 
 SHORT = {"horizon.end": 2030}
@@ -205,7 +205,7 @@ def test_sweep_rows_have_the_values_of_their_points() -> None:
 
 @pytest.mark.slow
 def test_large_sweep_omits_drawn_parameters(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("sim.studies.analysis.tidy.MAX_DRAWN_VALUES", 100)
+    monkeypatch.setattr("sim.studies.analysis.tables.tidy.MAX_DRAWN_VALUES", 100)
     study = sim.run_sweep("tariff_and_commitment", replicates=2, sets=SHORT)
     with_tidy, warnings = add_tidy_table(study.store)
     assert [*with_tidy.table("tidy")][:7] == [

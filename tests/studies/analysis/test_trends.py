@@ -10,10 +10,10 @@ from scipy.stats import binom, spearmanr
 
 import sim
 from sim.common.schema.outcomes import DISPUTED_PARAMETERS, Array
-from sim.output.text.beliefs import list_significant_parameters
-from sim.studies.analysis.correlations import centred_unit_length_ranks
-from sim.studies.analysis.stored_worlds import StoredWorldTrajectories, open_outcome_source
-from sim.studies.analysis.trends import FALSE_DISCOVERY_RATE, MIN_RUNS, rank_trends, read_disputed_draws
+from sim.output.wording.beliefs import list_significant_parameters
+from sim.studies.analysis.runs.stored_worlds import StoredWorldTrajectories, open_outcome_source
+from sim.studies.analysis.uncertainty.correlations import centred_unit_length_ranks
+from sim.studies.analysis.uncertainty.trends import FALSE_DISCOVERY_RATE, MIN_RUNS, rank_trends, read_disputed_draws
 
 PLACEBOS: dict[str, Callable[[np.random.Generator, int], Array]] = {
     "event": lambda rng, runs: (rng.random(runs) < 0.28).astype(float),

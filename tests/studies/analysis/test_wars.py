@@ -11,11 +11,11 @@ import pandas as pd
 import pytest
 
 import sim
+from sim.output.sections.result_tables import tabulate_scripted_war_results
 from sim.output.summary.wars import build_wars
-from sim.output.text.summary_tables import tabulate_scripted_war_results
-from sim.studies.analysis.stored_worlds import StoredWorldTrajectories
-from sim.studies.analysis.tables import build_study_analysis_tables
-from sim.studies.analysis.wars import ScriptedWarStatistics
+from sim.studies.analysis.runs.stored_worlds import StoredWorldTrajectories
+from sim.studies.analysis.tables.build import build_study_analysis_tables
+from sim.studies.analysis.tables.wars import ScriptedWarStatistics
 
 WORLDS = 10
 

@@ -12,8 +12,8 @@ from swept import run_and_save_sweep
 
 from sim.evidence.loader import Evidence
 from sim.studies.sweeps.job import create_or_reuse_sweep_job
-from sim.studies.sweeps.loader import load_sweep_file
 from sim.studies.sweeps.plan import PreparedSweep, SweepCommandLineOverrides
+from sim.studies.sweeps.reading.loader import load_sweep_file
 
 Read = Callable[..., PreparedSweep]
 SHORT = ("horizon.end=2029",)

@@ -26,16 +26,16 @@ from sim.policy import plugins
 from sim.policy.builtin import registry
 from sim.policy.plugins import load_plugins
 from sim.studies.simulation.interrupts import DeferredInterrupt
-from sim.studies.sweeps import dask_runner, dask_worker
-from sim.studies.sweeps.checkpoint import SweepCheckpoint
-from sim.studies.sweeps.dask_runner import DaskSweepExecutor, DaskWorkUnitScheduler
-from sim.studies.sweeps.dask_worker import (
+from sim.studies.sweeps.execution import dask_runner, dask_worker
+from sim.studies.sweeps.execution.checkpoint import SweepCheckpoint
+from sim.studies.sweeps.execution.dask_runner import DaskSweepExecutor, DaskWorkUnitScheduler
+from sim.studies.sweeps.execution.dask_worker import (
     IncompatibleWorkerError,
     SweepWorkerPayload,
     collect_versions_workers_must_match,
 )
+from sim.studies.sweeps.execution.runner import SweepUnitRunner, run_pending_sweep_units
 from sim.studies.sweeps.plan import PreparedSweep
-from sim.studies.sweeps.runner import SweepUnitRunner, run_pending_sweep_units
 
 pytestmark = pytest.mark.end_to_end
 

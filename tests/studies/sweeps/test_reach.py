@@ -9,12 +9,12 @@ import pytest
 import sim
 from sim.errors import InputError
 from sim.evidence.loader import Evidence
-from sim.scenario.description import label_varied_parameter
+from sim.scenario.wording.setting_labels import label_varied_parameter
+from sim.studies.sweeps.execution.runner import SweepUnitRunner
 from sim.studies.sweeps.job import _build_sweep_manifest
-from sim.studies.sweeps.loader import load_scenario_sweep, load_sweep_file
 from sim.studies.sweeps.plan import PreparedSweep, SweepCommandLineOverrides
-from sim.studies.sweeps.runner import SweepUnitRunner
-from sim.studies.sweeps.saved_file import SWEEP_FILE, render_sweep_files
+from sim.studies.sweeps.reading.loader import load_scenario_sweep, load_sweep_file
+from sim.studies.sweeps.reading.saved_file import SWEEP_FILE, render_sweep_files
 
 OWN_TRUST = {"name": "own", "extends": "status_quo", "horizon": 2028, "countries": {"JPN": {"trust_in_us": 0.3}}}
 ON_VIETNAM = {

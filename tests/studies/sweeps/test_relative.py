@@ -12,25 +12,25 @@ import pytest
 from swept import run_and_save_sweep
 
 import sim
-from sim.common.schema.measurement import measure_outcome
-from sim.common.schema.outcome_catalogue import build_outcome_catalogue
+from sim.common.schema.outcomes.catalogue import build_outcome_catalogue
+from sim.common.schema.outcomes.measurement import measure_outcome
 from sim.common.storage.studies import open_study
 from sim.errors import InputError
 from sim.evidence.loader import Evidence
-from sim.scenario.description import label_parameter_in_sentence, label_parameter_with_unit
 from sim.scenario.loader import load_scenario
-from sim.studies.analysis.tidy import add_tidy_table
+from sim.scenario.wording.setting_labels import label_parameter_in_sentence, label_parameter_with_unit
+from sim.studies.analysis.tables.tidy import add_tidy_table
 from sim.studies.simulation.batches import simulate_world_batch
 from sim.studies.simulation.factory import ModelFactory
 from sim.studies.simulation.output import get_result_tables_of_scenario
-from sim.studies.sweeps.checkpoint import SweepCheckpoint
-from sim.studies.sweeps.dimension_reader import SweepDimensionReader
+from sim.studies.sweeps.execution.checkpoint import SweepCheckpoint
+from sim.studies.sweeps.execution.runner import SweepUnitRunner
 from sim.studies.sweeps.job import resume_sweep
-from sim.studies.sweeps.loader import load_scenario_sweep, load_sweep_file
 from sim.studies.sweeps.plan import PreparedSweep, SweepCommandLineOverrides
-from sim.studies.sweeps.runner import SweepUnitRunner
-from sim.studies.sweeps.saved_file import SWEEP_FILE, render_sweep_files
-from sim.studies.sweeps.vary import VaryArgument
+from sim.studies.sweeps.reading.dimensions import SweepDimensionReader
+from sim.studies.sweeps.reading.loader import load_scenario_sweep, load_sweep_file
+from sim.studies.sweeps.reading.saved_file import SWEEP_FILE, render_sweep_files
+from sim.studies.sweeps.reading.vary import VaryArgument
 
 RUNS = 4
 SHORT = "horizon.end=2029"

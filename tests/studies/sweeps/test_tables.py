@@ -13,7 +13,6 @@ import pandas as pd
 import pytest
 
 from sim.common.storage.studies import open_study
-from sim.studies.sweeps import tables
 from sim.studies.sweeps.design import (
     DimensionColumn,
     SweepDesign,
@@ -21,9 +20,15 @@ from sim.studies.sweeps.design import (
     SweepDimension,
     generate_design_points,
 )
-from sim.studies.sweeps.levels import MAX_BINS, UNCHANGED_LABEL, SweepDimensionLevels, assign_sweep_dimension_levels
 from sim.studies.sweeps.plan import PreparedSweep
-from sim.studies.sweeps.responses import SweepResponseAccumulator
+from sim.studies.sweeps.results import tables
+from sim.studies.sweeps.results.levels import (
+    MAX_BINS,
+    UNCHANGED_LABEL,
+    SweepDimensionLevels,
+    assign_sweep_dimension_levels,
+)
+from sim.studies.sweeps.results.responses import SweepResponseAccumulator
 
 Read = Callable[..., PreparedSweep]
 T95, T975 = 6.313751514675044, 12.706204736174707

@@ -7,7 +7,7 @@ from contextlib import suppress
 import numpy as np
 import pytest
 
-from sim.studies.sweeps.unit_file import UnitResults, decode_unit, encode_unit
+from sim.studies.sweeps.execution.unit_file import UnitResults, decode_unit, encode_unit
 
 pytestmark = pytest.mark.parametrize("transposed", [False, True])
 

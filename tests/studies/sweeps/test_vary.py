@@ -10,11 +10,11 @@ import pytest
 
 from sim.errors import InputError
 from sim.evidence.loader import Evidence
-from sim.scenario.files import find_scenario_files
-from sim.studies.sweeps.loader import load_scenario_sweep, load_sweep_file
+from sim.scenario.files.search import find_scenario_files
 from sim.studies.sweeps.plan import PreparedSweep, SweepCommandLineOverrides
-from sim.studies.sweeps.saved_file import SWEEP_FILE, render_sweep_files
-from sim.studies.sweeps.vary import ValueRange
+from sim.studies.sweeps.reading.loader import load_scenario_sweep, load_sweep_file
+from sim.studies.sweeps.reading.saved_file import SWEEP_FILE, render_sweep_files
+from sim.studies.sweeps.reading.vary import ValueRange
 
 Read = Callable[..., PreparedSweep]
 

@@ -10,12 +10,12 @@ from sim.common.parsing.yaml_tree import YamlNode, yaml_node_from_data
 from sim.errors import InputError, InputProblem, SourceLocation, collect_input_errors
 from sim.evidence.loader import Evidence
 from sim.extras.analyses.advice.levers import OFF, LeverSearchSpace, Setting
-from sim.scenario.held_values import hold_one_sided_ranges
-from sim.scenario.inheritance import merge_child_into_parent_scenario
+from sim.scenario.comparison.held_values import hold_one_sided_ranges
+from sim.scenario.files.inheritance import merge_child_into_parent_scenario
 from sim.scenario.models import Scenario
-from sim.scenario.overrides import set_scenario_entry
-from sim.scenario.validation import validate_scenario
-from sim.scenario.value_warnings import describe_combined_values
+from sim.scenario.overrides.apply import set_scenario_entry
+from sim.scenario.validation.validate import validate_scenario
+from sim.scenario.validation.value_warnings import describe_combined_values
 
 
 @dataclass(frozen=True)

@@ -23,10 +23,10 @@ from sim.extras.analyses.advice.lever_schema import (
 from sim.extras.analyses.advice.levers import OFF, ON, Lever, LeverSearchSpace, LeverValue, is_number
 from sim.policy.base import get_field_unit
 from sim.policy.builtin import registry
-from sim.scenario.files import find_scenario_files, looks_like_file_path
+from sim.scenario.files.search import find_scenario_files, looks_like_file_path
 from sim.scenario.models import Scenario
-from sim.scenario.overrides import split_override_path
-from sim.scenario.short_paths import PolicyEntries, expand_short_path
+from sim.scenario.names.short_paths import PolicyEntries, expand_short_path
+from sim.scenario.overrides.apply import split_override_path
 
 _LEVER_SECTIONS = ("policies", "countries", "powers", "flashpoints", "institutions")
 """Scenario sections that can contain levers. `parameters` and `postures` describe the model, not an actor's choices."""

@@ -11,8 +11,8 @@ from sim.common.utils.text_table import TextTable
 from sim.evidence.loader import Evidence
 from sim.extras.essays.experiments import ClaimExperimentMeasurements, evaluate_claim_experiment
 from sim.extras.essays.loader import ClaimExperiment, ClaimExperimentArm, ClaimPrediction
-from sim.scenario.files import list_built_in_scenario_folders
-from sim.scenario.held_values import hold_one_sided_ranges
+from sim.scenario.comparison.held_values import hold_one_sided_ranges
+from sim.scenario.files.search import list_built_in_scenario_folders
 from sim.scenario.loader import load_scenario
 from sim.scenario.models import Scenario
 

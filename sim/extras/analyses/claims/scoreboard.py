@@ -7,8 +7,8 @@ from dataclasses import dataclass
 from functools import cached_property
 from typing import Any
 
-from sim.common.schema.outcome_resolver import OutcomeResolver
 from sim.common.schema.outcomes import ALL, Outcome
+from sim.common.schema.outcomes.resolver import OutcomeResolver
 from sim.common.storage.tables import replace_non_finite
 from sim.common.utils.formatting import PERCENT
 from sim.common.utils.text_table import RowStyle, TextTable

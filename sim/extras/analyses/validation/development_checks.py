@@ -14,7 +14,7 @@ from typing import Any
 
 from sim.common.parsing.csv_reader import InputTable
 from sim.common.parsing.yaml_reader import read_yaml
-from sim.common.schema.outcome_catalogue import build_outcome_catalogue
+from sim.common.schema.outcomes.catalogue import build_outcome_catalogue
 from sim.evidence.loader import Evidence
 from sim.evidence.paths import find_evidence_folder
 from sim.extras.analyses.validation.scoring import (

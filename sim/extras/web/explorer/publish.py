@@ -10,7 +10,7 @@ from urllib.parse import quote, urljoin, urlsplit
 import numpy as np
 from numpy.typing import NDArray
 
-from sim.common.schema.replaceable import find_columns_replaced_by_rule
+from sim.common.schema.outcomes.reserved_names import find_columns_replaced_by_rule
 from sim.common.storage.output_files import check_output_file, write_output_file
 from sim.common.storage.studies import StoredStudy
 from sim.common.utils.local_paths import strip_local_paths_from_command
@@ -18,6 +18,14 @@ from sim.common.utils.messages import Message, join_list, join_sentences
 from sim.common.utils.quoting import format_shell_command
 from sim.errors import InputError
 from sim.evidence.loader import Evidence
+from sim.extras.web.explorer.belief_answers import (
+    MIN_VIEW_WORLDS,
+    WorldsMatchingBeliefs,
+    WorldSubsetAnalyser,
+    build_belief_table_cell,
+    choose_belief_table_outcome,
+    list_world_subsets_by_belief,
+)
 from sim.extras.web.explorer.bundle import build_browser_model_archive
 from sim.extras.web.explorer.link_preview import render_link_preview_image
 from sim.extras.web.explorer.page import (
@@ -37,28 +45,20 @@ from sim.extras.web.first_screen import compose_headline, find_headline_mark, se
 from sim.extras.web.run_story import serialize_story
 from sim.extras.web.series import SERIES_TABLES, build_yearly_series
 from sim.output.summary.build import build_summary
-from sim.output.summary.model import ScenarioSummary
-from sim.output.text.belief_answers import (
-    MIN_VIEW_WORLDS,
-    WorldsMatchingBeliefs,
-    WorldSubsetAnalyser,
-    build_belief_table_cell,
-    choose_belief_table_outcome,
-    list_world_subsets_by_belief,
-)
-from sim.output.text.beliefs import (
+from sim.output.summary.parts import ScenarioSummary
+from sim.output.wording.beliefs import (
     BELIEF_STEPS,
     DisputedParameterDraws,
     Ints,
     list_disputed_parameters,
     list_significant_parameters,
 )
-from sim.output.text.phrases import get_great_power_names
-from sim.scenario.description import get_or_generate_scenario_texts
+from sim.output.wording.phrases import get_great_power_names
+from sim.scenario.wording.description import get_or_generate_scenario_texts
 from sim.studies.analysis.loader import load_stored_study_results
 from sim.studies.analysis.results import StudyResults
-from sim.studies.analysis.run_selection import select_run
-from sim.studies.analysis.stored_worlds import StoredWorldTrajectories
+from sim.studies.analysis.runs.selection import select_run
+from sim.studies.analysis.runs.stored_worlds import StoredWorldTrajectories
 
 SCENARIO_COUNT_RANGE = 2, 5
 """Smallest and largest number of scenarios that the page can compare."""

@@ -7,7 +7,7 @@ from collections.abc import Sequence
 import numpy as np
 from matplotlib.figure import Figure
 
-from sim.common.schema.replaceable import find_columns_replaced_by_rule
+from sim.common.schema.outcomes.reserved_names import find_columns_replaced_by_rule
 from sim.common.utils.formatting import MINUS
 from sim.output.plotting.figures.alignment_runs import draw_runs
 from sim.output.plotting.figures.level_panels import (
@@ -20,9 +20,9 @@ from sim.output.plotting.figures.yearly import has_yearly_paths, plot_yearly_lev
 from sim.output.plotting.panel_grid import build_year_axis
 from sim.output.plotting.quantities import ALIGNMENT, SIDE, YearlyQuantity, find_yearly_quantity
 from sim.output.summary.rows import build_alignment
-from sim.output.summary.sweep import NOT_A_FORECAST
-from sim.output.text.changes import describe_changes
-from sim.output.text.findings import describe_compared_scenarios, name_scenario
+from sim.output.sweeps.summary import NOT_A_FORECAST
+from sim.output.wording.changes import describe_changes
+from sim.output.wording.figure_titles import describe_compared_scenarios, name_scenario
 from sim.studies.analysis.results import StudyResults
 
 _MAX_LISTED_CHANGES = 2

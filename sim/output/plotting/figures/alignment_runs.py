@@ -30,15 +30,15 @@ from sim.output.summary.futures import (
     measure_future,
     name_future,
 )
-from sim.output.summary.model import UNCLEAR_MARK
 from sim.output.summary.moves import MIN_RELIABLE_RUNS, describe_moves
+from sim.output.summary.parts import UNCLEAR_MARK
 from sim.output.summary.rows import build_alignment
-from sim.output.summary.sweep import NOT_A_FORECAST
-from sim.output.text.changes import is_before_after
-from sim.output.text.findings import name_baseline
-from sim.output.text.phrases import format_country_name
-from sim.studies.analysis.futures import AlignmentRuns, Future
+from sim.output.sweeps.summary import NOT_A_FORECAST
+from sim.output.wording.changes import is_before_after
+from sim.output.wording.figure_titles import name_baseline
+from sim.output.wording.phrases import format_country_name
 from sim.studies.analysis.results import StudyResults
+from sim.studies.analysis.runs.futures import AlignmentRuns, Future
 
 DRAWN_RUNS = 100
 """Always the first ones, so that nobody picks them."""

@@ -20,9 +20,7 @@ from sim.output.plotting.charts import (
     label_and_shade_chart_rows,
 )
 from sim.output.plotting.style import MUTED_COLOUR, TEXT_COLOUR, wrap_label
-from sim.output.summary.assumptions import MAX_LABEL_LENGTH
-from sim.output.summary.model import UNCLEAR_MARK
-from sim.output.text.assumptions import (
+from sim.output.sections.assumptions import (
     ENDS,
     ENDS_NOTE,
     UNCLEAR_NOTE,
@@ -30,9 +28,11 @@ from sim.output.text.assumptions import (
     find_key_assumptions,
     format_assumption_values,
 )
-from sim.studies.analysis.assumptions import MAX_ASSUMPTIONS
+from sim.output.summary.assumptions import MAX_LABEL_LENGTH
+from sim.output.summary.parts import UNCLEAR_MARK
 from sim.studies.analysis.caveats import list_study_caveats
 from sim.studies.analysis.results import Row, StudyResults
+from sim.studies.analysis.uncertainty.assumptions import MAX_ASSUMPTIONS
 
 _READING_NOTE = "Each range is for that assumption alone, not the whole uncertainty. Thin lines are 90% intervals."
 

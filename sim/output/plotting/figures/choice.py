@@ -19,9 +19,9 @@ from sim.common.utils.formatting import (
 )
 from sim.output.plotting.charts import add_text_annotation, create_grouped_bar_axes, draw_horizontal_bar
 from sim.output.plotting.style import GAIN_COLOUR, LOSS_COLOUR, MUTED_COLOUR, choose_font_weight
-from sim.output.text.phrases import format_country_name, format_posture_as_verb_phrase, format_run_share
-from sim.studies.analysis.choice_tables import TOTAL_TERM
+from sim.output.wording.phrases import format_country_name, format_posture_as_verb_phrase, format_run_share
 from sim.studies.analysis.results import StudyResults, dataframe_to_dicts
+from sim.studies.analysis.tables.choices import TOTAL_TERM
 
 _MIN_AVAILABILITY = 0.5
 """An alternative is shown only if it is available in at least this share of worlds."""

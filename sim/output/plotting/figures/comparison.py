@@ -29,8 +29,8 @@ from sim.output.plotting.charts import (
 from sim.output.plotting.colours import posture_colour
 from sim.output.plotting.style import MUTED_COLOUR, choose_font_weight, pick_contrasting_text_colour, wrap_label
 from sim.output.plotting.tooltips import add_area_tooltip
-from sim.output.text.findings import compare_with_baseline, describe_compared_scenarios, name_cause
-from sim.output.text.phrases import MIN_HEADLINE_EFFECT, MIN_REPORTED_EFFECT, is_significant_row
+from sim.output.wording.figure_titles import compare_with_baseline, describe_compared_scenarios, name_cause
+from sim.output.wording.phrases import MIN_HEADLINE_EFFECT, MIN_REPORTED_EFFECT, is_significant_row
 from sim.studies.analysis.results import StudyResults
 
 Array = NDArray[np.float64]

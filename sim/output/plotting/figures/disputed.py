@@ -14,16 +14,21 @@ from sim.common.utils.formatting import COEFFICIENT_LABELS, format_count, format
 from sim.common.utils.statistics import MIN_RUNS_FOR_SHARE, wilson_interval
 from sim.output.plotting.charts import FigureLayout, add_text_annotation, draw_labelled_matrix_cell
 from sim.output.plotting.style import diverging_gain_loss_colour, wrap_label
-from sim.output.text.beliefs import (
+from sim.output.wording.beliefs import (
     BELIEF_STEPS,
     describe_missing_trend,
     get_disputed_parameter_question,
     list_significant_parameters,
     scenario_involves_pact,
 )
-from sim.output.text.phrases import format_first_decade_end, format_run_share, format_share_interval, is_significant_row
+from sim.output.wording.phrases import (
+    format_first_decade_end,
+    format_run_share,
+    format_share_interval,
+    is_significant_row,
+)
 from sim.studies.analysis.results import Row, StudyResults
-from sim.studies.analysis.trends import FALSE_DISCOVERY_RATE
+from sim.studies.analysis.uncertainty.trends import FALSE_DISCOVERY_RATE
 
 _PACT = "pact_in_force.ten_years"
 """The outcome that is shown as a share of runs."""

@@ -10,9 +10,7 @@ from matplotlib.figure import Figure
 from sim.common.schema.drift import DRIFT_CAUSES, TOTAL_DRIFT
 from sim.common.schema.labels import fill_power_name_placeholders
 from sim.common.utils.formatting import format_signed, format_year
-from sim.output.plotting.charts import add_text_annotation, create_grouped_bar_axes, draw_horizontal_bar
-from sim.output.plotting.style import GAIN_COLOUR, LOSS_COLOUR, MUTED_COLOUR, choose_font_weight
-from sim.output.text.drift import (
+from sim.output.explanation.drift import (
     DRIFT_DECIMALS,
     MIN_SHOWN_DRIFT,
     describe_alignment_change,
@@ -21,7 +19,9 @@ from sim.output.text.drift import (
     rank_drift_causes,
     read_mean_drift,
 )
-from sim.output.text.phrases import format_country_name
+from sim.output.plotting.charts import add_text_annotation, create_grouped_bar_axes, draw_horizontal_bar
+from sim.output.plotting.style import GAIN_COLOUR, LOSS_COLOUR, MUTED_COLOUR, choose_font_weight
+from sim.output.wording.phrases import format_country_name
 from sim.studies.analysis.results import StudyResults
 
 _SUBTITLE = (

@@ -27,9 +27,14 @@ from sim.output.plotting.differences import (
     format_difference_axis,
 )
 from sim.output.plotting.style import SEVERITY_COLOURS, TEXT_COLOUR, scenario_style, wrap_label
-from sim.output.summary.policies import offers_pact
-from sim.output.text.findings import compare_with_baseline, describe_compared_scenarios, name_baseline, name_cause
-from sim.output.text.phrases import is_significant_row
+from sim.output.wording.figure_titles import (
+    compare_with_baseline,
+    describe_compared_scenarios,
+    name_baseline,
+    name_cause,
+)
+from sim.output.wording.phrases import is_significant_row
+from sim.output.wording.scenario_facts import offers_pact
 from sim.studies.analysis.caveats import ENDED_CRISES, list_imposed_conquests
 from sim.studies.analysis.results import Row, StudyResults
 

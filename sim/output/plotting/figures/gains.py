@@ -25,8 +25,7 @@ from sim.output.plotting.differences import (
     format_difference_axis,
 )
 from sim.output.plotting.style import MUTED_COLOUR, TEXT_COLOUR, choose_font_weight
-from sim.output.text.findings import name_cause
-from sim.output.text.gains import (
+from sim.output.sections.gains import (
     HUB_LABELS,
     HUB_UNITS,
     IMPOSED_NOTE,
@@ -36,6 +35,7 @@ from sim.output.text.gains import (
     format_hub_change,
     format_hub_levels,
 )
+from sim.output.wording.figure_titles import name_cause
 from sim.studies.analysis.caveats import explain_incomparable_utilities
 from sim.studies.analysis.results import Row, StudyResults
 

@@ -7,11 +7,11 @@ from typing import Any, NamedTuple
 
 from matplotlib.axes import Axes
 
-from sim.common.schema.outcome_labels import PACT_CHANCE_LABEL
+from sim.common.schema.outcomes.labels import PACT_CHANCE_LABEL
 from sim.common.schema.tables import ALL_RUNS, IF_IMPOSED
 from sim.common.utils.formatting import PERCENT, format_percent
 from sim.output.plotting.style import MUTED_COLOUR, count_wrapped_text_lines, estimate_text_width, wrap_label
-from sim.output.summary.model import UNCLEAR_MARK, Pact, ScenarioSummary, SummaryRow
+from sim.output.summary.parts import UNCLEAR_MARK, Pact, ScenarioSummary, SummaryRow
 from sim.output.summary.reversals import build_reversals
 from sim.output.summary.rows import ECONOMIC_LOSS, TRADE_LOSS
 from sim.output.summary.shares import format_share

@@ -24,8 +24,8 @@ from sim.output.plotting.colours import NO_MOVE_COLOUR, POSTURE_COLOURS, move_co
 from sim.output.plotting.figures.comparison import get_study_posture_colour
 from sim.output.plotting.style import FIGURE_MARGIN, FIGURE_WIDTH, MUTED_COLOUR, TEXT_COLOUR
 from sim.output.plotting.tooltips import add_area_tooltip
-from sim.output.text.findings import describe_compared_scenarios
-from sim.output.text.phrases import (
+from sim.output.wording.figure_titles import describe_compared_scenarios
+from sim.output.wording.phrases import (
     MIN_HEADLINE_EFFECT,
     MIN_REPORTED_EFFECT,
     format_country_name,

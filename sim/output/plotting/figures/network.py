@@ -44,8 +44,8 @@ from sim.output.plotting.style import (
 )
 from sim.output.plotting.tooltips import add_area_tooltip, add_point_tooltip
 from sim.output.summary.rows import sort_countries
-from sim.output.text.findings import name_scenario
-from sim.output.text.phrases import format_run_share
+from sim.output.wording.figure_titles import name_scenario
+from sim.output.wording.phrases import format_run_share
 from sim.studies.analysis.results import StudyResults
 
 Array = NDArray[np.float64]

@@ -8,9 +8,9 @@ from typing import NamedTuple
 
 from sim.common.schema.tables import CONQUERED
 from sim.common.utils.formatting import format_count, format_percent, join_words
-from sim.output.text.findings import describe_compared_scenarios, is_finding, name_cause
-from sim.output.text.pacts import NEAR_CERTAIN
-from sim.output.text.phrases import MIN_HEADLINE_EFFECT, format_country_name, format_run_share
+from sim.output.wording.figure_titles import describe_compared_scenarios, is_finding, name_cause
+from sim.output.wording.pacts import NEAR_CERTAIN
+from sim.output.wording.phrases import MIN_HEADLINE_EFFECT, format_country_name, format_run_share
 from sim.studies.analysis.results import Row, StudyResults, dataframe_to_dicts
 
 Pair = tuple[str, str]

@@ -54,12 +54,12 @@ from sim.output.plotting.style import (
 )
 from sim.output.plotting.tooltips import add_point_tooltip
 from sim.output.summary.build import build_summary, has_summary
-from sim.output.summary.model import UNCLEAR_MARK, ScenarioSummary, SummaryRow
-from sim.output.summary.policies import is_pact_the_only_change
+from sim.output.summary.parts import UNCLEAR_MARK, ScenarioSummary, SummaryRow
 from sim.output.summary.title import PACT_MOVES_NOTE, describe_finding, find_conquests, find_moves
-from sim.output.text.changes import is_before_after
-from sim.output.text.compact_layout import wrap_lines
-from sim.output.text.phrases import pact_effect_to_comparison_row
+from sim.output.terminal_layout import wrap_lines
+from sim.output.wording.changes import is_before_after
+from sim.output.wording.phrases import pact_effect_to_comparison_row
+from sim.output.wording.scenario_facts import is_pact_the_only_change
 from sim.studies.analysis.results import StudyResults
 
 _ALL_JOIN_NOTE = "If all join: the pact comes into force with every invited country, and nobody is asked to ratify."

@@ -40,12 +40,12 @@ from sim.output.plotting.charts import (
 from sim.output.plotting.colours import TERM_COLOURS
 from sim.output.plotting.differences import find_limits_around_zero, format_signed_tick
 from sim.output.plotting.style import MUTED_COLOUR, TEXT_COLOUR, ScenarioStyle, scenario_style
-from sim.output.summary.policies import list_policies
-from sim.output.text.changes import is_before_after
-from sim.output.text.findings import is_finding, name_cause, name_scenario
-from sim.output.text.pacts import NEAR_CERTAIN, describe_refusal_reason, read_hub_share, read_terms
-from sim.output.text.phrases import format_country_name, format_first_decade_end, format_run_share
-from sim.output.text.summary_tables import list_relevant_pact_vote_terms
+from sim.output.sections.result_tables import list_relevant_pact_vote_terms
+from sim.output.wording.changes import is_before_after
+from sim.output.wording.figure_titles import is_finding, name_cause, name_scenario
+from sim.output.wording.pacts import NEAR_CERTAIN, describe_refusal_reason, read_hub_share, read_terms
+from sim.output.wording.phrases import format_country_name, format_first_decade_end, format_run_share
+from sim.output.wording.scenario_facts import list_policies
 from sim.studies.analysis.results import Row, StudyResults, dataframe_to_dicts
 
 if TYPE_CHECKING:

@@ -15,12 +15,12 @@ from sim.common.schema.outcomes import ALL, Outcome
 from sim.common.utils.formatting import join_words
 from sim.output.plotting.charts import LegendSpec, create_subplot_grid, format_value_axis, label_and_shade_chart_rows
 from sim.output.plotting.style import MUTED_COLOUR, count_wrapped_text_lines, wrap_label
-from sim.output.text.changes import describe_changes
-from sim.scenario.description import label_parameter_with_unit
+from sim.output.sweeps.effects import SweepDimensionEffect, rank_sweep_effects
+from sim.output.sweeps.labels import relabel_outcome
+from sim.output.wording.changes import describe_changes
+from sim.scenario.wording.setting_labels import label_parameter_with_unit
 from sim.studies.analysis.results import Row, StudyResults, dataframe_to_dicts
-from sim.studies.sweeps.effects import SweepDimensionEffect, rank_sweep_effects
-from sim.studies.sweeps.grid import SweepGridAxis
-from sim.studies.sweeps.labels import relabel_outcome
+from sim.studies.sweeps.results.grid_axes import SweepGridAxis
 
 MAX_OUTCOMES = 4
 """Maximum number of outcome panels in a figure."""

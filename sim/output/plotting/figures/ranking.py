@@ -25,9 +25,9 @@ from sim.output.plotting.style import (
     pick_contrasting_text_colour,
 )
 from sim.output.plotting.tooltips import add_area_tooltip
-from sim.output.summary.model import UNCLEAR_MARK
-from sim.output.text.compact_layout import shorten_to_width
-from sim.output.text.ranking_matrix import OutcomeColumn, RankingMatrix, TextColumn
+from sim.output.sections.ranking_matrix import OutcomeColumn, RankingMatrix, TextColumn
+from sim.output.summary.parts import UNCLEAR_MARK
+from sim.output.terminal_layout import shorten_to_width
 from sim.studies.analysis.results import StudyResults
 
 MAX_ROWS = 80

@@ -22,9 +22,9 @@ from sim.output.plotting.style import (
     wrap_label,
 )
 from sim.output.plotting.tooltips import add_area_tooltip
+from sim.output.sweeps.differences import BaselineDifferenceGrid, list_sweep_grid_comparisons
 from sim.studies.analysis.results import Row, StudyResults
-from sim.studies.sweeps.differences import BaselineDifferenceGrid, list_sweep_grid_comparisons
-from sim.studies.sweeps.grid import SweepGridAxis, read_sweep_grid
+from sim.studies.sweeps.results.grid_axes import SweepGridAxis, read_sweep_grid
 
 MAX_OUTCOMES = 2
 MAX_COLUMNS = 12

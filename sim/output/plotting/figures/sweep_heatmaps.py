@@ -15,8 +15,8 @@ from matplotlib.figure import Figure
 from numpy.typing import NDArray
 
 from sim.common.schema.manifest import find_common_year_range
-from sim.common.schema.outcome_labels import SUMMARY_LABELS
 from sim.common.schema.outcomes import Outcome
+from sim.common.schema.outcomes.labels import SUMMARY_LABELS
 from sim.common.utils.formatting import format_count, format_outcome_value, format_outcome_value_pair
 from sim.common.utils.messages import capitalize_first
 from sim.output.plotting.charts import FigureLayout, set_subplot_title
@@ -31,13 +31,13 @@ from sim.output.plotting.style import (
     wrap_label,
 )
 from sim.output.plotting.tooltips import add_area_tooltip
-from sim.output.summary.sweep import NOT_A_FORECAST
-from sim.output.text.sweep_tables import format_widest_margin
-from sim.scenario.description import label_parameter_in_sentence
+from sim.output.sweeps.effect_tables import format_widest_margin
+from sim.output.sweeps.outcomes import SweptOutcome, select_outcomes_to_draw, select_shown_outcomes
+from sim.output.sweeps.summary import NOT_A_FORECAST
+from sim.scenario.wording.setting_labels import label_parameter_in_sentence
 from sim.studies.analysis.results import StudyResults
-from sim.studies.sweeps.grid import SweepGridAxis, read_sweep_grid
-from sim.studies.sweeps.outcomes import SweptOutcome, select_outcomes_to_draw, select_shown_outcomes
-from sim.studies.sweeps.unswept import find_unswept_value
+from sim.studies.sweeps.results.grid_axes import SweepGridAxis, read_sweep_grid
+from sim.studies.sweeps.results.unswept import find_unswept_value
 
 MAX_EXTRA_HEATMAPS = 3
 

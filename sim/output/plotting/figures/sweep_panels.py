@@ -20,13 +20,13 @@ from sim.output.plotting.figures.level_panels import (
 from sim.output.plotting.figures.panels import format_sweep_title
 from sim.output.plotting.panel_grid import PanelAxis
 from sim.output.plotting.style import ScenarioStyle, scenario_style
-from sim.output.summary.model import UNCLEAR_MARK
+from sim.output.summary.parts import UNCLEAR_MARK
 from sim.output.summary.rows import SIDES
-from sim.output.summary.sweep import build_sweep_summary
-from sim.output.summary.sweep_model import Cell, SweepRow, SweepSummary, select_evenly
-from sim.output.text.sweep_grid import UNCLEAR_NOTE
+from sim.output.sweeps.grid_table import UNCLEAR_NOTE
+from sim.output.sweeps.outcomes import SweptOutcome
+from sim.output.sweeps.summary import build_sweep_summary
+from sim.output.sweeps.summary_parts import Cell, SweepRow, SweepSummary, select_evenly
 from sim.studies.analysis.results import StudyResults
-from sim.studies.sweeps.outcomes import SweptOutcome
 
 _MAX_LINES = 6
 _MAX_SCENARIO_LINES = 24

@@ -30,7 +30,7 @@ from sim.output.plotting.style import (
     wrap_label,
 )
 from sim.output.plotting.tooltips import add_point_tooltip
-from sim.scenario.description import get_or_generate_scenario_texts
+from sim.scenario.wording.description import get_or_generate_scenario_texts
 from sim.studies.analysis.results import StudyResults
 
 Array = NDArray[np.float64]

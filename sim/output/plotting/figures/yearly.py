@@ -12,8 +12,8 @@ from matplotlib.figure import Figure
 from matplotlib.lines import Line2D
 from matplotlib.patches import Patch
 
-from sim.common.schema.outcome_resolver import ScopedOutcome
-from sim.common.schema.replaceable import find_columns_replaced_by_rule
+from sim.common.schema.outcomes.reserved_names import find_columns_replaced_by_rule
+from sim.common.schema.outcomes.resolver import ScopedOutcome
 from sim.common.utils.formatting import format_count, format_fixed_decimals, format_year, join_words
 from sim.common.utils.statistics import wilson_interval
 from sim.errors import InputError
@@ -24,8 +24,8 @@ from sim.output.plotting.panel_grid import MAX_PANELS, PanelGrid, build_year_axi
 from sim.output.plotting.quantities import YearlyQuantity
 from sim.output.plotting.style import SCENARIO_COLOURS, scenario_colour, scenario_style
 from sim.output.plotting.tooltips import add_point_tooltips
-from sim.output.text.findings import describe_compared_scenarios
-from sim.output.text.phrases import format_country_name
+from sim.output.wording.figure_titles import describe_compared_scenarios
+from sim.output.wording.phrases import format_country_name
 from sim.studies.analysis.caveats import list_study_caveats
 from sim.studies.analysis.results import StudyResults
 

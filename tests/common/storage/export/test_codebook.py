@@ -11,7 +11,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from sim.common.schema.outcome_catalogue import build_outcome_catalogue
+from sim.common.schema.outcomes.catalogue import build_outcome_catalogue
 from sim.common.schema.registry import get_question_table_schemas
 from sim.common.schema.tables import CORE_TABLES
 from sim.common.storage.codebook import CODEBOOK_COLUMNS, MAX_LABEL_LENGTH, describe_outcome_computation

@@ -6,7 +6,7 @@ import math
 
 import pytest
 
-from sim.common.schema.outcome_catalogue import build_outcome_catalogue
+from sim.common.schema.outcomes.catalogue import build_outcome_catalogue
 from sim.extras.analyses.claims.formatting import format_expected_result, format_mean_with_interval
 from sim.extras.essays.loader import ClaimPrediction
 from sim.extras.essays.verdicts import MeanWithConfidenceInterval

@@ -1,0 +1,1 @@
+"""Parse conditions and expressions about outcomes. Nothing is evaluated as Python."""

@@ -1,0 +1,1 @@
+"""Choose, summarise and lay out what is shown of a sweep."""

@@ -1,0 +1,46 @@
+"""Give a sweep's outcomes the labels that they have in a comparison."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from sim.common.schema.labels import build_power_name_placeholders
+from sim.common.schema.manifest import Manifest, find_common_year_range
+from sim.common.schema.outcomes import FIRST_YEARS, Outcome
+from sim.common.schema.outcomes.labels import PACT_CHANCE_LABEL, SUMMARY_LABELS, label_summary_outcome
+from sim.studies.sweeps.overview import ALIGNMENT, PACT_EVER, PACT_IN_TEN_YEARS
+
+
+def find_measured_years(manifest: Manifest) -> tuple[int, int] | None:
+    """Return the first and the last year that a sweep's outcomes cover, or None if these differ between points."""
+    if years := manifest.options.get("years"):
+        return years[0], years[1]
+    if any(path.partition(".")[0] == "horizon" for path in manifest.options["dimensions"]):
+        return None
+    return find_common_year_range(manifest)
+
+
+def name_last_year(manifest: Manifest) -> str:
+    """Return the last year that a sweep's outcomes cover, as it follows "in" or "by"."""
+    years = find_measured_years(manifest)
+    return str(years[1]) if years else "the last year"
+
+
+def relabel_outcome(manifest: Manifest, outcome: Outcome) -> Outcome:
+    """Return an outcome with its label in a comparison's summary. Others, and the user's own, keep their label."""
+    name = outcome.name
+    if any(custom["name"] == name for custom in manifest.facts.outcomes):
+        return outcome
+    last_year = name_last_year(manifest)
+    if name in SUMMARY_LABELS:
+        label = label_summary_outcome(name, last_year, build_power_name_placeholders(manifest.facts))
+    elif name == ALIGNMENT:
+        label = f"{outcome.base_label} in {last_year}"
+    elif name == PACT_EVER:
+        label = PACT_CHANCE_LABEL.format(year=last_year)
+    elif name == PACT_IN_TEN_YEARS:
+        years = find_measured_years(manifest)
+        label = PACT_CHANCE_LABEL.format(year=min(years[0] + FIRST_YEARS - 1, years[1]) if years else "the tenth year")
+    else:
+        return outcome
+    return replace(outcome, label=str(label))

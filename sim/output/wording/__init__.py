@@ -1,0 +1,1 @@
+"""Phrases that several screens, figures and pages share."""

@@ -1,0 +1,1 @@
+"""Find scenario files, and merge each with the files that it extends."""

@@ -1,0 +1,1 @@
+"""Apply `--set` overrides to a scenario, and record what they changed."""

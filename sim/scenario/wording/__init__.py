@@ -1,0 +1,1 @@
+"""Name and describe scenarios, their policies and their settings in plain language."""

@@ -1,0 +1,1 @@
+"""Read, measure and select the individual runs of a study."""

@@ -1,0 +1,1 @@
+"""Build the stored analysis tables, with one module for each subject."""

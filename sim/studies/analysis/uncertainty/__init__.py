@@ -1,0 +1,1 @@
+"""Find how a result depends on the sampled parameters."""

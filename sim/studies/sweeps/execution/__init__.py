@@ -1,0 +1,1 @@
+"""Run the units of a sweep locally or on Dask, and store them so that it can be resumed."""

@@ -1,0 +1,1 @@
+"""Build the result tables of a finished sweep."""
