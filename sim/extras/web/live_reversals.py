@@ -6,7 +6,7 @@ from dataclasses import replace
 
 from sim.common.schema.outcomes import ALL
 from sim.evidence.loader import Evidence
-from sim.output.sections.assumptions import choose_main_differences
+from sim.output.sections.leading_results import choose_main_differences
 from sim.output.wording.scenario_facts import get_pact_formation_outcome
 from sim.studies.analysis.results import StudyResults
 from sim.studies.analysis.uncertainty.assumptions import (

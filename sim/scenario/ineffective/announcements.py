@@ -9,7 +9,8 @@ import numpy as np
 from sim.evidence.records import Posture
 from sim.policy import builtin
 from sim.policy.base import get_condition
-from sim.scenario.ineffective.context import IneffectiveSetting, IneffectiveSettingContext, format_no_effect_warning
+from sim.scenario.context import ScenarioContext
+from sim.scenario.ineffective.findings import IneffectiveSetting, format_no_effect_warning
 from sim.scenario.ineffective.obstacles import can_gain_treaty
 from sim.scenario.models import Scenario
 from sim.scenario.names.setting_paths import get_policy_path_in_scenario
@@ -20,13 +21,13 @@ def find_idle_announcements(scenario: Scenario) -> Iterator[IneffectiveSetting]:
     """Yield a finding for each announced policy that countries have no way or no reason to avoid."""
     if not any(map(builtin.is_announced, scenario.policies)):
         return
-    context = IneffectiveSettingContext(scenario, [policy for policy in scenario.policies if get_condition(policy)])
+    context = ScenarioContext(scenario, [policy for policy in scenario.policies if get_condition(policy)])
     for reaction in iter_reactions(scenario, context.grid):
         if builtin.is_announced(reaction.policy) and (message := _explain_idle_announcement(reaction, context)):
             yield IneffectiveSetting(f"{get_policy_path_in_scenario(scenario, reaction.index)}.announced", message)
 
 
-def _explain_idle_announcement(reaction: Reaction, context: IneffectiveSettingContext) -> str:
+def _explain_idle_announcement(reaction: Reaction, context: ScenarioContext) -> str:
     """Return why an announced policy changes no choice of some countries, or the wrong one; empty if it works."""
     codes = list_policy_countries(reaction.policy, context.grid) or []
     triggers = _list_triggering_postures(reaction, context)
@@ -62,7 +63,7 @@ def _is_penalty(tariff: builtin.Tariff) -> bool:
     return bool(tariff.rate or (tariff.change or 0) > 0)
 
 
-def _list_triggering_postures(reaction: Reaction, context: IneffectiveSettingContext) -> set[str]:
+def _list_triggering_postures(reaction: Reaction, context: ScenarioContext) -> set[str]:
     """Return the postures under which the condition of an announced policy holds."""
     names = np.array(context.grid.postures)
     is_pact = [context.evidence.postures[name].needs == "pact" for name in context.grid.postures]
@@ -71,7 +72,7 @@ def _list_triggering_postures(reaction: Reaction, context: IneffectiveSettingCon
     return set(names[holds].tolist())
 
 
-def _list_choices(code: str, reaction: Reaction, context: IneffectiveSettingContext) -> set[str]:
+def _list_choices(code: str, reaction: Reaction, context: ScenarioContext) -> set[str]:
     """Return the postures between which a country may have to choose."""
     levers = context.levers
     is_imposed = levers.pact.in_force and levers.pact_invited[:, context.grid.countries.index(code)].any()

@@ -14,7 +14,8 @@ from sim.common.schema.grammar.condition_notes import ConditionSetting, iter_dou
 from sim.common.schema.grammar.conditions import Combination, Condition, ValueTest
 from sim.policy.base import get_condition
 from sim.policy.builtin import Tariff, War
-from sim.scenario.ineffective.context import IneffectiveSetting, IneffectiveSettingContext, format_no_effect_warning
+from sim.scenario.context import ScenarioContext
+from sim.scenario.ineffective.findings import IneffectiveSetting, format_no_effect_warning
 from sim.scenario.models import Scenario
 from sim.scenario.names.setting_paths import get_policy_path_in_scenario
 from sim.scenario.reactions import Reaction, find_open_steps, iter_reactions, list_policy_countries
@@ -33,7 +34,7 @@ def find_doubtful_conditions(scenario: Scenario) -> Iterator[IneffectiveSetting]
     """Yield a finding for each doubt about a scenario's conditions."""
     reacting = [policy for policy in scenario.policies if get_condition(policy)]
     if reacting:
-        check = _ConditionCheck(IneffectiveSettingContext(scenario, reacting))
+        check = _ConditionCheck(ScenarioContext(scenario, reacting))
         yield from check.iter_findings()
         yield from check.iter_ties()
 
@@ -41,7 +42,7 @@ def find_doubtful_conditions(scenario: Scenario) -> Iterator[IneffectiveSetting]
 class _ConditionCheck:
     """The conditions of a scenario, and the values that they can read if every policy may act."""
 
-    def __init__(self, context: IneffectiveSettingContext) -> None:
+    def __init__(self, context: ScenarioContext) -> None:
         self._context = context
         self._scenario = context.scenario
         self._grid = context.grid

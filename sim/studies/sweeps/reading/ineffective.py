@@ -15,10 +15,11 @@ from sim.common.utils.formatting import format_count
 from sim.errors import InputError
 from sim.evidence.canonical_names import canonicalize_setting_path
 from sim.scenario.comparison.input_warnings import describe_unsimulated_actors
+from sim.scenario.context import ScenarioContext
 from sim.scenario.files.search import is_built_in_scenario_file
 from sim.scenario.ineffective import IneffectiveSetting, find_ineffective_settings
 from sim.scenario.ineffective.caveats import find_caveats
-from sim.scenario.ineffective.context import IneffectiveSettingContext, find_in_every_context
+from sim.scenario.ineffective.findings import find_in_every_context
 from sim.scenario.ineffective.obstacles import find_obstructed_policies
 from sim.scenario.loader import ScenarioSource, override_resolved_scenario, read_unvalidated_scenario
 from sim.scenario.models import Scenario, ScenarioFileSchema
@@ -185,7 +186,7 @@ def iter_ineffective_dimension_warnings(
 
 def describe_caveats_of_bases(bases: Sequence[Scenario]) -> set[str]:
     """Return the caveats of the base scenarios. A sweep reports those of its points instead."""
-    return {f"{base.name}: {caveat}" for base in bases for caveat in find_caveats(IneffectiveSettingContext(base))}
+    return {f"{base.name}: {caveat}" for base in bases for caveat in find_caveats(ScenarioContext(base))}
 
 
 def iter_caveats_of_points(
