@@ -12,8 +12,6 @@ export const RUNTIME_SOURCES = {
 
 /**
  * Each file's path within the folders of its source, its size and its checksum.
- *
- * NumPy is a release candidate because PyPI has no stable WebAssembly build of it. Replace it when there is one.
  * @type {{source: string, path: string, bytes: number, sha256: string}[]}
  */
 // prettier-ignore
@@ -44,9 +42,9 @@ export const RUNTIME_FILES = [
   },
   {
     "source": "pypi",
-    "path": "17/b2/61f2d05541958d904dd53fc991ad5f40211958b96a78fd79ecc5f3b18d3f/numpy-2.6.0rc1-cp314-cp314-pyemscripten_2026_0_wasm32.whl",
-    "bytes": 5271487,
-    "sha256": "e716de8a724cf127b8a0accf200d13cc1f985021dfa99894085ea60c16755da8"
+    "path": "03/bb/0b255999cbec85fd50dbfcbc231f2a4c2ad074e5684621e172ecb3740c42/numpy-2.6.0-cp314-cp314-pyemscripten_2026_0_wasm32.whl",
+    "bytes": 5494273,
+    "sha256": "25d2d483a1f15de63ea4a840f2ba0995bcf6e752a51394d67d3460632022a7fc"
   },
   {
     "source": "pypi",
