@@ -61,7 +61,7 @@ def write_interactive_page(
 
     Readers can also edit the scenarios, and the model then runs in their browser.
     Only this needs a download: 14 MB for Python, once. To work without internet
-    access, create a folder with `python -m sim.extras.web.explorer.runtime FOLDER`, put
+    access, create a folder with `python -m sim.web.explorer.runtime FOLDER`, put
     it on your own web server and pass its URL to --runtime.
 
     The page is available in English, Japanese, Korean and Chinese. To add a
