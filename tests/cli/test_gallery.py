@@ -24,9 +24,9 @@ RESULTS = Path(__file__).parents[2] / "results"
 
 
 @pytest.mark.results
-@pytest.mark.parametrize("part", [part for part in GALLERY_PARTS if part != "explorer"])
+@pytest.mark.parametrize("part", [part for part in GALLERY_PARTS if part not in ("attack", "explorer")])
 def test_committed_gallery_is_up_to_date(inside: Callable[..., Any], part: str) -> None:
-    """Run `pactsim gallery` if it is not, and check the README's figures too. The explorer has no text to compare."""
+    """Run `pactsim gallery` if it is not, and check the README's figures too. Two parts have no text to compare."""
     said = inside("gallery", part, "--check", "--results", str(RESULTS))
     assert (said.code, said.err) == (0, ""), said.out
 
