@@ -26,13 +26,16 @@ def check_same_scope(scenarios: Sequence[Scenario], *, allow_other_steps: bool =
         raise InputError(problems)
 
 
-def describe_other_steps(scenarios: Sequence[Scenario]) -> Iterator[str]:
-    """Yield a warning for each scenario whose time step is not that of the first."""
+def describe_other_steps_and_flashpoints(scenarios: Sequence[Scenario]) -> Iterator[str]:
+    """Yield a warning for each scenario whose time step or flashpoints are not those of the first."""
     first = scenarios[0]
     for scenario in scenarios[1:]:
         if scenario.step != first.step:
             steps = f"{scenario.name} has step {scenario.step:g} and {first.name} has step {first.step:g}"
             yield f"{steps}, so their random events differ and `compare` would refuse them"
+        if unmatched := set(scenario.evidence.flashpoints) ^ set(first.evidence.flashpoints):
+            places = f"{scenario.name} and {first.name} have different flashpoints ({', '.join(sorted(unmatched))})"
+            yield f"{places}, so their regional outcomes cover different places and `compare` would refuse them"
 
 
 def check_same_flashpoints(scenarios: Sequence[Scenario]) -> None:

@@ -1,0 +1,141 @@
+"""Fields and scenarios that are newer than a user's own of the same name leave the user's meaning alone."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+
+import sim
+from sim.cli import main
+from sim.extras.essays.loader import ClaimExperiment, load_claim_experiments
+from sim.policy.builtin import BUILTIN_TYPES, get_policy_type_name
+from sim.policy.plugins import load_plugins
+from sim.scenario.comparison.study import load_and_harmonise_scenarios
+
+PLUGIN = '''
+from typing import ClassVar, Literal
+
+from sim.policy import Policy, registry
+
+
+class Headquarters(Policy):
+    """Reduces China's coercion."""
+
+    example: ClassVar[str] = "{type: headquarters, start: 2027}"
+    type: Literal["headquarters"]
+    command: float = 0.3
+
+    def apply(self, levers, grid):
+        levers.coercion *= 1 - self.command * grid.cover(self.span)
+
+
+class NamedPact(registry()["formal_pact"]):
+    """A pact that names the nationality of its commander."""
+
+    example: ClassVar[str] = "{type: named_pact, start: 2027, invited: [JPN, AUS]}"
+    type: Literal["named_pact"]
+    command: str = "us"
+
+
+class OrderingPact(registry()["formal_pact"]):
+    """A pact with a method of that name."""
+
+    example: ClassVar[str] = "{type: ordering_pact, start: 2027, invited: [JPN, AUS]}"
+    type: Literal["ordering_pact"]
+
+    def command(self):
+        return "us"
+
+
+class Amendment(registry()["set_parameter"]):
+    """A setting that records the length of a term of office."""
+
+    example: ClassVar[str] = "{type: amendment, start: 2027, parameter: parameters.heed, value: 1}"
+    type: Literal["amendment"]
+    years: float = 4
+'''
+PACT = {"start": 2027, "invited": ["JPN", "AUS", "PHL"], "in_force": True}
+TRUST = {"start": 2027, "parameter": "countries.JPN.hub_trust", "value": 0.1}
+BOMB = {"start": 2027, "parameter": "countries.JPN.nuclear_armed", "value": 1}
+LATER_SCENARIOS = [
+    "japan_says_no",
+    "network_alone",
+    "nuclear_threats",
+    "pact_us_command",
+    "pact_with_veto",
+    "secrets_doubted",
+    "technology_controls_hold",
+]
+
+
+@pytest.fixture(autouse=True)
+def _work_with_plugin(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setattr("sim.policy.builtin._REGISTRY", {get_policy_type_name(each): each for each in BUILTIN_TYPES})
+    monkeypatch.setattr("sim.policy.plugins._loaded", {})
+    Path("own.py").write_text(PLUGIN, encoding="utf-8")
+    load_plugins([Path("own.py")])
+
+
+def simulate(policy):
+    model = sim.PactModel({"extends": "status_quo", "policies": [policy]}, seed=1)
+    for _ in range(3):
+        model.step()
+    return [(agent.alignment, agent.deterrence) for agent in model.agents]
+
+
+@pytest.mark.parametrize(
+    ("own", "builtin", "fields"),
+    [
+        ("named_pact", "formal_pact", PACT),
+        ("named_pact", "formal_pact", PACT | {"led": False}),
+        ("ordering_pact", "formal_pact", PACT),
+        ("amendment", "set_parameter", TRUST),
+        ("amendment", "set_parameter", BOMB),
+    ],
+)
+def test_member_of_a_subclass_does_not_act_as_the_later_field(own, builtin, fields):
+    assert simulate({"type": own, **fields}) == simulate({"type": builtin, **fields})
+
+
+def test_bare_name_still_means_the_field_of_a_custom_policy():
+    mine = {"extends": "asian_nato", "policies": [{"type": "headquarters", "start": 2028}]}
+    pact, headquarters = sim.load_scenario(mine, sets=["command=0.5"]).policies
+    assert (pact.command, headquarters.command) == (None, 0.5)
+
+
+def test_bare_name_means_the_later_field_if_no_other_type_has_it(monkeypatch):
+    monkeypatch.setattr("sim.policy.builtin._REGISTRY", {get_policy_type_name(each): each for each in BUILTIN_TYPES})
+    (pact,) = sim.load_scenario("asian_nato", sets=["command=veto"]).policies
+    assert pact.command == "veto"
+
+
+def test_bare_name_reaches_no_later_field_in_another_scenario(evidence):
+    Path("step.yaml").write_text(f"extends: status_quo\npolicies: [{TRUST | {'type': 'set_parameter'}}]", "utf-8")
+    Path("ramp.yaml").write_text(
+        "extends: status_quo\npolicies: [{type: trade_access, start: 2028, change: 15%, countries: [JPN]}]", "utf-8"
+    )
+    step, ramp = load_and_harmonise_scenarios(["step.yaml", "ramp.yaml"], ["years=7"], evidence)
+    assert (step.policies[0].years, ramp.policies[0].years) == (None, 7)
+
+
+def write_own_files_with_later_names():
+    Path("scenarios").mkdir()
+    for name in LATER_SCENARIOS:
+        Path("scenarios", f"{name}.yaml").write_text("title: MINE\nextends: us_retreat\nhorizon: {end: 2026}", "utf-8")
+
+
+@pytest.mark.slow
+def test_own_scenario_with_a_later_name_stays_out_of_the_claims(evidence):
+    write_own_files_with_later_names()
+    experiments = [each for each in load_claim_experiments(evidence).values() if isinstance(each, ClaimExperiment)]
+    assert len(experiments) > 70
+    arms = [arm for each in experiments for arm in (each.without, each.with_) if arm]
+    assert "MINE" not in {arm.scenario.title for arm in arms}
+
+
+@pytest.mark.slow
+def test_own_scenario_with_a_later_name_stays_out_of_the_sweeps():
+    write_own_files_with_later_names()
+    assert main(["check", "pact_or_network"]) == 0
