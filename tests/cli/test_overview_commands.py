@@ -78,8 +78,8 @@ def test_long_study_name_is_printed_in_full(inside: Call) -> None:
 def test_arrows_and_minus_signs_survive_an_ascii_terminal(pactsim: Call, compared: Any) -> None:
     said = pactsim("results", str(compared.folder), "--details", PYTHONIOENCODING="ascii", PYTHONUTF8="0")
     assert "Status quo -> Asian NATO" in said.out
-    assert "Alignment: -1 is China" in said.out
-    assert "-- Alignment --" in said.out
+    assert "Alignment runs from -1 (China)" in said.out
+    assert "-- Alignment in " in said.out
     assert "?" not in re.sub(r"(?<=[\d.])\?|\? may be", "", said.out)  # apart from the mark for unclear changes
 
 

@@ -20,7 +20,7 @@ from sim.common.utils.messages import capitalize_first
 from sim.common.utils.statistics import percentiles_5_and_95
 from sim.output.plotting.colours import POSTURE_COLOURS
 from sim.output.plotting.panel_grid import PanelCaption, PanelGrid, build_year_axis
-from sim.output.plotting.style import TEXT_COLOUR
+from sim.output.plotting.style import TEXT_COLOUR, wrap_label
 from sim.output.plotting.tooltips import add_point_tooltips
 from sim.output.summary.futures import (
     FutureEffects,
@@ -51,6 +51,7 @@ _SIMPLIFY_THRESHOLD = 0.4
 
 _MAX_TOOLTIPS_PER_LINE = 20
 _WIDTH = 10.6
+_MAX_TICK_LENGTH = 11
 _LIMITS = (-1.04, 1.04)
 _COLOURS = {
     "falls": POSTURE_COLOURS[CONQUERED],
@@ -117,7 +118,7 @@ def draw_runs(results: StudyResults, runs: AlignmentRuns, codes: Sequence[str], 
         has_end_labels=False,
     )
     ticks = {-1.0: f"{{challenger}} {MINUS}1", 0.0: "0", 1.0: "{hubs} +1"}
-    ticks = {value: results.insert_power_names(text) for value, text in ticks.items()}
+    ticks = {value: wrap_label(results.insert_power_names(text), _MAX_TICK_LENGTH) for value, text in ticks.items()}
     for index, code in enumerate(codes):
         name = results.manifest.country(code)
         axes = grid.add_panel(index, name, _LIMITS, captions=[group.captions[code] for group in groups], ticks=ticks)
