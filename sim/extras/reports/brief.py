@@ -175,7 +175,7 @@ def _list_model_limitations(results: StudyResults) -> list[str]:
         trust = load_evidence().countries["JPN"].parameters["hub_trust"]
         poll = min(trust.alternatives, key=lambda alternative: alternative.value)
         limitations.append(
-            "Whether Japan is willing to sign depends on its trust in the US. "
+            "Japan's signature depends on its trust in the US. "
             f"The built-in estimate is {trust.value:g}; a {poll.year} poll found {poll.value:g}."
         )
     return limitations

@@ -39,7 +39,7 @@ pactsim brief results/compare-*:
     better in # of # tests, unclear in # and worse in #. In a # backtest, NATO forms in #% of runs; a # Pacific
     pact, which never came about, forms in #%, with Japan as a member in #%. Two rules were revised after this backtest
     was run.'
-  - 'Whether Japan is willing to sign depends on its trust in the US. The built-in estimate is #; a # poll found
+  - 'Japan''s signature depends on its trust in the US. The built-in estimate is #; a # poll found
     #.'
   - '## Reproduce'
   - 'pactsim compare status_quo asian_nato --set horizon.end=# --replicates # --workers # --no-figures --json'
