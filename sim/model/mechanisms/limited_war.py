@@ -38,5 +38,5 @@ def charge_limited_wars(batch: WorldBatch, is_war: Flags, was_fallen: Flags) -> 
     fights = find_main_claimants(batch) & (is_war & ~is_invasion)[:, None] & ~was_fallen
     on_own_soil = fights & (batch.inputs.evidence.exposure[..., None] >= 1)
     batch.state.war_loss = loss_after_limited_wars(
-        batch.coefficients, batch.state.war_loss, fights.sum(0), np.asarray(on_own_soil.any(0))
+        batch.coefficients, batch.state.war_loss, fights.sum(0, dtype=np.float64), np.asarray(on_own_soil.any(0))
     )
