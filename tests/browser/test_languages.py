@@ -94,6 +94,20 @@ def test_page_follows_the_browser_language(url: str, page: OpenPage, locale: str
     explorer.wait_for_function("location.hash.includes('language=en')")
 
 
+def test_menus_of_policy_fields_are_translated(page: OpenPage, tmp_path: Path) -> None:
+    scenario = tmp_path / "own.yaml"
+    scenario.write_text(
+        "extends: asian_nato\npolicies: [{type: administration, start: 2029, holder: america_first}]\n",
+        encoding="utf-8",
+    )
+    study = sim.compare("status_quo", scenario, replicates=20)
+    explorer = load_explorer(page(locale="ja-JP"), sim.explore(study, tmp_path / "page.html").as_uri())
+    explorer.locator("#more-controls > summary").click()
+    explorer.locator("#tabs [value='3']").check()
+    assert explorer.locator("#controls option[value='veto']").text_content() == "全会一致"
+    assert explorer.locator("#controls option[value='america_first']").first.text_content() == "米国第一"
+
+
 def test_korean_particles_agree_with_the_preceding_sound(url: str, page: OpenPage) -> None:
     explorer = load_explorer(page(), url)
     expected = {

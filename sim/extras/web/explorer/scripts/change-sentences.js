@@ -18,7 +18,7 @@ export const COMMAND_LABELS = { us: "the US alone", national: "each member", vet
  * The labels of the values of policy fields that are stored as keywords.
  * @type {Record<string, Phrase | undefined>}
  */
-const KEYWORD_LABELS = { "article 5": "choose, as in NATO", treaties: "Existing treaties", ...COMMAND_LABELS };
+const KEYWORD_LABELS = { "article 5": "choose, as in NATO", treaties: "Existing treaties" };
 
 /** Policy fields that hold a calendar year. */
 const YEAR_FIELDS = ["start", "end"];
@@ -41,10 +41,11 @@ function describeSettingChange(setting, values, owner) {
  * @param {string} fieldName
  * @returns {Phrase}
  */
-function labelKeyword(keyword, fieldName) {
+export function labelKeyword(keyword, fieldName) {
   const [[hub], [challenger]] = data.controls.telling;
+  const fieldLabels = fieldName === "command" ? COMMAND_LABELS : data.controls.options[fieldName];
   /** @type {Record<string, Phrase | undefined>} */
-  const labels = { hub, challenger, ...KEYWORD_LABELS, ...countryNames(), ...data.controls.options[fieldName] };
+  const labels = { hub, challenger, ...KEYWORD_LABELS, ...countryNames(), ...fieldLabels };
   const label = Object.hasOwn(labels, keyword) ? labels[keyword] : undefined;
   if (fieldName === "parameter") return labelParameter(keyword);
   return label ?? keyword.replaceAll("_", " ");

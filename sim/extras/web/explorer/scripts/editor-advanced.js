@@ -1,7 +1,7 @@
 /** The editor's last tab: load another scenario, search all policies and parameters, and edit any policy field. */
 
 import { listChangedParameters } from "./assumptions.js";
-import { labelParameter } from "./change-sentences.js";
+import { labelKeyword, labelParameter } from "./change-sentences.js";
 import { focusedCountry } from "./country-panel.js";
 import { countryNames, data } from "./data.js";
 import { button, byId, element } from "./dom.js";
@@ -137,7 +137,7 @@ function searchBox() {
  */
 function getFieldChoices({ name, options }) {
   if (name === "country") return Object.entries(countryNames());
-  if (options) return options.map((value) => [value, value]);
+  if (options) return options.map((value) => [value, labelKeyword(value, name)]);
   return Object.entries(data.controls.options[name] ?? {});
 }
 
