@@ -1,4 +1,4 @@
-"""Measure the time and memory of the installed Pactsim, in about five minutes on two idle cores.
+"""Measure the time and memory of the installed Pactsim, in about ten minutes on two idle cores.
 
 python tests/benchmarks/bench.py --write   # update results/benchmarks.md
 python tests/benchmarks/bench.py --trial   # only check that the measurements work, with few runs
