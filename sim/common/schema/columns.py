@@ -25,7 +25,6 @@ class ColumnSpec:
         low: Smallest allowed value, or None.
         high: Largest allowed value, or None.
         missing: Whether values may be missing.
-        added_later: Whether older studies lack the column. It is then read as all missing.
         legacy: Whether only older studies have the column.
     """
 
@@ -36,7 +35,6 @@ class ColumnSpec:
     low: float | None = None
     high: float | None = None
     missing: bool = False
-    added_later: bool = False
     legacy: bool = False
 
 
@@ -91,14 +89,14 @@ def define_table(
     return TableSpec(name, meaning, tuple(key.split()), columns, extra_columns)
 
 
-def define_text_column(name: str, meaning: str, *, added_later: bool = False) -> ColumnSpec:
+def define_text_column(name: str, meaning: str) -> ColumnSpec:
     """Define a column of strings."""
-    return ColumnSpec(name, "text", "", meaning, added_later=added_later)
+    return ColumnSpec(name, "text", "", meaning)
 
 
-def define_boolean_column(name: str, meaning: str, *, added_later: bool = False, legacy: bool = False) -> ColumnSpec:
+def define_boolean_column(name: str, meaning: str, *, legacy: bool = False) -> ColumnSpec:
     """Define a Boolean column."""
-    return ColumnSpec(name, "flag", "", meaning, added_later=added_later, legacy=legacy)
+    return ColumnSpec(name, "flag", "", meaning, legacy=legacy)
 
 
 def define_integer_column(name: str, meaning: str, low: float = 0, high: float | None = None) -> ColumnSpec:
@@ -114,11 +112,10 @@ def define_float_column(
     high: float | None = None,
     *,
     missing: bool = True,
-    added_later: bool = False,
     legacy: bool = False,
 ) -> ColumnSpec:
     """Define a floating-point column that may have missing values. The unit `own` means that it varies by row."""
-    return ColumnSpec(name, "number", unit, meaning, low, high, missing, added_later, legacy)
+    return ColumnSpec(name, "number", unit, meaning, low, high, missing, legacy)
 
 
 def define_required_float_column(
@@ -128,16 +125,15 @@ def define_required_float_column(
     low: float | None = None,
     high: float | None = None,
     *,
-    added_later: bool = False,
     legacy: bool = False,
 ) -> ColumnSpec:
     """Define a floating-point column that has no missing values."""
-    return define_float_column(name, meaning, unit, low, high, missing=False, added_later=added_later, legacy=legacy)
+    return define_float_column(name, meaning, unit, low, high, missing=False, legacy=legacy)
 
 
-def define_fraction_column(name: str, meaning: str, *, missing: bool = False, added_later: bool = False) -> ColumnSpec:
+def define_fraction_column(name: str, meaning: str, *, missing: bool = False) -> ColumnSpec:
     """Define a column of fractions between 0 and 1."""
-    return define_float_column(name, meaning, "share", 0, 1, missing=missing, added_later=added_later)
+    return define_float_column(name, meaning, "share", 0, 1, missing=missing)
 
 
 def define_probability_column(name: str, meaning: str) -> ColumnSpec:

@@ -40,7 +40,8 @@ class StudyTableExportReader:
             self.schema = _remove_dictionary_encoding(self._source.schema_arrow)
         else:
             table = pa.Table.from_pandas(study.table(name), preserve_index=False)
-            self._source = conform_to_schema(name, table, find_columns_replaced_by_rule(study.manifest.options))
+            replaced_columns = find_columns_replaced_by_rule(study.manifest.options)
+            self._source = conform_to_schema(name, table, replaced_columns, is_stored=True)
             self.row_count = self._source.num_rows
             self.schema = _remove_dictionary_encoding(self._source.schema)
 

@@ -223,7 +223,7 @@ def read_study_table(
     path = verify_table_file(folder, record)
     try:
         table = _read_csv(path, name) if path.suffix == ".csv" else pq.ParquetFile(path).read(use_threads=is_large)
-        table = conform_to_schema(name, table, replaced_columns)
+        table = conform_to_schema(name, table, replaced_columns, is_stored=True)
         frame: pd.DataFrame = table.to_pandas(use_threads=is_large)
     except MemoryError:  # Arrow's is also an ArrowException, but the file is not at fault
         raise

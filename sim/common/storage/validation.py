@@ -36,7 +36,9 @@ def make_empty_table(name: str) -> pa.Table:
     return pa.table({column.name: pa.array([], arrow_type(column)) for column in columns})
 
 
-def conform_to_schema(name: str, table: pa.Table, replaced_columns: Collection[str] = ()) -> pa.Table:
+def conform_to_schema(
+    name: str, table: pa.Table, replaced_columns: Collection[str] = (), *, is_stored: bool = False
+) -> pa.Table:
     """Return a table with the column order, types and row order of its schema, so equal content gives equal bytes.
 
     A table that has no schema is returned with the same content.
@@ -45,6 +47,8 @@ def conform_to_schema(name: str, table: pa.Table, replaced_columns: Collection[s
         name: Name of the table.
         table: Its content.
         replaced_columns: Built-in columns of `countries` that hold a rule's values, to which no range applies.
+        is_stored: Whether the table was read from a study. An earlier version may have written it, so an absent column
+            outside the key is filled with missing values. A new table must have every column.
 
     Raises:
         TableSchemaError: If the table does not match its schema.
@@ -53,9 +57,12 @@ def conform_to_schema(name: str, table: pa.Table, replaced_columns: Collection[s
     if schema is None:
         return table.combine_chunks()
     if name == "countries":
-        schema = _remove_column_ranges(schema, replaced_columns)
+        schema = _allow_any_number(schema, replaced_columns)
     schema = _add_extra_columns_to_schema(schema, table)
-    schema, table = add_missing_columns(schema, table)
+    schema = _remove_absent_legacy_columns(schema, table)
+    if is_stored:
+        schema = _allow_missing_values(schema)
+        table = _fill_absent_columns(schema, table)
 
     expected = dict.fromkeys(column.name for column in schema.columns)
     present = set(table.column_names)
@@ -83,24 +90,33 @@ def conform_to_schema(name: str, table: pa.Table, replaced_columns: Collection[s
     return result.combine_chunks()
 
 
-def add_missing_columns(schema: TableSpec, table: pa.Table) -> tuple[TableSpec, pa.Table]:
-    """Reconcile a table from any program version with its schema.
+def _remove_absent_legacy_columns(schema: TableSpec, table: pa.Table) -> TableSpec:
+    """Return a schema without the legacy columns that a table lacks."""
+    columns = [column for column in schema.columns if not column.legacy or column.name in table.column_names]
+    return replace(schema, columns=tuple(columns))
 
-    Returns:
-        The schema without the legacy columns that the table lacks, and the table with null columns for those that
-        were added after it was written.
-    """
+
+def _fill_absent_columns(schema: TableSpec, table: pa.Table) -> pa.Table:
+    """Return a table with a column of missing values for each column outside the key that it lacks."""
     present = set(table.column_names)
-    columns = tuple(column for column in schema.columns if not column.legacy or column.name in present)
-    for column in columns:
-        if column.added_later and column.name not in present:
+    for column in schema.columns:
+        if column.name not in present and column.name not in schema.key:
             table = table.append_column(column.name, pa.nulls(len(table), arrow_type(column)))
-    return replace(schema, columns=columns), table
+    return table
 
 
-def _remove_column_ranges(schema: TableSpec, names: Collection[str]) -> TableSpec:
-    """Return a schema in which the named columns have no lower or upper bound."""
-    columns = [replace(column, low=None, high=None) if column.name in names else column for column in schema.columns]
+def _allow_missing_values(schema: TableSpec) -> TableSpec:
+    """Return a schema in which only the columns of the key must have a value in every row."""
+    columns = [column if column.name in schema.key else replace(column, missing=True) for column in schema.columns]
+    return replace(schema, columns=tuple(columns))
+
+
+def _allow_any_number(schema: TableSpec, names: Collection[str]) -> TableSpec:
+    """Return a schema in which the named columns have no bounds and may have missing values."""
+    columns = [
+        replace(column, low=None, high=None, missing=True) if column.name in names else column
+        for column in schema.columns
+    ]
     return replace(schema, columns=tuple(columns))
 
 
@@ -136,7 +152,7 @@ def _cast_column(column: ColumnSpec, values: pa.ChunkedArray) -> pa.ChunkedArray
         whole_years = pc.all(pc.equal(years, pc.floor(years))).as_py() in (True, None)  # None if there are no values.
         return years.cast(arrow_type(column, whole_years=whole_years))
     if column.kind == "text" and not _is_text(values.type):
-        if pa.types.is_null(values.type) and not len(values):
+        if pa.types.is_null(values.type):
             return values.cast(pa.string())
         raise pa.ArrowInvalid(f"its type is {values.type}")
     return values.cast(arrow_type(column))
@@ -156,7 +172,7 @@ def _find_invalid_column_values(column: ColumnSpec, values: pa.ChunkedArray) -> 
         has_infinite_values = bool(np.isinf(numbers).any())
         numbers = numbers[is_finite]
 
-    if missing_count and not (column.missing or column.added_later):
+    if missing_count and not column.missing:
         errors.append(f"column '{column.name}' has {missing_count} missing values")
     if has_infinite_values and not column.missing:
         errors.append(f"column '{column.name}' has infinite values")

@@ -67,7 +67,7 @@ def test_years_are_integers_only_if_all_are_whole(years, kind) -> None:
 
 def test_tables_of_older_studies_are_accepted(small) -> None:
     content = small.to_arrow_tables(small.make_frames())
-    older = conform_to_schema("countries", content["countries"].drop_columns("margin"))
+    older = conform_to_schema("countries", content["countries"].drop_columns("margin"), is_stored=True)
     assert older["margin"].null_count == older.num_rows > 0
     assert older.drop_columns("margin").equals(
         conform_to_schema("countries", content["countries"]).drop_columns("margin")
@@ -79,6 +79,28 @@ def test_tables_of_older_studies_are_accepted(small) -> None:
         .drop_columns("helped")
         .equals(conform_to_schema("flashpoints", flashpoints))
     )
+
+
+@pytest.mark.parametrize("column", ["alignment", "margin", "trust", "accepts_ties"])
+def test_new_table_needs_every_column_and_value(small, column: str) -> None:
+    countries = small.to_arrow_tables(small.make_frames())["countries"]
+    without_column = countries.drop_columns(column)
+    with pytest.raises(TableSchemaError, match=f"column '{column}' is missing"):
+        conform_to_schema("countries", without_column)
+    with pytest.raises(TableSchemaError, match=f"column '{column}' has {len(countries)} missing values"):
+        conform_to_schema("countries", without_column.append_column(column, pa.nulls(len(countries))))
+
+
+def test_stored_table_needs_only_its_key() -> None:
+    assert conform_to_schema("draws", make_draws_table().drop_columns("value"), is_stored=True)["value"].null_count == 2
+    with pytest.raises(TableSchemaError, match="column 'parameter' is missing"):
+        conform_to_schema("draws", make_draws_table().drop_columns("parameter"), is_stored=True)
+
+
+def test_column_that_a_rule_records_may_have_gaps(small) -> None:
+    countries = small.to_arrow_tables(small.make_frames())["countries"]
+    recorded = countries.drop_columns("alignment").append_column("alignment", pa.array([np.nan] * len(countries)))
+    assert np.isnan(conform_to_schema("countries", recorded, {"alignment"})["alignment"].to_numpy()).all()
 
 
 def test_empty_table_conforms() -> None:

@@ -16,8 +16,8 @@ from sim.common.schema.registry import QuestionSpec
 from sim.common.schema.tables import OUTCOME, WORLDS
 
 _SPEAKER_COLUMNS = (
-    define_text_column("speaker", "who holds the view", added_later=True),
-    define_boolean_column("reported", "the document only reports the view", added_later=True),
+    define_text_column("speaker", "who holds the view"),
+    define_boolean_column("reported", "the document only reports the view"),
 )
 
 TABLES = (
@@ -28,7 +28,7 @@ TABLES = (
         define_text_column("claim", "id of the claim"),
         define_integer_column("number", "number of the expectation within the claim, from 1", 1),
         define_text_column("document", "document that makes the claim"),
-        define_text_column("question", "the claim, phrased as a question", added_later=True),
+        define_text_column("question", "the claim, phrased as a question"),
         OUTCOME,
         define_text_column(
             "scope", "'all', or the countries or flashpoints concerned; for a ranking, first over second"
@@ -52,9 +52,7 @@ TABLES = (
             "share", "share of runs with the expected result, excluding those exactly at a limit", missing=True
         ),
         define_text_column("verdict", "on the claim: 'supported', 'assumed', 'contradicted', 'depends' or 'undecided'"),
-        define_text_column(
-            "assumption", "what builds the claim into the model; empty if nothing does", added_later=True
-        ),
+        define_text_column("assumption", "what builds the claim into the model; empty if nothing does"),
         define_boolean_column("deciding", "the expectation that decides the verdict, because it has the least support"),
         define_text_column("depends_on", "uncertain parameter that reverses the answer; empty if there is none"),
         define_float_column(

@@ -64,7 +64,6 @@ TABLES = (
             "move_where_stable",
             "the same in runs in which the membership is stable; missing if it never is",
             "percent_of_gdp_signed",
-            added_later=True,
         ),
     ),
     define_table(

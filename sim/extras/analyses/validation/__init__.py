@@ -58,8 +58,8 @@ VALIDATION_TABLES = (
         define_required_float_column("most", "upper end"),
         define_text_column("verdict", "'met', 'too small', 'too large' or 'wrong sign'"),
         define_text_column("note", "why the check is missed"),
-        define_float_column("alignment", "for a check of side, the change of continuous alignment", added_later=True),
-        define_text_column("alignment_verdict", "verdict on that change, by the same range", added_later=True),
+        define_float_column("alignment", "for a check of side, the change of continuous alignment"),
+        define_text_column("alignment_verdict", "verdict on that change, by the same range"),
     ),
     define_table(
         "by_year",
