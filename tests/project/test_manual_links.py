@@ -38,7 +38,7 @@ def test_every_page_is_at_most_two_links_from_the_readme() -> None:
     pages = ("README.md", "sim/docs/index.md", "results/README.md")
     linked = {target for name in pages for target, _ in list_relative_links(name)}
     unlinked = {name for name in PAGES if (ROOT / name).resolve() not in linked}
-    assert unlinked == {"scenarios/README.md", "sim/extras/web/explorer/data/README.md"}
+    assert unlinked == {"sim/extras/web/explorer/data/README.md"}
 
 
 def test_index_links_to_every_page_of_the_manual() -> None:

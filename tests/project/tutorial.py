@@ -1,4 +1,4 @@
-"""Run the README and the tutorial, and update the outputs that they show: `python tests/project/tutorial.py`."""
+"""Run the tutorial, and update the outputs that it shows: `python tests/project/tutorial.py`."""
 
 from __future__ import annotations
 
@@ -8,18 +8,17 @@ from contextlib import chdir
 
 from manual import ROOT, insert_outputs, read_page, run_examples
 
-PAGES = ("README.md", "sim/docs/tutorial.md")
+PAGE = "sim/docs/tutorial.md"
 
 
 def main() -> None:
-    """Update the pages of this checkout."""
+    """Update the page in this checkout."""
     os.environ["COLUMNS"] = "80"
-    for name in PAGES:
-        page = read_page(name)
-        with tempfile.TemporaryDirectory() as folder, chdir(folder):
-            outputs = run_examples(page)
-        (ROOT / name).write_text(insert_outputs(page, outputs), encoding="utf-8")
-        print(f"Updated {name}")
+    page = read_page(PAGE)
+    with tempfile.TemporaryDirectory() as folder, chdir(folder):
+        outputs = run_examples(page)
+    (ROOT / PAGE).write_text(insert_outputs(page, outputs), encoding="utf-8")
+    print(f"Updated {PAGE}")
 
 
 if __name__ == "__main__":
