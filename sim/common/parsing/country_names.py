@@ -33,6 +33,8 @@ _STATE_FORM = r"(?:(?:islamic|arab|federal|democratic|people's|united|the|republ
 _FORM_THEN_NAME = re.compile(rf"(?P<form>{_STATE_FORM}) of (?:the )?(?P<name>.+)")
 _NAME_THEN_FORM = re.compile(rf"(?P<name>.+?)(?:, ?\(?| \()(?P<form>{_STATE_FORM})\)?")
 _DEMOCRATIC_REPUBLICS = frozenset({"PRK", "COD"})  # each shares its short name with another country
+_ENGLISH_WORDS = ("end", "chip")
+"""Translations of India and Cyprus that users mean as English words, as in `trust.end`."""
 
 
 def normalize_unicode_and_spaces(text: str) -> str:
@@ -187,7 +189,7 @@ def _load_translated_country_names() -> dict[str, tuple[str, ...]]:
             codes_by_name.setdefault(_make_name_lookup_key(catalogue.gettext(name)), set()).add(code)
     for name, codes in list(codes_by_name.items()):
         codes_by_name.setdefault(_remove_accents(name), codes)
-    return {name: tuple(sorted(codes)) for name, codes in codes_by_name.items()}
+    return {name: tuple(sorted(codes)) for name, codes in codes_by_name.items() if name not in _ENGLISH_WORDS}
 
 
 def _remove_accents(text: str) -> str:

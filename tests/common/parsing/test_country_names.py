@@ -42,3 +42,8 @@ def test_ambiguous_name_is_resolved_in_scenarios_but_not_in_tables() -> None:
 def test_whitespace_and_unicode_forms_are_normalized() -> None:
     assert normalize_unicode_and_spaces("  South\N{NO-BREAK SPACE} Korea\t") == "South Korea"
     assert normalize_unicode_and_spaces("Cafe\N{COMBINING ACUTE ACCENT}") == "Café"
+
+
+@pytest.mark.parametrize("word", ["end", "End", "END", "chip"])
+def test_english_word_is_not_a_country(word):
+    assert find_country_codes(word) == ()

@@ -13,6 +13,7 @@ from typing import TYPE_CHECKING, NoReturn
 
 from sim.common.parsing.flashpoint_names import find_flashpoint
 from sim.common.schema.outcomes import ALL, UNIT_COLUMNS, YEAR_SEPARATOR, Outcome, define_for_scope, strip_suffix
+from sim.common.schema.outcomes.builtin import BUILTIN_OUTCOMES
 from sim.common.schema.outcomes.reserved_names import REPLACEABLE_OUTCOMES
 from sim.common.utils.formatting import join_words
 from sim.errors import InputError, InputProblem, SourceLocation, suggest_similar_name
@@ -38,6 +39,7 @@ OUTCOME_ALIASES = {
 
 _SCOPE_SEPARATOR = re.compile(r"\.|\s+of\s+|\s*\[\s*")
 _YEAR = re.compile(rf"\s*{YEAR_SEPARATOR}\s*([^\s.\[\]]*)")
+_SUFFIXES = frozenset(outcome.name.rpartition(".")[2] for outcome in BUILTIN_OUTCOMES)
 _EXAMPLES = "crises, wars or alignment.Japan"
 
 
@@ -135,6 +137,9 @@ class OutcomeResolver:
         if not scope:
             return self._check_measured(selected, location)
 
+        suffix = scope.partition(".")[0]
+        if suffix.casefold() in _SUFFIXES and suffix not in self.countries.countries:
+            _fail(location, f"there is no outcome {name}.{suffix}", _remove_year(chosen))
         if location.line:
             location = replace(location, column=location.column + max(text.rfind(scope), 0))
         suffixes = [key.removeprefix(f"{name}.") for key in self.outcomes if key.startswith(f"{name}.")]
