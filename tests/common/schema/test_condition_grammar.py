@@ -52,6 +52,13 @@ def test_printing_and_parsing_round_trip(route, text):
     assert parse_condition(str(condition), RESOLVERS[route], HERE) == condition
 
 
+@pytest.mark.parametrize("route", RESOLVERS)
+def test_blockade_can_stand_without_a_comparison(route):
+    (test,) = parse_condition("blockade.Japan", RESOLVERS[route], HERE).iter_tests()
+    (fallen,) = parse_condition("conquered.Japan", RESOLVERS[route], HERE).iter_tests()
+    assert test.comparison == fallen.comparison
+
+
 @given(conditions)
 def test_both_routes_read_the_same_thresholds(text):
     when, where = (parse_condition(text, resolver, HERE) for resolver in RESOLVERS.values())

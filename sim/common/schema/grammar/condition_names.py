@@ -33,7 +33,7 @@ YEAR = "year"
 CRISIS_SEVERITIES = {"crisis": 1, "serious_crisis": 2, "war": 3}
 """The events that a condition can name, each with the lowest `severity` that counts."""
 
-_BINARY_NUMBERS = ("nuclear", "fallen", "hub_fights", "hub_blocks", "war")
+_BINARY_NUMBERS = ("nuclear", "fallen", "hub_fights", "hub_blocks", "war", "blockade")
 """Columns of numbers that can stand without a comparison, and then mean `> 0`."""
 
 _BOUNDS = {"flag": (0, 1), "year": (1800, 2200)}
