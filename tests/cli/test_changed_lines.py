@@ -68,7 +68,7 @@ def test_run_and_sweep_report_the_mode_and_the_replaced_range(inside, tmp_path) 
     for command in (("run", "mine.yaml"), ("sweep", "asian_nato", "--vary", "Japan.trust_in_us=0.2,0.5")):
         text = read_text(inside(*command, *QUICK))
         assert "Treated as a what-if" in read_text(inside("results", "latest", "--details"))
-        assert "Set to one value instead of a range: countries.JPN.trust_in_us" in text
+        assert "instead of drawn from the evidence's range: countries.JPN.trust_in_us" in text
 
 
 @pytest.mark.slow

@@ -392,7 +392,7 @@ def build_counterfactual_choices_table(results: StudyResults, choice: ChoiceKey)
     ]
     headers = ("What if", "Posture", "Baseline", "With it")
     measure = "willing to sign" if is_offer else "in that posture"
-    title = f"Interventions, one at a time: % of runs {measure}"
+    title = f"Interventions: % of runs {measure}"
     commands = [requote_for_this_shell(row["sets"]) for row in helpful]
     table = TextTable(headers, body, title, note, commands=commands)
     return table.drop_columns("Posture") if is_offer else table
