@@ -14,6 +14,7 @@ import pytest
 import small_study
 from hypothesis import settings
 from other_terms import compute_other_terms
+from plugin_state import forget_plugins
 
 from sim.evidence.loader import Evidence, hash_evidence_files, load_evidence
 from sim.evidence.paths import find_evidence_folder
@@ -87,6 +88,12 @@ def two_cores() -> Iterator[None]:
     os.sched_setaffinity(0, CORES[:2])
     yield
     os.sched_setaffinity(0, own)
+
+
+@pytest.fixture
+def isolated_plugins(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Start without plugins, and unregister the test's policy types and outcomes afterwards."""
+    forget_plugins(monkeypatch)
 
 
 @pytest.fixture(scope="session", autouse=True)

@@ -12,7 +12,6 @@ import sim
 from sim.evidence.history_loader import load_alignment_history
 from sim.evidence.loader import load_evidence
 from sim.evidence.paths import find_evidence_folder
-from sim.policy.builtin import registry
 from sim.policy.plugins import load_plugins
 from sim.studies.simulation.factory import ModelFactory
 from sim.studies.simulation.worker_inputs import INPUTS_CHANGED_MESSAGE
@@ -51,10 +50,8 @@ def seeds(tmp_path: Path) -> Path:
 
 
 @pytest.fixture
-def plugin(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
+def plugin(tmp_path: Path, isolated_plugins: None) -> Path:
     """A loaded file with the policy type `levy`, which is forgotten afterwards."""
-    monkeypatch.setattr("sim.policy.builtin._REGISTRY", registry())
-    monkeypatch.setattr("sim.policy.plugins._loaded", {})
     path = tmp_path / "levy.py"
     path.write_text(PLUGIN, encoding="utf-8")
     load_plugins([path])

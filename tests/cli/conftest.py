@@ -5,40 +5,19 @@ from __future__ import annotations
 import os
 import subprocess
 import sys
-from collections.abc import Callable
 from contextlib import redirect_stderr, redirect_stdout
-from dataclasses import dataclass
 from io import StringIO
 from pathlib import Path
 
 import pytest
+from cli_results import CommandResult, CommandStudy, RunCli
 from other_terms import compute_other_terms
+from plugin_state import forget_plugins
 
 from sim.cli import main
-from sim.policy.builtin import registry
 
 ROOT = Path(__file__).parents[2]
 TERMINAL_VARIABLES = ("NO_COLOR", "FORCE_COLOR", "COLUMNS", "CLICOLOR_FORCE")
-
-
-@dataclass(frozen=True)
-class CommandOutput:
-    """The exit code, stdout and stderr of a command."""
-
-    code: int
-    out: str
-    err: str
-
-
-@dataclass(frozen=True)
-class CommandStudy:
-    """A study's folder and the output of the command that created it."""
-
-    folder: Path
-    said: CommandOutput
-
-
-Call = Callable[..., CommandOutput]
 
 
 def environment(**extra: str) -> dict[str, str]:
@@ -47,33 +26,33 @@ def environment(**extra: str) -> dict[str, str]:
     return {**kept, "PYTHONPATH": str(ROOT), **extra}
 
 
-def call(*words: str, cwd: Path, **extra: str) -> CommandOutput:
+def _run_subprocess(*words: str, cwd: Path, **extra: str) -> CommandResult:
     """Run `pactsim` in a subprocess and check that it prints no traceback or escape codes."""
     done = subprocess.run(
         [sys.executable, "-m", "sim.cli", *words], cwd=cwd, env=environment(**extra), capture_output=True, timeout=120
     )
-    return _assert_clean_output(CommandOutput(done.returncode, done.stdout.decode(), done.stderr.decode()))
+    return _assert_clean_output(CommandResult(done.returncode, done.stdout.decode(), done.stderr.decode()))
 
 
-def _assert_clean_output(said: CommandOutput) -> CommandOutput:
-    for text in (said.out, said.err):
+def _assert_clean_output(result: CommandResult) -> CommandResult:
+    for text in (result.out, result.err):
         assert "Traceback" not in text, text
         assert "\x1b" not in text, text
-    return said
+    return result
 
 
 @pytest.fixture
-def pactsim(tmp_path: Path) -> Call:
+def run_cli_subprocess(tmp_path: Path) -> RunCli:
     """A function that runs `pactsim` in a subprocess in an empty folder, for process-level effects."""
 
-    def run(*words: str, cwd: Path = tmp_path, **extra: str) -> CommandOutput:
-        return call(*words, cwd=cwd, **extra)
+    def run(*words: str, cwd: Path = tmp_path, **extra: str) -> CommandResult:
+        return _run_subprocess(*words, cwd=cwd, **extra)
 
     return run
 
 
 @pytest.fixture
-def inside(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]) -> Call:
+def run_cli(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]) -> RunCli:
     """A function that runs `pactsim` in an empty folder, in this process, which saves seconds of start-up time.
 
     As in a process of its own, the plugins that a command loads are forgotten when it ends.
@@ -81,17 +60,15 @@ def inside(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.Captu
     monkeypatch.chdir(tmp_path)
     monkeypatch.delenv("COLUMNS", raising=False)
 
-    def run(*words: str, cwd: Path = tmp_path, **extra: str) -> CommandOutput:
+    def run(*words: str, cwd: Path = tmp_path, **extra: str) -> CommandResult:
         with monkeypatch.context() as here:
             here.chdir(cwd)
-            here.setattr("sim.policy.builtin._REGISTRY", registry())
-            here.setattr("sim.policy.plugins._loaded", {})
-            here.setattr("sim.common.schema.outcomes.catalogue._CUSTOM_OUTCOMES", {})
+            forget_plugins(here)
             here.setattr("sys.argv", ["pactsim", *words])
             for name, value in extra.items():
                 here.setenv(name, value)
             code = main(words)
-        return _assert_clean_output(CommandOutput(code, *capsys.readouterr()))
+        return _assert_clean_output(CommandResult(code, *capsys.readouterr()))
 
     return run
 
@@ -104,11 +81,11 @@ def _make_study(home: Path, *words: str) -> CommandStudy:
             patch.delenv(name, raising=False)
         with compute_other_terms():
             code = main(words)
-    said = _assert_clean_output(CommandOutput(code, out.getvalue(), err.getvalue()))
-    assert said.code == 0, said.err
+    result = _assert_clean_output(CommandResult(code, out.getvalue(), err.getvalue()))
+    assert result.code == 0, result.err
     folders = [path for path in (home / "results").iterdir() if path.name.startswith(words[0])]
     assert len(folders) == 1
-    return CommandStudy(folders[0], said)
+    return CommandStudy(folders[0], result)
 
 
 @pytest.fixture(scope="session")

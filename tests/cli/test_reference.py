@@ -371,8 +371,8 @@ def answered(line: str) -> dict[str, Any]:
 def entries(command: str) -> dict[str, tuple[str, list[str]]]:
     """Parse a command's help into arguments and options, each with its description and bracketed limits."""
     found: dict[str, list[str]] = {}
-    told = call("--help" if command == "pactsim" else f"{command} --help")[1]
-    for line in told.partition("Examples:")[0].splitlines():
+    help_text = call("--help" if command == "pactsim" else f"{command} --help")[1]
+    for line in help_text.partition("Examples:")[0].splitlines():
         if re.match(r"\S", line):
             inside = line in ("Arguments:", "Options:", "Other options:", *(f"{title}:" for title in OPTION_GROUPS))
         elif inside and (entry := re.match(r"  (\S.*?)(?:  +(.*))?$", line)):
@@ -383,16 +383,16 @@ def entries(command: str) -> dict[str, tuple[str, list[str]]]:
     return {name: (re.sub(r" *\[.*?\]", "", text), re.findall(r"\[(.*?)\]", text)) for name, text in texts.items()}
 
 
-def names(said: str) -> list[str]:
+def names(message: str) -> list[str]:
     """Extract the locations, options and names from a message, ignoring its wording."""
-    lines = [line for line in unstamped(said).splitlines() if not line.startswith("Try ")]
+    lines = [line for line in unstamped(message).splitlines() if not line.startswith("Try ")]
     found = (re.findall(r"^\S+(?=: )|(?<=: )[\w.\[\]]+(?=: )|(?<=')[^' ]+(?=')|--[\w-]+", line) for line in lines)
     return [*dict.fromkeys(name for line in found for name in line)]
 
 
-def plain(said: str) -> list[str]:
+def plain(output: str) -> list[str]:
     """Return the lines of a text without numbers and layout."""
-    text = re.sub(r"(?<![\w.])((?<=[ (])[-+\N{MINUS SIGN}])?\d+([.,]\d+)*(?!\w)", "#", unstamped(said))
+    text = re.sub(r"(?<![\w.])((?<=[ (])[-+\N{MINUS SIGN}])?\d+([.,]\d+)*(?!\w)", "#", unstamped(output))
     return [" ".join(line.split()) for line in text.splitlines() if line.strip(" \N{BOX DRAWINGS LIGHT HORIZONTAL}")]
 
 

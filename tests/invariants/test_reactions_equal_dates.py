@@ -62,9 +62,7 @@ class Resentful(sim.Country):
 
 
 @pytest.fixture(autouse=True)
-def _custom_type(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("sim.policy.builtin._REGISTRY", registry())
-    monkeypatch.setattr(plugins, "_loaded", {})
+def _custom_type(tmp_path: Path, isolated_plugins: None) -> None:
     (tmp_path / "snub.py").write_text(CUSTOM_TYPE, encoding="utf-8")
     plugins.load_plugins([tmp_path / "snub.py"])
 

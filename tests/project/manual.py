@@ -71,14 +71,16 @@ class ParsedOnly(NamedTuple):
 
 PARSED_ONLY = (
     ParsedOnly(r"(dashboard|play)\b(?! --help)", "serves until interrupted", "tests/browser/test_live_page.py"),
-    ParsedOnly(r"class (?!--print|--help)", "serves until interrupted", "tests/cli/test_class.py"),
-    ParsedOnly(r"sweep .*--executor dask", "needs a cluster", "tests/cli/test_sweep.py"),
-    ParsedOnly(r"sweep --resume", "needs an interrupted sweep", "tests/cli/test_sweep.py"),
-    ParsedOnly(r"(validate|calibrate)$", "takes a minute", "tests/cli/test_validate.py"),
-    ParsedOnly(r"report (?!--help)", "takes half a minute to draw its figures", "tests/cli/test_report.py"),
-    ParsedOnly(r"claims$", "runs every experiment", "tests/cli/test_gallery.py"),
+    ParsedOnly(r"class (?!--print|--help)", "serves until interrupted", "tests/cli/in_browser/test_class.py"),
+    ParsedOnly(r"sweep .*--executor dask", "needs a cluster", "tests/cli/main_commands/test_sweep.py"),
+    ParsedOnly(r"sweep --resume", "needs an interrupted sweep", "tests/cli/main_commands/test_sweep.py"),
+    ParsedOnly(r"(validate|calibrate)$", "takes a minute", "tests/cli/analyses/test_validate.py"),
+    ParsedOnly(
+        r"report (?!--help)", "takes half a minute to draw its figures", "tests/cli/saved_studies/test_report.py"
+    ),
+    ParsedOnly(r"claims$", "runs every experiment", "tests/cli/analyses/test_gallery.py"),
     ParsedOnly(r"discover --debate", "needs 60 runs per scenario", "tests/extras/analyses/discovery/test_debate.py"),
-    ParsedOnly(r"gallery( --check)?$", "takes several minutes", "tests/cli/test_gallery.py"),
+    ParsedOnly(r"gallery( --check)?$", "takes several minutes", "tests/cli/analyses/test_gallery.py"),
 )
 
 _BLOCK = re.compile(

@@ -52,8 +52,10 @@ def later(small, tmp_path: Path) -> Path:
 
 def test_error_for_a_newer_format_names_both_versions(later: Path, capsys: pytest.CaptureFixture[str]) -> None:
     assert main(["export", str(later.parent)]) == 2
-    said = capsys.readouterr().err
-    assert re.search(rf"pactsim 9\.1 in format 77.*{re.escape(sim.__version__)}.*up to {FORMAT_VERSION}; install", said)
+    stderr = capsys.readouterr().err
+    assert re.search(
+        rf"pactsim 9\.1 in format 77.*{re.escape(sim.__version__)}.*up to {FORMAT_VERSION}; install", stderr
+    )
     assert main(["results", "--results", str(later.parents[1])]) == 0
     assert "newer (was stored by pactsim 9.1" in capsys.readouterr().out
 

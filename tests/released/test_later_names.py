@@ -5,11 +5,11 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
+from plugin_state import forget_plugins
 
 import sim
 from sim.cli import main
 from sim.extras.essays.loader import ClaimExperiment, load_claim_experiments
-from sim.policy.builtin import BUILTIN_TYPES, get_policy_type_name
 from sim.policy.plugins import load_plugins
 from sim.scenario.comparison.study import load_and_harmonise_scenarios
 
@@ -70,10 +70,8 @@ LATER_SCENARIOS = [
 
 
 @pytest.fixture(autouse=True)
-def _work_with_plugin(tmp_path, monkeypatch):
+def _work_with_plugin(tmp_path, monkeypatch, isolated_plugins):
     monkeypatch.chdir(tmp_path)
-    monkeypatch.setattr("sim.policy.builtin._REGISTRY", {get_policy_type_name(each): each for each in BUILTIN_TYPES})
-    monkeypatch.setattr("sim.policy.plugins._loaded", {})
     Path("own.py").write_text(PLUGIN, encoding="utf-8")
     load_plugins([Path("own.py")])
 
@@ -106,7 +104,7 @@ def test_bare_name_still_means_the_field_of_a_custom_policy():
 
 
 def test_bare_name_means_the_later_field_if_no_other_type_has_it(monkeypatch):
-    monkeypatch.setattr("sim.policy.builtin._REGISTRY", {get_policy_type_name(each): each for each in BUILTIN_TYPES})
+    forget_plugins(monkeypatch)
     (pact,) = sim.load_scenario("asian_nato", sets=["command=veto"]).policies
     assert pact.command == "veto"
 

@@ -8,6 +8,7 @@ from pathlib import Path
 import pandas as pd
 import pytest
 import yaml
+from plugin_state import forget_plugins
 
 import sim
 from sim.cli import main
@@ -45,14 +46,8 @@ QUICK = ("--runs", "3", "--until", "2031", "--no-figures")
 
 
 @pytest.fixture(autouse=True)
-def _work_without_plugins(tmp_path, monkeypatch):
+def _work_without_plugins(tmp_path, monkeypatch, isolated_plugins):
     monkeypatch.chdir(tmp_path)
-    forget_plugins(monkeypatch)
-
-
-def forget_plugins(monkeypatch):
-    monkeypatch.setattr("sim.policy.builtin._REGISTRY", dict(BUILTIN_CLASSES))
-    monkeypatch.setattr("sim.policy.plugins._loaded", {})
 
 
 def write_files(name, **fields):

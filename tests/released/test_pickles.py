@@ -112,7 +112,7 @@ def write_pickles(folder: Path) -> None:
     study = sim.compare("status_quo", "asian_nato", replicates=2, until=2028)
     difference = study.difference("alignment", of="Japan")
     story = study.story()
-    told = story.to_dict()  # the story now holds its sentences too
+    story_dict = story.to_dict()  # the story now holds its sentences too
     model = sim.PactModel("asian_nato", world=0, sets={"horizon.end": 2028})
     model.step()
 
@@ -122,7 +122,7 @@ def write_pickles(folder: Path) -> None:
     expected = {
         "pandas": int(pd.__version__.partition(".")[0]),
         "difference": difference.as_dict(),
-        "story": {key: told[key] for key in ("scenario", "run", "baseline", "events")},
+        "story": {key: story_dict[key] for key in ("scenario", "run", "baseline", "events")},
     }
     (folder / "expected.json").write_text(json.dumps(expected), encoding="utf-8")
 

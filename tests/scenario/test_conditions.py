@@ -320,8 +320,8 @@ class Rumour(Policy):
 
 
 @pytest.fixture
-def custom_types(monkeypatch):
-    monkeypatch.setattr(builtin, "_REGISTRY", builtin.registry() | {"summit": Summit, "pause": Pause, "rumour": Rumour})
+def custom_types(isolated_plugins):
+    builtin.register_policies({"summit": Summit, "pause": Pause, "rumour": Rumour})
 
 
 @pytest.mark.usefixtures("custom_types")

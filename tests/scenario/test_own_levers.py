@@ -14,7 +14,6 @@ from sim.cli import main
 from sim.errors import InputError
 from sim.evidence.loader import Evidence
 from sim.model.inputs import ScenarioArrays
-from sim.policy import plugins
 from sim.policy.builtin import registry
 from sim.policy.plugins import get_loaded_plugins, load_plugins
 from sim.scenario.loader import load_scenario, scenario_from_resolved_dict
@@ -48,12 +47,7 @@ class Blockade(Policy):
 EFFECT = "levers.trust_shock[grid.first(self.span)] += self.shock"
 USE = "policies:\n  - {type: moat, start: 2030, country: TWN, shock: -0.8}\n"
 
-
-@pytest.fixture(autouse=True)
-def _isolate_registry(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Unregister the plugins of each test afterwards."""
-    monkeypatch.setattr("sim.policy.builtin._REGISTRY", registry())
-    monkeypatch.setattr(plugins, "_loaded", {})
+pytestmark = pytest.mark.usefixtures("isolated_plugins")
 
 
 def test_custom_policy_may_follow_a_new_institution(write: Write, evidence: Evidence) -> None:

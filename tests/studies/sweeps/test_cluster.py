@@ -22,8 +22,6 @@ from long_run import wait_until
 
 from sim.errors import InputError, RunFailed
 from sim.evidence.loader import Evidence
-from sim.policy import plugins
-from sim.policy.builtin import registry
 from sim.policy.plugins import load_plugins
 from sim.studies.simulation.interrupts import DeferredInterrupt
 from sim.studies.sweeps.execution import dask_runner, dask_worker
@@ -93,15 +91,13 @@ def test_cluster_results_are_byte_identical(
         assert (store.folder / "parts" / f"{unit:06}.parquet").read_bytes() == runner.run_unit(unit)
 
 
+@pytest.mark.usefixtures("isolated_plugins")
 def test_custom_policy_types_are_sent_to_workers(
     read: Callable[..., PreparedSweep],
     evidence: Evidence,
     cluster: DaskSweepExecutor,
     tmp_path: Path,
-    monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    monkeypatch.setattr("sim.policy.builtin._REGISTRY", registry())
-    monkeypatch.setattr(plugins, "_loaded", {})
     (tmp_path / "summit.py").write_text(LEVERS, encoding="utf-8")
     load_plugins([tmp_path / "summit.py"])
     base = "base: {extends: status_quo, name: talks, policies: [{id: talks, type: summit, start: 2027, calm: 0.5}]}"

@@ -1,0 +1,75 @@
+"""Tests of `pactsim coalitions`."""
+
+from __future__ import annotations
+
+import json
+from pathlib import Path
+
+import pandas as pd
+import pytest
+from cli_results import RunCli
+
+FIVE = ("coalitions", "asian_nato", "--among", "AUS,JPN,KOR,PHL,TWN", "--set", "policies.pact.quorum=2")
+
+
+def test_obsolete_options_are_accepted_but_not_listed(run_cli: RunCli) -> None:
+    current = run_cli(*FIVE, "--existing", "--no-figures", "--json")
+    obsolete = run_cli(*FIVE, "--in-force", "0", "--law-alone", "--no-figures", "--json")
+    assert (obsolete.code, obsolete.out) == (0, current.out)
+    help_text = run_cli("coalitions", "--help").out
+    for option in ("--in-force", "--law-alone"):
+        assert f"{option} is deprecated" in obsolete.err
+        assert option not in help_text
+
+
+@pytest.mark.slow
+def test_coalitions_reports_stable_memberships(run_cli: RunCli, tmp_path: Path) -> None:
+    result = run_cli(*FIVE, "--existing", COLUMNS="80")
+    assert result.code == 0
+    assert max(map(len, result.out.split("\nAgain: ")[0].splitlines())) <= 80
+    for words in ("Asian NATO, 2027, pact in force", "32 memberships", "the US", "trade with China", "South Korea"):
+        assert words in " ".join(result.out.split())
+    (folder,) = (tmp_path / "results").iterdir()
+    tables = {path.stem: pd.read_parquet(path) for path in (folder / "tables").iterdir()}
+    members = tables["memberships"].set_index("membership")
+    assert sorted(members["size"]) == [0, *[2] * 10, *[3] * 10, *[4] * 5, 5]
+    assert (members["stable"] == members["internal"] * members["external"]).all()
+    assert tables["candidates"]["shapley"].sum() == pytest.approx(members["worth"][31])
+    moves = tables["worths"].query("membership == 31").set_index("country")["move"]
+    assert tables["reasons"].groupby("country")["change"].sum().to_dict() == pytest.approx(moves.to_dict())
+    assert "Changed: pact quorum: 3 -> 2" in (folder / "summary.md").read_text(encoding="utf-8")
+    assert (folder / "figures" / "coalitions.png").is_file()
+    refused = run_cli("run", "--from", str(folder))
+    assert refused.code == 2
+    assert "pactsim coalitions asian_nato --among" in refused.err
+
+
+def test_coalitions_examines_one_membership_over_many_worlds(run_cli: RunCli) -> None:
+    words = ("--membership", "phl,jpn", "--worlds", "5", "--accession", "unanimous", "--no-figures", "--json")
+    found, again = (json.loads(run_cli(*FIVE, *words).out) for _ in range(2))
+    assert found == again
+    assert found["membership"] == ["JPN", "PHL"]
+    assert all(0.0 < row["stable"] <= 1.0 for row in found["stable"])
+
+
+def test_a_world_in_which_a_candidate_is_conquered_is_counted(run_cli: RunCli) -> None:
+    late = ("--set", "flashpoints.taiwan_strait.hazard=0.4", "--year", "2044", "--worlds", "20", "--json")
+    result = run_cli(*FIVE, *late, "--no-figures")
+    assert "conquered" in result.err
+    manifest = json.loads((Path(json.loads(result.out)["path"]) / "manifest.json").read_text(encoding="utf-8"))
+    assert 0 < manifest["failures"] < manifest["replicates"] == 20
+
+
+@pytest.mark.parametrize(
+    ("words", "names"),
+    [
+        (("--membership", "AUS,KOR"), ("--membership:", "KOR", "AUS, JPN, PHL")),
+        (("--membership", ","), ("--membership:",)),
+        (("--world", "1", "--worlds", "5"), ("--world:", "--replicates")),
+    ],
+)
+def test_errors_include_their_location(words: tuple[str, ...], names: tuple[str, ...], run_cli: RunCli) -> None:
+    result = run_cli("coalitions", "asian_nato", *words)
+    assert result.code == 2
+    assert all(name in result.err for name in names)
+    assert not Path("results").exists()

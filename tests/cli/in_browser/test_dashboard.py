@@ -1,0 +1,38 @@
+"""Tests of start-up errors in `pactsim dashboard`. The page itself is covered by the browser tests."""
+
+from __future__ import annotations
+
+import socket
+import sys
+
+from cli_results import RunCli
+
+
+def test_unknown_scenario_is_reported_before_the_server_starts(run_cli: RunCli) -> None:
+    result = run_cli("dashboard", "asian_nat")
+    assert (result.code, result.out) == (2, "")
+    assert result.err == "asian_nat: no scenario has this name; did you mean 'asian_nato'?\n"
+
+
+def test_scenarios_of_other_years_cannot_be_paired(run_cli: RunCli) -> None:
+    result = run_cli("dashboard", "history_1970")
+    assert result.code == 2
+    assert result.err.count("same years") == 1
+
+
+def test_port_in_use_is_reported(run_cli: RunCli) -> None:
+    with socket.create_server(("127.0.0.1", 0)) as taken:
+        port = taken.getsockname()[1]
+        result = run_cli("dashboard", "--port", str(port))
+    assert (result.code, result.out) == (2, "")
+    if sys.platform == "win32":  # the reason is in the system's language
+        assert result.err.startswith("--port: 127.0.0.1: ")
+        assert "Unknown error" not in result.err
+    else:
+        assert result.err == "--port: 127.0.0.1: Address already in use\n"
+
+
+def test_non_local_address_is_reported(run_cli: RunCli) -> None:
+    result = run_cli("dashboard", "--host", "192.0.2.1")
+    assert (result.code, result.out) == (2, "")
+    assert result.err.startswith("--host: 192.0.2.1: ")

@@ -1,0 +1,50 @@
+"""Test that `explain` answers on one screen, and gives the rest with `--details`."""
+
+from __future__ import annotations
+
+import pytest
+
+from sim.output.terminal_layout import SCREEN_WIDTH
+
+SCREEN_LINES = 45
+QUICK = ("--runs", "4", "--until", "2028", "--no-figures")
+MANY_CHANGES = ("--set", "add=[BRN,KHM,LAO,MMR,MNG,PNG]", "--set", "all.trust_in_us=0.4", "--set", "tariff=20")
+RELEASE = pytest.mark.release
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("arguments", "answer", "detail"),
+    [
+        (("Japan", "--against", "status_quo"), "Japan: ", "choice probability"),
+        pytest.param(("Indonesia",), "Indonesia: Hedging", "Alignment and its drivers", marks=RELEASE),
+        pytest.param(
+            ("Japan", "--against", "asian_nato_with_tariffs", *MANY_CHANGES),
+            "Japan: ",
+            "Mongolia trust_in_us",
+            marks=RELEASE,
+        ),
+        pytest.param(("all", "--against", "status_quo", *MANY_CHANGES), "The most common", "Base year", marks=RELEASE),
+    ],
+)
+def test_overview_fits_one_screen_and_leads_with_the_answer(run_cli, arguments, answer: str, detail: str) -> None:
+    output = run_cli("explain", "asian_nato", *arguments, *QUICK)
+    assert output.code == 0, output.err
+    lines = output.out.splitlines()
+    assert len(lines) <= SCREEN_LINES
+    assert max(len(line) for line in lines if not line.startswith("Saved:")) <= SCREEN_WIDTH
+    assert lines[lines.index("") + 1].startswith(answer)
+    assert detail not in output.out
+    assert run_cli("results", "latest").out == output.out
+
+    details = run_cli("results", "latest", "--details").out
+    assert details.startswith(output.out.partition("Saved:")[0])
+    assert detail in details
+
+
+@pytest.mark.slow
+def test_posture_that_is_not_the_best_is_explained_by_slow_change(run_cli) -> None:
+    output = run_cli("explain", "status_quo", "Thailand", "--runs", "20", "--no-figures")
+    text = " ".join(output.out.split())
+    assert "below the best alternative" in text
+    assert "It starts in this posture, and postures change slowly." in text

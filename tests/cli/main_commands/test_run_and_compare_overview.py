@@ -1,0 +1,86 @@
+"""The default output of `run` and `compare`, `--details`, and the commands that the footer suggests."""
+
+from __future__ import annotations
+
+import json
+import re
+import shlex
+import shutil
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+from cli_results import CommandStudy, RunCli
+
+QUICK = ("--replicates", "2", "--no-figures")
+
+
+def read_footer(output: str) -> dict[str, str]:
+    """Return the footer's entries by label, after checking the width of the output."""
+    lines = output.splitlines()
+    assert max(len(line) for line in lines if not line.startswith("Saved:")) <= 80
+    start = next(index for index, line in enumerate(lines) if line.startswith("Saved:"))
+    return {label: text.strip() for label, _, text in (line.partition(":") for line in lines[start:])}
+
+
+def test_saved_study_is_shown_again_with_its_details(run_cli: RunCli, compared: CommandStudy) -> None:
+    footer = read_footer(compared.result.out)
+    assert list(footer) == ["Saved", "Why", "Numbers", "Details"]
+    overview = compared.result.out.partition("Saved:")[0]
+    assert overview.count("The pact forms by") == 1
+
+    home = compared.folder.parents[1]
+    again = run_cli(*shlex.split(footer["Details"])[1:], cwd=home)
+    assert (again.code, again.err) == (0, "")
+    assert again.out.startswith(overview)
+    assert "The pact on other terms" in again.out.removeprefix(overview)
+    assert run_cli("results", compared.folder.name, cwd=home).out.partition("Saved:")[0] == overview
+    assert json.loads(run_cli("results", str(compared.folder), "--json").out)["study"] == compared.folder.name
+
+
+def test_footer_names_the_lead_figure(run_cli: RunCli, compared: CommandStudy, tmp_path: Path) -> None:
+    folder = shutil.copytree(compared.folder, tmp_path / "results" / compared.folder.name)
+    (folder / "figures").mkdir()
+    for name in ("votes", "alignment", "network"):
+        (folder / "figures" / f"{name}.png").touch()
+    assert read_footer(run_cli("results", "latest").out)["Figures"] == "figures/alignment.png; also votes, network"
+
+
+@pytest.mark.slow
+def test_suggested_commands_work_as_printed(run_cli: RunCli) -> None:
+    first = run_cli("compare", "status_quo", "hub_exit", "--set", "KOR.dispute*=0.5", "--until", "2030", *QUICK)
+    footer = read_footer(first.out)
+    assert footer["Isolate"].replace('"', "'") == "pactsim compare hub_exit --set 'KOR.dispute*=0.5' --until 2030"
+
+    isolated = run_cli(*shlex.split(footer["Isolate"])[1:], *QUICK)
+    assert ", before and after:" in isolated.out.splitlines()[0]
+    (folder,) = Path().glob(read_footer(isolated.out)["Saved"].split()[0])
+    assert folder.name.startswith("compare-hub_exit-hub_exit_KOR")
+
+    detailed = run_cli("run", "hub_exit", "--until", "2030", "--details", *QUICK).out
+    for label in ("Why", "Tweak"):
+        command = re.search(f"^{label}: +pactsim (.*)", detailed, re.MULTILINE)[1]
+        assert run_cli(*shlex.split(command), *QUICK).code == 0
+
+
+@pytest.mark.slow
+def test_long_study_name_is_printed_in_full(run_cli: RunCli) -> None:
+    names = ("status_quo", "internationalist_return", "alternating_administrations", "america_first_for_good")
+    saved = read_footer(run_cli("compare", *names, "--until", "2030", *QUICK).out)["Saved"]
+    assert [Path(saved)] == list(Path("results").iterdir())
+
+
+@pytest.mark.end_to_end
+def test_arrows_and_minus_signs_survive_an_ascii_terminal(run_cli_subprocess: RunCli, compared: CommandStudy) -> None:
+    result = run_cli_subprocess("results", str(compared.folder), "--details", PYTHONIOENCODING="ascii", PYTHONUTF8="0")
+    assert "Status quo -> Asian NATO" in result.out
+    assert "Alignment runs from -1 (China)" in result.out
+    assert "-- Alignment in " in result.out
+    assert "?" not in re.sub(r"(?<=[\d.])\?|\? may be", "", result.out)  # apart from the mark for unclear changes
+
+
+@pytest.mark.slow
+def test_headline_does_not_wait_for_pandas() -> None:
+    program = "import sys, sim.output.text.screen; print(*{'pandas', 'pyarrow', 'matplotlib'} & set(sys.modules))"
+    assert subprocess.run([sys.executable, "-c", program], capture_output=True, text=True, check=True).stdout == "\n"

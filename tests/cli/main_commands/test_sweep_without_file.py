@@ -1,0 +1,162 @@
+"""Test `pactsim sweep SCENARIO --vary ...` and `sim.sweep`: the screen, the saved file and the figures."""
+
+from __future__ import annotations
+
+import shlex
+from pathlib import Path
+
+import numpy as np
+import pytest
+from cli_results import RunCli
+from legible import RenderedFigure
+
+import sim
+from sim.evidence.loader import Evidence
+from sim.output.plotting.style import use_figure_style
+from sim.studies.sweeps.job import create_or_reuse_sweep_job
+from sim.studies.sweeps.plan import SweepCommandLineOverrides
+from sim.studies.sweeps.reading.loader import load_scenario_sweep
+
+QUICK = ("--replicates", "8", "--until", "2029", "--workers", "1", "--no-figures")
+SHORT = {"horizon.end": 2029}
+
+
+def read_rows(text: str) -> list[list[str]]:
+    return [line.split() for line in text.splitlines()]
+
+
+def read_tables(folder: Path) -> dict[str, bytes]:
+    return {path.name: path.read_bytes() for path in (folder / "tables").iterdir()}
+
+
+def assert_fits_width(text: str) -> None:
+    assert max(map(len, text.splitlines())) <= 80
+
+
+def read_stacked_cells(text: str, label: str) -> list[str]:
+    """Return the cells of a row from all the tables in which it continues."""
+    words = label.split()
+    return [cell for row in read_rows(text) if row[: len(words)] == words for cell in row[len(words) :]]
+
+
+@pytest.fixture(scope="module")
+def two_scenarios() -> sim.Sweep:
+    vary = {"tariff": "0:50:25", "all.trust_in_us": np.array([0.2, 0.8])}
+    return sim.sweep("status_quo", "asian_nato", vary=vary, replicates=12, sets=SHORT, workers=1)
+
+
+@pytest.mark.slow
+def test_grid_shows_every_value_and_its_saved_file_repeats_it(run_cli: RunCli, tmp_path: Path) -> None:
+    (tmp_path / "mine.csv").write_text("country,trade_dependence\nKorea,10\n", encoding="utf-8")
+    command = shlex.split("sweep asian_nato --vary tariff=0:50 --vary all.trust_in_us=0.2,0.5,0.8")
+    result = run_cli(*command, "--set", "pact.quorum=2", "--countries", "mine.csv", "--seed", "5", *QUICK)
+    assert result.code == 0, result.err
+    assert_fits_width(result.out)
+    assert "2026-2029, 8 paired runs per point" in result.out
+    assert result.out.count("quorum") == 1
+    assert result.out.index("South Korea trade") < result.out.index("Pact forms by 2029, %")
+
+    (folder,) = tmp_path.glob("results/sweep-asian_nato-*")
+    summary = (folder / "summary.md").read_text(encoding="utf-8")
+    chances = []
+    for _, rows in sim.open_study(folder).to_frame("pact").groupby("all.trust_in_us"):
+        cells = [str(int(100 * mean + 0.5)) for mean in rows["mean"]]
+        chances += cells
+        assert f"| Pact forms by 2029, % | {' | '.join(cells)} |" in summary
+    assert read_stacked_cells(result.out, "Pact forms by 2029, %") == chances
+
+    (tmp_path / "mine.csv").unlink()
+    assert run_cli("sweep", str(folder / "sweep.yaml"), "--results", "again", "--no-figures").code == 0
+    (repeated,) = (tmp_path / "again").iterdir()
+    assert read_tables(repeated) == read_tables(folder)
+
+
+def test_point_equals_a_run_with_the_same_overrides(two_scenarios: sim.Sweep) -> None:
+    frame = two_scenarios.to_frame().set_index(["scenario", "tariff", "all.trust_in_us"])
+    run = sim.run("asian_nato", sets={"tariff": 25, "all.trust_in_us": 0.8, **SHORT}, replicates=12, workers=1)
+    expected = run.levels("alignment.end")["mean"].item()
+    assert frame.loc[("asian_nato", 25, 0.8), "alignment.end"] == pytest.approx(expected)
+
+
+def test_scenarios_are_printed_side_by_side(two_scenarios: sim.Sweep) -> None:
+    means = two_scenarios.to_frame("defenders prevail")
+    means = means.sort_values(["scenario", "all.trust_in_us", "tariff"], ascending=[False, True, True])["mean"]
+    assert read_stacked_cells(str(two_scenarios), "Defenders win a clash, %") == [f"{100 * mean:.1f}" for mean in means]
+
+
+def test_share_of_runs_has_an_interval_even_at_zero(two_scenarios: sim.Sweep) -> None:
+    never = two_scenarios.to_frame("pact").query("scenario == 'status_quo'")
+    assert (never["mean"] == 0).all()
+    assert (never["ci_high"] > 0.1).all()
+
+
+@pytest.mark.parametrize(("outcome", "label"), [(None, "Pact forms by 2029, % of runs"), ("trust", "Trust in the US")])
+def test_heat_map_has_one_outcome_and_scale(two_scenarios: sim.Sweep, outcome: str | None, label: str) -> None:
+    figure = two_scenarios.figure("heatmap", outcome=outcome)
+    *panels, colour_bar = figure.axes
+    means = two_scenarios.to_frame(outcome or "pact")["mean"] * (1 if outcome else 100)
+    assert [panel.images[0].get_clim() for panel in panels] == [pytest.approx((means.min(), means.max()))] * 2
+    assert [len(panel.texts) for panel in panels] == [6, 6]
+    assert colour_bar.get_ylabel() == label
+    assert (panels[0].get_ylabel(), panels[1].get_xlabel()) == ("US tariff, %", "Every country's trust in the US")
+    with use_figure_style():
+        rendered = RenderedFigure(figure)
+    assert (rendered.cut_off, rendered.covered) == ([], [])
+
+
+@pytest.mark.slow
+def test_screen_thins_only_a_large_grid_and_details_show_all(run_cli: RunCli) -> None:
+    command = ("sweep", "status_quo", "--vary", "Japan.trust_in_us=0.1:0.9:0.01", *QUICK)
+    overview = run_cli(*command).out
+    assert_fits_width(overview)
+    assert "of 81 columns; --details has more." in overview
+    details = run_cli(*command, "--outcome", "trust of Japan", "--details").out
+    points = read_rows(details.partition("Largest effect on each outcome")[0])
+    for start in (["Vietnam"], ["Trust", "in", "the", "US", "(Japan)"]):
+        n_cells = sum(len(row) - len(start) for row in points if row[: len(start)] == start)
+        assert n_cells == 81 + 1  # and the change
+
+
+@pytest.mark.slow
+def test_policy_is_varied_only_in_the_scenarios_that_have_it(run_cli: RunCli) -> None:
+    result = run_cli("sweep", "status_quo", "asian_nato", "--vary", "pact.quorum=2,3", *QUICK)
+    assert result.code == 0, result.err
+    assert "status_quo has no such policy" in result.err
+
+
+def test_three_dimensions_are_printed_as_main_effects(run_cli: RunCli) -> None:
+    vary = ("--vary", "tariff=0,25", "--vary", "pact.in_force", "--vary", "heed=1,4")
+    result = run_cli("sweep", "asian_nato", *vary, "--outcome", "trade_loss", *QUICK)
+    assert_fits_width(result.out)
+    assert "Main effects: Trade loss, % of GDP a year" in result.out
+    assert "US tariff, %: 0 vs. 25" in result.out
+
+
+def test_unfinished_sweep_without_a_file_resumes(run_cli: RunCli, evidence: Evidence, tmp_path: Path) -> None:
+    changes = SweepCommandLineOverrides(scenarios=("status_quo",), vary=("tariff=0,25",), replicates=2)
+    job = create_or_reuse_sweep_job(tmp_path / "results", load_scenario_sweep(evidence, changes))
+    result = run_cli("sweep", "--resume", job.store.folder.name, "--no-figures")
+    unquoted = result.out.replace('"', "")  # on Windows, a comma is quoted
+    assert unquoted.endswith("Again: pactsim sweep status_quo --vary tariff=0,25 --replicates 2\n")
+    assert (job.store.folder / "sweep.yaml").is_file()
+
+
+@pytest.mark.parametrize(
+    ("command", "fragment"),
+    [
+        ("sweep asian_nato", "pactsim sweep asian_nato --vary tariff=0:50"),
+        ("sweep asian_nato --param tariff", "--vary"),
+        ("sweep asian_nato coefficients --vary tariff", "coefficients: is a sweep"),
+        ("sweep asian_nato --vary tariff --outcome crisis", "did you mean 'crises'?"),
+        ("sweep --resume latest --vary tariff", "--vary: would change the study"),
+    ],
+)
+def test_mistake_gets_advice(run_cli: RunCli, command: str, fragment: str) -> None:
+    result = run_cli(*command.split())
+    assert result.code == 2
+    assert fragment in result.err
+
+
+def test_built_in_sweep_can_be_copied(run_cli: RunCli) -> None:
+    assert run_cli("new", "s.yaml", "--copy", "tariff_and_commitment").code == 0
+    assert "81 points" in run_cli("check", "s.yaml").out
