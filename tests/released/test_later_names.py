@@ -137,3 +137,28 @@ def test_own_scenario_with_a_later_name_stays_out_of_the_claims(evidence):
 def test_own_scenario_with_a_later_name_stays_out_of_the_sweeps():
     write_own_files_with_later_names()
     assert main(["check", "pact_or_network"]) == 0
+
+
+WAR_PLUGIN = '''
+from typing import Literal
+
+from sim.policy import registry
+
+
+class Siege(registry()["war"]):
+    """A war that may begin as a blockade."""
+
+    example = "{type: siege, start: 2027, flashpoints: [taiwan_strait]}"
+    type: Literal["siege"]
+    severity: Literal["minor", "serious", "blockade", "war"] | None = None
+'''
+
+
+def test_own_severity_named_blockade_is_still_a_war():
+    Path("siege.py").write_text(WAR_PLUGIN, encoding="utf-8")
+    siege = {"type": "siege", "start": 2027, "flashpoints": ["taiwan_strait"], "severity": "blockade"}
+    scenario = {"name": "mine", "extends": "status_quo", "policies": [siege]}
+    study = sim.run(scenario, levers=["siege.py"], replicates=2, until=2028)
+    strait = study.table("flashpoints").query("flashpoint == 'taiwan_strait' and year == 2027")
+    assert strait["severity"].tolist() == [3, 3]
+    assert not study.table("countries")["blockade"].any()

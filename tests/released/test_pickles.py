@@ -5,6 +5,7 @@ pickles.tar.xz has a folder for each release, with what this file writes when it
 
 from __future__ import annotations
 
+import copy
 import io
 import json
 import pickle
@@ -27,6 +28,23 @@ class Counting(sim.PactModel):
 
     def __getstate__(self) -> dict[str, Any]:
         return {**vars(self), "log": None}
+
+
+class Restoring:
+    """A mixin that takes part in unpickling."""
+
+    def __setstate__(self, state):
+        vars(self).update(state, is_restored=True)
+
+
+class WithMixin(sim.PactModel, Restoring):
+    def __new__(cls, *args, **kwargs):
+        cls.instances = getattr(cls, "instances", 0) + 1
+        return super().__new__(cls)
+
+
+class WithSlots(sim.PactModel):
+    __slots__ = ("label",)
 
 
 def list_pickled_classes(value: object) -> set[str]:
@@ -105,6 +123,18 @@ def test_model_loads_only_under_its_own_version(monkeypatch: pytest.MonkeyPatch)
     monkeypatch.setattr("sim.api.model.MODEL_VERSION", -1)
     with pytest.raises(pickle.UnpicklingError, match=REFUSAL):
         pickle.loads(content)
+
+
+@pytest.mark.parametrize("duplicate", [copy.deepcopy, lambda model: pickle.loads(pickle.dumps(model))])
+def test_subclass_keeps_the_usual_ways_to_customise_a_copy(duplicate):
+    with_slots = WithSlots("status_quo", world=0, sets={"horizon.end": 2027})
+    with_slots.label = "mine"
+    assert duplicate(with_slots).label == "mine"
+
+    with_mixin = WithMixin("status_quo", world=0, sets={"horizon.end": 2027})
+    instances = WithMixin.instances
+    assert duplicate(with_mixin).is_restored
+    assert WithMixin.instances == instances + 1
 
 
 def write_pickles(folder: Path) -> None:

@@ -125,7 +125,9 @@ def list_replaced_ranges(scenarios: Iterable[Scenario]) -> list[str]:
 
 def describe_replaced_ranges(paths: Sequence[str]) -> list[str]:
     """Return a sentence about the parameters that a study fixes instead of drawing them, if there are any."""
-    return [f"The same in every run, instead of drawn from the evidence's range: {_list_paths(paths)}."] if paths else []
+    if not paths:
+        return []
+    return [f"The same in every run, instead of drawn from the evidence's range: {_list_paths(paths)}."]
 
 
 def _list_paths(paths: Sequence[str]) -> str:
