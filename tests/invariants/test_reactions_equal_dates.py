@@ -13,13 +13,13 @@ import numpy as np
 import pandas as pd
 import pytest
 import yaml
+from policy_cases import PACT, POLICY_CASES
 from reacting_cases import (
     BACKGROUNDS,
     BASE,
     CUSTOM_TYPE,
     FIRST_YEAR,
     ONE_TIME_TYPES,
-    PACT,
     TEMPLATES,
     Case,
     Run,
@@ -39,6 +39,7 @@ from sim.studies.simulation.factory import ModelFactory, PerWorldOverrides
 RUNS = range(6)
 STEPS = [Fraction(1), Fraction(1, 3), Fraction(1), Fraction(1, 2), Fraction(1, 4)]
 CASES = [(seed, STEPS[seed % len(STEPS)]) for seed in range(len(TEMPLATES))]
+CASE_IDS = [f"{seed}-{template.entry['type']}" for seed, template in enumerate(TEMPLATES)]
 
 ROUNDING = 1e-9
 """A third of a year is no exact number, and policies that end at other times are summed in another order."""
@@ -138,7 +139,7 @@ def assert_runs_equal_their_dates(case: Case, **options: Any) -> None:
 
 @pytest.mark.slow
 @pytest.mark.sample(13)
-@pytest.mark.parametrize(("seed", "step"), CASES, ids=str)
+@pytest.mark.parametrize(("seed", "step"), CASES, ids=CASE_IDS)
 def test_each_run_equals_its_dates_written_out_in_any_batch(
     seed: int, step: Fraction, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -155,7 +156,7 @@ def test_the_same_holds_under_a_custom_rule(seed: int, step: Fraction) -> None:
 
 def test_the_cases_cover_every_type() -> None:
     reacting = {policy.template.entry["type"] for case in CASES for policy in draw_case(*case).reacting}
-    assert reacting == set(registry()) - REFUSED_TYPES
+    assert reacting == {*POLICY_CASES, "snub"} - REFUSED_TYPES
     assert {template.entry["type"] for template in BACKGROUNDS} >= REFUSED_TYPES
 
 

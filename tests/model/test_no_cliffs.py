@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 import numpy as np
 import pytest
+from policy_cases import ALLIES, POLICY_CASES, Scan
 from sampling import release_except
 
 from sim.policy.builtin import BUILTIN_TYPES, get_policy_type_name
@@ -19,7 +20,6 @@ EDGE = 0.01
 LARGEST_SHARE = 0.25
 STANDARD_ERRORS = 3
 
-ALLIES = ("AUS", "JPN", "KOR", "PHL")
 OTHERS = ("IDN", "IND", "MYS", "NZL", "SGP", "THA", "VNM")
 
 
@@ -40,48 +40,7 @@ OUTCOMES = {
 }
 
 
-class Scan(NamedTuple):
-    """A policy's main field, which is varied in `asian_nato`, and its other fields."""
-
-    field: str
-    fixed: dict[str, Any] | None = None
-
-
-SCANS = {
-    "formal_pact": Scan("duty"),
-    "minilateral": Scan("depth", {"members": ALLIES}),
-    "institution": Scan("depth", {"institution": "quad"}),
-    "reassurance": Scan("challenger"),
-    "dialogue": Scan("strength"),
-    "tariff": Scan("change"),
-    "trade_access": Scan("change"),
-    "troop_change": Scan("change"),
-    "base_veto": Scan("share", {"countries": ["JPN"]}),
-    "commitment": Scan("change"),
-    "security_guarantee": Scan("change", {"countries": [*ALLIES, "TWN"]}),
-    "burden_demand": Scan("target"),
-    "arms_and_technology": Scan("change", {"countries": ALLIES}),
-    "credibility_shock": Scan("size"),
-    "grand_bargain": Scan("reassurance", {"restraint": 0.2, "guarantee": -0.3, "trust": -0.5}),
-    "hub_exit": Scan("share"),
-    "coercion": Scan("strength"),
-    "embargo": Scan("share"),
-    "export_controls": Scan("share"),
-    "inducement": Scan("strength"),
-    "assertiveness": Scan("strength"),
-    "growth": Scan("change", {"power": "challenger"}),
-    "regime_change": Scan("change"),
-    "government": Scan("orientation", {"countries": ALLIES}),
-    "decision": Scan("effort", {"country": "JPN"}),
-}
-
-NOT_SCANNED = {
-    "administration": "it names who governs",
-    "conquest": "it names countries",
-    "set_parameter": "its range is that of the parameter that it names",
-    "treaty_offer": "it names countries",
-    "war": "it names places and a severity",
-}
+SCANS = {kind: case.scan for kind, case in POLICY_CASES.items() if isinstance(case.scan, Scan)}
 
 EXCEPTIONS: dict[str, dict[tuple[str, str], str]] = {}
 """The known cliffs of each policy, by the end of the range and the outcome, with their reasons. There are none."""
@@ -130,10 +89,6 @@ def measure_edge_shares(kind: str) -> dict[tuple[str, str], float]:
             shares["low", name] = abs((near_lowest[name] - lowest[name]).mean() / whole.mean())
             shares["high", name] = abs((highest[name] - near_highest[name]).mean() / whole.mean())
     return shares
-
-
-def test_every_built_in_policy_is_scanned_or_has_no_range() -> None:
-    assert sorted([*SCANS, *NOT_SCANNED]) == sorted(POLICY_CLASSES)
 
 
 @pytest.mark.slow

@@ -6,6 +6,7 @@ import random
 
 import numpy as np
 import pytest
+from policy_cases import POLICY_CASES
 
 import sim
 from sim.cli import main
@@ -18,12 +19,7 @@ from sim.scenario.reactions import Spell, build_reaction_schedule
 from sim.scenario.schedule import apply_policies_to_neutral_levers, apply_possible_policies, build_time_grid
 from sim.scenario.wording.description import describe_policies
 
-LEVELS = {
-    "embargo": ("share", "embargo"),
-    "export_controls": ("share", "export_controls"),
-    "base_veto": ("share", "base_veto"),
-    "burden_demand": ("target", "burden_target"),
-}
+LEVELS = {kind: (case.scan.field, case.level_lever) for kind, case in POLICY_CASES.items() if case.level_lever}
 """The field and the lever of each type that sets a level."""
 
 
@@ -214,10 +210,6 @@ def test_note_gives_the_total_and_names_end(policies, total):
 )
 def test_steps_and_separate_policies_get_no_note(policies):
     assert list_notes(load(*policies)) == []
-
-
-def test_every_built_in_type_has_a_rule():
-    assert [kind.__name__ for kind in BUILTIN_TYPES if get_overlap_rule(kind) is None] == []
 
 
 @pytest.mark.parametrize(("kind", "rule"), [("embargo", "started later holds"), ("coercion", "multiply")])
