@@ -30,7 +30,6 @@ import sim
 from sim.model.events import list_events_of_world
 from sim.model.recorder import ALL_COLUMNS, BatchResultRecorder, RecordedColumns
 from sim.policy import plugins
-from sim.policy.builtin import registry
 from sim.scenario.loader import load_scenario
 from sim.scenario.models import Scenario
 from sim.scenario.schedule import build_time_grid
