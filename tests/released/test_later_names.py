@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 from pathlib import Path
 
 import pytest
@@ -11,6 +12,7 @@ import sim
 from sim.cli import main
 from sim.extras.essays.loader import ClaimExperiment, load_claim_experiments
 from sim.policy.plugins import load_plugins
+from sim.scenario.comparison.collection import expand_collection, is_folder
 from sim.scenario.comparison.study import load_and_harmonise_scenarios
 
 PLUGIN = '''
@@ -162,3 +164,29 @@ def test_own_severity_named_blockade_is_still_a_war():
     strait = study.table("flashpoints").query("flashpoint == 'taiwan_strait' and year == 2027")
     assert strait["severity"].tolist() == [3, 3]
     assert not study.table("countries")["blockade"].any()
+
+
+def write_own_scenario(path):
+    Path(path).parent.mkdir(parents=True, exist_ok=True)
+    Path(path).write_text("extends: status_quo\n", encoding="utf-8")
+
+
+@pytest.mark.parametrize("name", ["taiwan_blockaded", "japan_says_no", "hasty_pact"])
+def test_own_folder_with_a_later_name_is_a_folder(name):
+    assert not is_folder(name)
+    write_own_scenario(f"{name}/mine.yaml")
+    assert is_folder(name)
+
+
+def test_pattern_takes_an_own_file_in_place_of_a_later_scenario():
+    assert expand_collection("taiwan_b*") == ["taiwan_blockaded"]
+    write_own_scenario("taiwan_blockaded.yaml")
+    assert expand_collection("taiwan_b*") == [Path("taiwan_blockaded.yaml")]
+
+
+def test_own_sweep_with_a_later_name_is_checked_as_a_sweep(capsys):
+    Path("scenarios/sweeps").mkdir(parents=True)
+    sweep = Path(__file__).parents[2] / "scenarios/sweeps/tariff_and_commitment.yaml"
+    Path("scenarios/sweeps/taiwan_blockaded.yaml").write_bytes(sweep.read_bytes())
+    assert main(["check", "taiwan_blockaded", "--json"]) == 0
+    assert "sweep" in json.loads(capsys.readouterr().out)

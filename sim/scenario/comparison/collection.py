@@ -15,7 +15,13 @@ from sim.common.utils.formatting import join_words
 from sim.common.utils.quoting import format_shell_command
 from sim.errors import InputError
 from sim.scenario.files.kinds import infer_file_kind
-from sim.scenario.files.search import find_scenario_files, is_scenario_file_name, looks_like_file_path
+from sim.scenario.files.search import (
+    find_scenario_files,
+    is_built_in_scenario_file,
+    is_later_scenario,
+    is_scenario_file_name,
+    looks_like_file_path,
+)
 from sim.scenario.loader import ScenarioSource
 
 # `os.path` is used for its tests, which return False where those of `Path` raise for an impossible name.
@@ -29,9 +35,6 @@ _NEAR_MISS = re.compile(r"[^.~#].*\.(ya?ml\.(txt|rtf|docx?|md)|ya?ml\s+|ya?lm|ym
 
 _WRONG_ENDING = "the name does not end in .yaml"
 
-_NAMES_THAT_GIVE_WAY = ("hasty_pact", "pact_under_threat", "supplies_cut")
-"""Built-in scenarios that were added after folders could be compared, so that a user's folder may have their name."""
-
 
 def is_folder(source: ScenarioSource) -> bool:
     """Return whether an argument is a folder. A scenario's name takes precedence, unless it ends with a slash."""
@@ -39,7 +42,7 @@ def is_folder(source: ScenarioSource) -> bool:
         return False
     if isinstance(source, Path) or source not in find_scenario_files():
         return True
-    return source in _NAMES_THAT_GIVE_WAY and any(is_scenario_file_name(path.name) for path in Path(source).glob("*"))
+    return is_later_scenario(source) and any(is_scenario_file_name(path.name) for path in Path(source).glob("*"))
 
 
 def is_pattern(source: ScenarioSource) -> bool:
@@ -72,6 +75,8 @@ def expand_collection(source: str | Path, skipped: dict[str, str] | None = None)
         paths = _match_pattern(str(source))
         if not looks_like_file_path(str(source)):
             names = [name for name in find_scenario_files() if fnmatchcase(name, str(source))]
+            own_names = {path.stem for path in _select_yaml_files(paths) if not is_built_in_scenario_file(path)}
+            names = [name for name in names if not (name in own_names and is_later_scenario(name))]
 
     left_out = {display_path(path): _WRONG_ENDING for path in paths if _NEAR_MISS.fullmatch(path.name)}
     matches = drop_backups([*names, *_select_yaml_files(paths)], left_out)
