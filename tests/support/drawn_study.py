@@ -78,14 +78,16 @@ def make_pact_tables(scenarios: tuple[str, ...]) -> dict[str, Any]:
     votes = [
         {"scenario": scenario, "country": code, "signs": float(sum(parts) > 0), "worth": sum(parts),
          "low": sum(parts) - 0.2, "high": sum(parts) + 0.2, "security": parts[0], "yielding": 0.0, "trade": parts[1],
-         "market": 0.0, "demands": 0.0, "home": parts[2], "payment": max(-sum(parts), 0.0) or np.nan, "worlds": 12}
+         "market": 0.0, "demands": 0.0, "home": parts[2], "payment": max(-sum(parts), 0.0) or np.nan, "worlds": 12,
+         "joins": float(sum(parts) > 0), "threat": 0.0, "hub_consents": 1.0, "hub_blocks": 0.0}
         for scenario, (code, parts) in product(scenarios, term_gains.items())
     ]  # fmt: skip
     signing_shares = {"as offered": 0.1, "the challenger resents it no more than a treaty with one ally": 0.6}
     changes = [
-        {"scenario": scenario, "change": change, "country": code, "signs": share, "worlds": 12}
+        {"scenario": scenario, "change": change, "country": code, "signs": share, "joins": share, "safety": np.nan,
+         "crises": np.nan, "worlds": 12}
         for scenario, (change, share), code in product(scenarios, signing_shares.items(), [*term_gains, "all"])
-    ]
+    ]  # fmt: skip
     effects = [
         {"scenario": scenario, "outcome": "crises.sum", "kind": "all", "scope": "all", "without": 9.0, "in_force": 10.5,
          "difference": 1.5, "ci_low": 1.2, "ci_high": 1.8, "worlds": 12}
@@ -109,7 +111,10 @@ def write_random_study(
 
 
 def write_explanation_study(root: Path, scenarios: tuple[str, ...] = ("status_quo", "asian_nato")) -> Any:
-    """Write an `explain` study of Japan, which is always an ally. The pact is available only in the last scenario."""
+    """Write an `explain` study of Japan, which is always an ally. The pact is available only in the last scenario.
+
+    Its `flips` are the thresholds that early versions stored.
+    """
     rng = np.random.default_rng(3)
     names = ("security", "demands", "home")
     means = {"hedge": (-4, 0, 0.3), "network": (-3.2, -0.1, 0.1), "ally": (-2, -0.4, 0), "pact": (-1.8, -0.9, 0)}
@@ -136,4 +141,4 @@ def write_explanation_study(root: Path, scenarios: tuple[str, ...] = ("status_qu
         "countries": small.make_frames(scenarios, 15, [2030], ["JPN"])["countries"].assign(posture="ally", margin=0.9),
     }
     options = {"country": "JPN", "year": 2030}
-    return small.write_small_study(root, frames, scenarios, kind="explain", facts=make_metadata(), options=options)
+    return small.write_earlier_study(root, frames, scenarios, kind="explain", facts=make_metadata(), options=options)

@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from functools import partial
 from itertools import product
 from pathlib import Path
 from typing import Any
+from unittest.mock import patch
 
 import pandas as pd
 import pyarrow as pa
@@ -15,6 +17,7 @@ from sim.common.schema.metadata import StudyReferenceData
 from sim.common.schema.tables import UTILITY_COLUMNS
 from sim.common.storage.publishing import write_study
 from sim.common.storage.studies import StoredStudy, open_study
+from sim.common.storage.validation import conform_to_schema
 
 POSTURE_SIDES = {"accommodate": -1.0, "hedge": 0.0, "network": 0.45, "ally": 0.8, "pact": 1.0}
 BASE_METADATA = {
@@ -129,3 +132,9 @@ def write_small_study(
     return open_study(
         write_study(root, "small", make_manifest(scenarios, **changes), to_arrow_tables(content), file_format)
     )
+
+
+def write_earlier_study(*arguments: Any, **changes: Any) -> StoredStudy:
+    """Write a small study whose tables may lack columns, as those of an earlier version do."""
+    with patch("sim.common.storage.tables.conform_to_schema", partial(conform_to_schema, is_stored=True)):
+        return write_small_study(*arguments, **changes)
