@@ -35,7 +35,7 @@ GALLERY_PARTS: Mapping[str, tuple[str, Mapping[str, str]]] = {
         {"summary.md": "sweep/summary.md", "figures/response.png": "sweep/"},
     ),
     "explorer": (
-        "compare status_quo asian_nato us_retreat dialogue_first --no-figures",
+        "compare status_quo asian_nato us_retreat --no-figures",
         {"explorer.html": ""},
     ),
     **{name: part for spec in discover_question_specs().values() for name, part in spec.gallery.items()},
@@ -70,7 +70,7 @@ def regenerate_example_gallery(
 
     The gallery contains the comparison of the status quo with an Asian NATO, the
     runs after an attack on Taiwan, the ranking of all scenarios, a sweep of the
-    tariff, an interactive page with four scenarios, the scoreboard of the essays'
+    tariff, an interactive page with three scenarios, the scoreboard of the essays'
     claims, the validation scorecard and the calibration. Each part is made with an
     ordinary pactsim command. Existing files that differ from the new ones are kept
     under other names.
