@@ -14,6 +14,7 @@ import sys
 from pathlib import Path
 from typing import Any
 
+import mesa
 import pandas as pd
 import pytest
 
@@ -30,7 +31,7 @@ class Counting(sim.PactModel):
         return {**vars(self), "log": None}
 
 
-class Restoring:
+class Restoring(mesa.Model):
     """A mixin that takes part in unpickling."""
 
     def __setstate__(self, state):
