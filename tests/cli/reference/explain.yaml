@@ -104,7 +104,7 @@ pactsim explain asian_nato JPN --year 2030 --against status_quo --worlds 4 --no-
     effect_parts:
       rows: 19
       columns: [outcome, scope, split, position, part, label, level_a, difference, ci_low, ci_high, worlds]
-      content: 6e1d192b
+      content: e004c1a1
     failures:
       rows: 0
       columns: [scenario, replicate, error, traceback]

@@ -17,8 +17,9 @@ from sim.model.batch_model import BatchModel
 from sim.model.equations import Conditions
 from sim.model.recorder import COUNTRY_COLUMNS
 from sim.scenario.models import Scenario
-from sim.studies.explanation import drift
-from sim.studies.explanation.drift import INPUTS_BY_CAUSE, DriftAttribution
+from sim.studies.explanation import gain_causes
+from sim.studies.explanation.drift import DriftAttribution
+from sim.studies.explanation.gain_causes import INPUTS_BY_CAUSE
 from sim.studies.simulation.factory import ModelFactory
 
 MakeModel = Callable[..., BatchModel]
@@ -148,7 +149,7 @@ def test_neighbours_bases_are_a_cause(make_model: MakeModel) -> None:
 
 def test_field_without_a_cause_counts_as_other(make_model: MakeModel, monkeypatch: pytest.MonkeyPatch) -> None:
     expected = compute_mean_parts(make_model("us_retreat", "horizon.end=2032"), "JPN")
-    monkeypatch.delitem(drift._CAUSE_OF_INPUT, "trust")
+    monkeypatch.delitem(gain_causes._CAUSE_OF_INPUT, "trust")
     parts = compute_mean_parts(make_model("us_retreat", "horizon.end=2032"), "JPN")
     assert parts[OTHER] == pytest.approx(expected[CAUSES.index("trust")])
 
