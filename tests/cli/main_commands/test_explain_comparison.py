@@ -123,6 +123,16 @@ def test_a_custom_policy_is_split_until_its_code_changes(run_cli, tmp_path):
     assert "now give other results" in refusal.err
 
 
+def test_against_splits_a_custom_policy_only_on_request(run_cli, tmp_path):
+    (tmp_path / "levy.py").write_text(PLUGIN.format(points=30), encoding="utf-8")
+    (tmp_path / "mine.yaml").write_text("extends: status_quo\npolicies: [{type: levy, start: 2027}]", encoding="utf-8")
+    command = ("explain", "mine.yaml", "Japan", "--against", "status_quo", "--levers", "levy.py", *QUICK)
+    plain = run_cli(*command)
+    assert "Through what?" not in read_screen(plain)
+    assert "add --outcome alignment" in plain.err
+    assert "Through what?" in read_screen(run_cli(*command, "--outcome", "alignment"))
+
+
 def test_a_scenario_or_country_keeps_its_name(run_cli, compared, tmp_path):
     for name in ("us_retreat", "Japan"):
         shutil.copytree(compared.folder, tmp_path / "results" / name)
