@@ -113,6 +113,14 @@ def test_model_without_a_version_is_refused(pickles: Path, release: str) -> None
         load(pickles / release, "model")
 
 
+def test_scenario_without_later_fields_can_be_compared():
+    scenario = sim.load_scenario("tariffs_rise").model_copy()
+    del vars(scenario)["added"], vars(scenario)["dropped"]  # as in 0.9.0
+    loaded = pickle.loads(pickle.dumps(scenario))
+    assert loaded == sim.load_scenario("tariffs_rise")
+    assert sim.compare("status_quo", loaded, replicates=2, until=2028).difference("trust").value < 0
+
+
 def test_model_loads_only_under_its_own_version(monkeypatch: pytest.MonkeyPatch) -> None:
     model = Counting("asian_nato", world=0, sets={"horizon.end": 2028})
     model.log = sys.stdout
