@@ -40,6 +40,7 @@ from sim.scenario.names.suggestions import (
     TARIFF_ON_POWER,
     advise_on_country_name,
     advise_on_parameter_name,
+    advise_on_third_power,
     format_nested_keys,
 )
 
@@ -242,6 +243,9 @@ class ScenarioErrorConverter(ValidationErrorConverter):
                     policy_type = (build_implied_policy(name) or {}).get("type", "policy")
                     sentence = f"names a policy, not a parameter; {_advise_on_steps(policy_type)}"
                     problem = replace(problem, sentence=sentence, nearest=None)
+                case ["powers", code, _] if self.evidence and not problem.nearest:
+                    if advice := advise_on_third_power(code, self.evidence):
+                        problem = replace(problem, sentence=f"{problem.sentence}; {advice}")
         if describe_deprecated_parameter(problem.nearest or ""):
             problem = replace(problem, nearest=None)
         if path[:1] == ("policies",) and (excess := _EXCESSIVE_THRESHOLD.fullmatch(problem.sentence)):
