@@ -70,7 +70,9 @@ def write_html_report(
     check_output_file(output, "the report", "report.html")
     manifests = [read_manifest(folder) for folder in folders]
     if worlds is not None or no_explain:
-        print_warnings(["--worlds (--runs) and --no-explain have no effect: the report uses only the study's own runs"])
+        print_warnings(
+            ["--worlds (--runs) and --no-explain have no effect; `pactsim explain SCENARIO all` explains choices"]
+        )
 
     # These imports are slow, so they follow the checks.
     from sim.evidence.loader import load_evidence
