@@ -56,7 +56,9 @@ def build_bar_columns(results: StudyResults, summary: ScenarioSummary) -> dict[B
                 columns.setdefault(_COSTS[cost.outcome.name], {})[cost.scope] = _build_bar(cost)
     if Topic.CAPABILITY in summary.headline.topics:
         # It takes the place of a cost that the headline does not name.
-        columns.pop(_COSTS["effort.mean" if Topic.LOSS in summary.headline.topics else ECONOMIC_LOSS], None)
+        unnamed = ["effort.mean"] if Topic.LOSS in summary.headline.topics else [ECONOMIC_LOSS, TRADE_LOSS]
+        for name in unnamed:
+            columns.pop(_COSTS[name], None)
         changes = measure_capability(results, summary.scenario)
         columns[_CAPABILITY] = {code: _show_change(change, decimals=1) for code, change in changes.items()}
     return columns
