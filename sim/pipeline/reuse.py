@@ -2,14 +2,13 @@
 
 from __future__ import annotations
 
-import os
 from contextlib import suppress
 from dataclasses import replace
 
 from sim.common.schema.environment import hash_source_code
 from sim.common.schema.manifest import Manifest, hash_json, is_manifest_edited
 from sim.common.storage.layout import MANIFEST_FILE
-from sim.common.storage.studies import StoredStudy, open_study
+from sim.common.storage.studies import StoredStudy, mark_study_as_latest, open_study
 from sim.common.utils.hashing import hash_file_content
 from sim.errors import InputError
 from sim.pipeline.question import Answer, AnswerBasis, QuestionSession
@@ -47,7 +46,7 @@ def find_saved_study(session: QuestionSession, request: RunRequest) -> StoredStu
         }
         is_same = _describe(study.manifest) == _describe(expected.model_copy(update=update))
         if is_same and (has_figures or not session.draws_figures) and _is_intact(study):
-            os.utime(study.path / MANIFEST_FILE)  # it becomes the `latest` study
+            mark_study_as_latest(study.path)
             return study
     return None
 

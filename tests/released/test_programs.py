@@ -20,7 +20,18 @@ pytestmark = [pytest.mark.end_to_end, pytest.mark.usefixtures("with_other_terms"
 
 HERE = Path(__file__).parent
 ROOT = HERE.parents[1]
-RELEASES = ("294b2c5", "3f86ca8", "4569bbf", "db8e6e8", "13f709c", "f1494f2", "2d100e2", "d241ccd", "5191af7")
+RELEASES = (
+    "294b2c5",
+    "3f86ca8",
+    "4569bbf",
+    "db8e6e8",
+    "13f709c",
+    "f1494f2",
+    "2d100e2",
+    "d241ccd",
+    "5191af7",
+    "e57a91f",
+)
 Program = Callable[..., str]
 
 
@@ -41,14 +52,14 @@ def run_python(folder: Path, *arguments: str) -> str:
     return done.stdout
 
 
-@pytest.mark.parametrize("release", release_except(RELEASES, RELEASES[-1]))
+@pytest.mark.parametrize("release", release_except(RELEASES, *RELEASES[-2:]))
 def test_program_runs(tmp_path: Path, release: str) -> None:
     """From 3f86ca8 on, api.py runs every doc_*.py and the commands in questions.txt."""
     copy_programs(release, tmp_path)
     assert run_python(tmp_path, "api.py").endswith("api works\n")
 
 
-@pytest.mark.parametrize("release", release_except(RELEASES, RELEASES[-1]))
+@pytest.mark.parametrize("release", release_except(RELEASES, *RELEASES[-2:]))
 def test_commands_succeed(pactsim: Program, tmp_path: Path, release: str) -> None:
     """They run in order in one folder, because a command may use the study of an earlier one."""
     copy_programs(release, tmp_path)

@@ -143,8 +143,19 @@ RELEASES = {
         sweep_worlds=2200,
         sweep_outcome="war_loss.sum",
     ),
+    "e57a91f": Release(
+        version="0.10.0",
+        law=10,
+        stored_values={
+            "compare-status_quo-mine-e5a89cd6": ("comparison", "level_a", 0.7850775243714452),
+            "explain-mine-status_quo-JPN-39a661ac": ("effect_parts", "difference", -0.09351862571202219),
+        },
+        run="explain-mine-status_quo-JPN-39a661ac",
+        killed_sweep="sweep-half-5c7b354d",
+        sweep_worlds=2200,
+        sweep_outcome="trust.end.VNM",
+    ),
 }  # fmt: skip
-NEWEST = list(RELEASES)[-1]
 COMMITS_BY_STUDY = {name: commit for commit, release in RELEASES.items() for name in release.stored_values}
 GAMES = ["4569bbf/pages/class_half.yaml", "4569bbf/pages/class_finished.yaml", "4569bbf/programs/monday.yaml",
          "db8e6e8/pages/class_half.yaml", "db8e6e8/programs/monday.yaml"]  # fmt: skip
@@ -164,7 +175,7 @@ def extract_studies(commit: str, folder: Path) -> Path:
     return folder / "results"
 
 
-USUAL_STUDIES = [*RELEASES["13f709c"].stored_values, *RELEASES[NEWEST].stored_values]
+USUAL_STUDIES = [name for commit in ("13f709c", *list(RELEASES)[-2:]) for name in RELEASES[commit].stored_values]
 
 
 @pytest.mark.parametrize("name", release_except(COMMITS_BY_STUDY, *USUAL_STUDIES))

@@ -55,8 +55,8 @@ def list_scenarios_and_sweeps(
     sweeps: Sequence[ScenarioCatalogueEntry] = list_sweeps()
     if word is not None:
         names = [entry.name for entry in (*scenarios, *sweeps)]
-        scenarios = [entry for entry in scenarios if _mentions(entry, word)]
-        sweeps = [entry for entry in sweeps if _mentions(entry, word)]
+        scenarios = _search(scenarios, word)
+        sweeps = _search(sweeps, word)
         if not scenarios and not sweeps:
             message = f"no scenario or sweep mentions '{word}'"
             raise InputError.at("scenarios", message, suggest_similar_name(word, names))
@@ -67,13 +67,21 @@ def list_scenarios_and_sweeps(
 
     console = stdout_console()
     if details or word is not None:
-        _print_descriptions(console, "Scenario", scenarios)
+        n_exact = sum(entry.name.casefold() == (word or "").casefold() for entry in scenarios)
+        _print_descriptions(console, "Scenario", scenarios[:n_exact])
+        _print_descriptions(console, "Related scenario" if n_exact else "Scenario", scenarios[n_exact:])
         _print_descriptions(console, "Sweep", sweeps)
     else:
         _print_overview(console, scenarios, sweeps)
     console.print("Run:       pactsim compare status_quo NAME")
     console.print("Edit:      pactsim new mine.yaml --copy NAME")
     return EXIT_OK
+
+
+def _search(entries: Sequence[ScenarioCatalogueEntry], word: str) -> list[ScenarioCatalogueEntry]:
+    """Return the entries that mention a word, starting with the one of that name."""
+    found = [entry for entry in entries if _mentions(entry, word)]
+    return sorted(found, key=lambda entry: entry.name.casefold() != word.casefold())
 
 
 def _mentions(entry: ScenarioCatalogueEntry, word: str) -> bool:

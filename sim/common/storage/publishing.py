@@ -19,7 +19,6 @@ from sim.common.storage.layout import (
     CHECKPOINT_PART_NAME,
     CHECKPOINT_PARTS_FOLDER,
     CHECKPOINT_POINTS_FILE,
-    MANIFEST_FILE,
     UNFINISHED_FILE,
 )
 from sim.common.storage.output_files import move_output_files
@@ -34,6 +33,7 @@ from sim.common.storage.studies import (
     commit_files_to_study,
     have_same_description,
     is_unfinished_sweep,
+    mark_study_as_latest,
     move_pending_files_into_place,
     open_study,
 )
@@ -153,7 +153,7 @@ def _add_missing_files(existing: StoredStudy, study: StoredStudy) -> None:
         if existing.manifest.tables[name].sha256 == record.sha256:
             files.append(record.file)
     move_output_files(study.path, existing.path, files)
-    os.utime(existing.path / MANIFEST_FILE)  # it becomes the `latest` study
+    mark_study_as_latest(existing.path)
 
 
 def _update_study(existing: StoredStudy, study: StoredStudy) -> None:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated
 
@@ -19,6 +20,7 @@ from sim.pipeline.options import (
     ResultsOption,
     SeedsOption,
 )
+from sim.pipeline.reporter import ProgressReporter
 
 if TYPE_CHECKING:
     from sim.common.schema.manifest import Manifest
@@ -30,7 +32,21 @@ EXAMPLES = {
         "pactsim report compare-a-b-1a2b3c4d claims-1a2b3c4d -o all.html",
     )
 }
+_DEFAULT_WORLDS = 40
 _DEFAULT_OUTPUT = Path("report.html")
+
+
+class _ReportProgress(ProgressReporter):
+    """Shows progress and warnings, but not the results of an explanation."""
+
+    def __init__(self, *, is_silent: bool) -> None:
+        self._is_silent = is_silent
+
+    def progress_bar(self, total: int, description: str) -> TerminalProgressBar:
+        return TerminalProgressBar(total, description, silent=self._is_silent)
+
+    def warn(self, lines: Iterable[str]) -> None:
+        print_warnings(lines)
 
 
 def write_html_report(
@@ -45,9 +61,9 @@ def write_html_report(
     ] = None,
     output: Annotated[Path, typer.Option("--output", "-o", metavar="FILE", help="File to write.")] = _DEFAULT_OUTPUT,
     worlds: Annotated[
-        int | None, typer.Option("--worlds", metavar="N", min=1, max=MAX_WORLDS, help="Has no effect.")
-    ] = None,
-    no_explain: Annotated[bool, typer.Option("--no-explain", help="Has no effect.")] = False,
+        int, typer.Option("--worlds", metavar="N", min=1, max=MAX_WORLDS, help="Number of runs for the explanation.")
+    ] = _DEFAULT_WORLDS,
+    no_explain: Annotated[bool, typer.Option("--no-explain", help="Do not save an explanation.")] = False,
     full: Annotated[bool, typer.Option("--full", help="Expand all sections for printing.")] = False,
     results: ResultsOption = None,
     levers: LeversOption = None,
@@ -62,6 +78,10 @@ def write_html_report(
     on, the input values with their provenance, and how to reproduce the study.
     Figures show their values on hover, tap or keyboard focus, and each comes with
     a table. The same studies always produce an identical file.
+
+    For a run or a comparison, the choices of all countries are explained as by
+    `pactsim explain SCENARIO all`. That study is saved next to it and reused.
+    It is not part of the report.
     """
     from sim.common.storage.output_files import check_output_file, write_output_file
     from sim.common.storage.studies import find_study_folder, read_manifest
@@ -69,33 +89,35 @@ def write_html_report(
     folders = [find_study_folder(study, results or DEFAULT_RESULTS_DIR) for study in studies or [DEFAULT_STUDY]]
     check_output_file(output, "the report", "report.html")
     manifests = [read_manifest(folder) for folder in folders]
-    if worlds is not None or no_explain:
-        print_warnings(
-            ["--worlds (--runs) and --no-explain have no effect; `pactsim explain SCENARIO all` explains choices"]
-        )
 
     # These imports are slow, so they follow the checks.
-    from sim.evidence.loader import load_evidence
+    from sim.extras.reports.explanation import save_explanation
     from sim.extras.reports.report import ReportChapter, render_html_report
-    from sim.policy.plugins import load_plugins
+    from sim.pipeline.question import QuestionSession
     from sim.studies.analysis.loader import load_and_analyse_study
 
-    with TerminalProgressBar(1, "reading the studies", silent=json) as bar:
-        load_plugins(levers or ())
-        current = load_evidence(seeds)
-        print_warnings(current.notes)
+    session = QuestionSession(_ReportProgress(is_silent=json), levers=levers or (), seeds=seeds)
+    with session.progress_bar(1, "reading the studies") as bar:
         chapters = []
         for folder, manifest in zip(folders, manifests, strict=True):
-            evidence = _find_evidence_used_by_study(manifest, current)
+            evidence = _find_evidence_used_by_study(manifest, session.evidence)
             chapters.append(ReportChapter(folder, load_and_analyse_study(folder), evidence))
         bar.set_stage("drawing", 0, 1)
         content = render_html_report(chapters, full=full).encode()
     write_output_file(output, content)
+    if not json:
+        print(f"{output} ({len(content) / 1e6:.1f} MB)")
+
+    # The report is already written, so it survives a failure or Ctrl-C here.
+    saved = [] if no_explain else [save_explanation(session, folder, worlds) for folder in folders]
+    explanations = [folder.name for folder in saved if folder is not None]
 
     if json:
-        print_json({"path": str(output), "bytes": len(content), "studies": [manifest.study for manifest in manifests]})
+        names = [manifest.study for manifest in manifests]
+        print_json({"path": str(output), "bytes": len(content), "studies": names, "explanations": explanations})
     else:
-        print(f"{output} ({len(content) / 1e6:.1f} MB)")
+        for name in explanations:
+            print(f"Explanation: {name}")
     return EXIT_OK
 
 

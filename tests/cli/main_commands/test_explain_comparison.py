@@ -6,6 +6,7 @@ import shutil
 import signal
 
 import pytest
+from portable import with_slashes
 
 from sim.studies.explanation.effect_parts import EffectSplitter
 
@@ -30,12 +31,12 @@ class Levy(Policy):
 def read_hint(result):
     assert result.code == 0, result.err
     (line,) = [line for line in result.out.splitlines() if line.startswith("Why:")]
-    return shlex.split(line)[2:]
+    return shlex.split(with_slashes(line))[2:]
 
 
 def read_advice(result):
     assert result.code == 2
-    return shlex.split(result.err.rpartition(": pactsim ")[2])
+    return shlex.split(with_slashes(result.err).rpartition(": pactsim ")[2])
 
 
 def read_screen(result):
@@ -149,3 +150,12 @@ def test_ctrl_c_during_the_split_keeps_the_choices(run_cli, monkeypatch, tmp_pat
     assert result.code == 130
     assert "saved without the table effect_parts" in " ".join(result.err.split())
     assert len(list(tmp_path.glob("results/explain-*/tables/terms.*"))) == 1
+
+
+def test_against_notes_only_the_number_of_runs_that_is_not_used(run_cli, tmp_path):
+    (tmp_path / "base.yaml").write_text("extends: status_quo\nreplicates: 3\nseed: 5", encoding="utf-8")
+    (tmp_path / "mine.yaml").write_text("extends: tariffs_rise\nreplicates: 7", encoding="utf-8")
+    result = run_cli("explain", "mine.yaml", "Japan", "--against", "base.yaml", "--until", "2027", "--no-figures")
+    assert "3 paired runs" in read_screen(result)
+    assert result.err.count("has no effect") == 1
+    assert "replicates = 7 has no effect" in result.err

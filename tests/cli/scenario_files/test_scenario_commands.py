@@ -232,3 +232,10 @@ def test_tariff_written_as_a_fraction_gives_a_warning(run_cli: RunCli) -> None:
 def test_search_reads_the_whole_description_and_the_parents(run_cli):
     assert "china_slows" in run_cli("scenarios", "ageing").out
     assert "submarines_withheld" in run_cli("scenarios", "aukus").out
+
+
+@pytest.mark.parametrize("name", ["status_quo", "Asian_NATO", "us_retreat"])
+def test_search_starts_with_the_scenario_of_that_name(run_cli: RunCli, name: str) -> None:
+    assert json.loads(run_cli("scenarios", name, "--json").out)[0]["name"] == name.lower()
+    listed = [word for word in _named(run_cli("scenarios", name, "--details").out) if "_" in word and "/" not in word]
+    assert listed[0] == name.lower()

@@ -10,7 +10,7 @@ from fontTools.ttLib import TTFont
 from matplotlib.figure import Figure
 from matplotlib.font_manager import FontEntry, findfont, fontManager
 
-from sim.output.plotting import fonts
+from sim.output.plotting import fonts, missing_glyphs
 from sim.output.plotting.files import save_figure
 from sim.output.plotting.style import use_figure_style
 
@@ -21,7 +21,7 @@ PRIVATE_USE = "\U000fabc1\U000fabc2"
 @pytest.fixture(autouse=True)
 def _isolate_fonts(monkeypatch: pytest.MonkeyPatch) -> Iterator[None]:
     monkeypatch.setattr(fontManager, "ttflist", list(fontManager.ttflist))
-    fonts._warn_missing_font.cache_clear()
+    missing_glyphs._warn_once.cache_clear()
     yield
     fonts._find_fallback_fonts.cache_clear()
 
