@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from html import escape
 from io import BytesIO, StringIO
 from typing import TYPE_CHECKING
@@ -10,6 +11,7 @@ if TYPE_CHECKING:
     from matplotlib.figure import Figure
     from rich.console import Console, RenderableType
 
+    from sim.common.utils.page import Block
     from sim.studies.analysis.results import StudyResults
 
 TEXT_WIDTH = 80
@@ -34,8 +36,20 @@ def render_summary_as_html(results: StudyResults, scenario: str) -> str:
     from sim.output.summary.build import build_summary
 
     summary = build_summary(results, scenario)
-    parts = [f"<p><strong>{escape(summary.heading)}</strong></p>"]
-    for block in list_summary_blocks(summary):
+    return _render_blocks_as_html(summary.heading, list_summary_blocks(summary))
+
+
+def render_split_as_html(results: StudyResults) -> str:
+    """Render why a comparison came out as it did: the finding, paragraphs and tables."""
+    from sim.output.explanation.effect_parts import EffectPage
+
+    page = EffectPage(results)
+    return _render_blocks_as_html(f"{page.state_finding()}.", page.build_blocks())
+
+
+def _render_blocks_as_html(heading: str, blocks: Iterable[Block]) -> str:
+    parts = [f"<p><strong>{escape(heading)}</strong></p>"]
+    for block in blocks:
         if isinstance(block, str):
             parts += [f"<p>{escape(line)}</p>" for line in block.split("\n")]
         else:

@@ -5,7 +5,16 @@ from __future__ import annotations
 from collections.abc import Sequence
 from pathlib import Path
 
-from sim.common.storage.export import MAIN_TABLES, ExportFormat, Progress, export_sheets, export_study, has_main_tables
+from sim.common.schema.manifest import Manifest
+from sim.common.storage.export import (
+    KINDS_WITH_MAIN_TABLES,
+    MAIN_TABLES,
+    ExportFormat,
+    Progress,
+    export_sheets,
+    export_study,
+    has_main_tables,
+)
 from sim.common.storage.sheets import Sheet
 from sim.common.storage.studies import StoredStudy
 from sim.errors import InputError
@@ -14,6 +23,16 @@ from sim.errors import InputError
 def asks_for_main_tables(study: StoredStudy, tables: Sequence[str]) -> bool:
     """Return whether some names include `main`, and the study has no table of its own by that name."""
     return MAIN_TABLES in tables and not study.has_table(MAIN_TABLES)
+
+
+def can_export_tables(manifest: Manifest, names: Sequence[str]) -> bool:
+    """Return whether a study has stored some tables, or is of a kind that derives them."""
+    available = set(manifest.tables)
+    if manifest.kind in KINDS_WITH_MAIN_TABLES:
+        available.add(MAIN_TABLES)
+    if {"points", "worlds"} <= available or {"countries", "draws"} <= available:
+        available.add("tidy")
+    return available.issuperset(names)
 
 
 def export_tables(

@@ -304,3 +304,12 @@ def test_alias_of_a_parameter_is_read_and_assigned_like_its_stored_name() -> Non
         return [country.trust for country in model.agents]
 
     assert run_with("trust_in_us", 0.01) == run_with("hub_trust", 0.01) != run_with("hub_trust", 0.3)
+
+
+def test_completion_offers_the_names_of_the_readme() -> None:
+    model = sim.PactModel("status_quo", seed=1)
+    japan = model.country("Japan")
+    assert "country" in dir(model)
+    assert {"alignment", "trust_in_us", "recorded"} <= set(dir(japan))
+    for instance in (model, japan):
+        assert [name for name in set(dir(instance)) - set(dir(type(instance))) if not hasattr(instance, name)] == []

@@ -436,3 +436,11 @@ def test_second_sheet_of_votes_is_accepted_before_and_after_a_change(caplog: pyt
     study = sim.compare("asian_nato", sets={"Japan.trust_in_us": 0.3}, replicates=4, until=2028, workers=1)
     assert study.figure("votes", 1).axes
     assert "sheet 1 of 'votes' is obsolete" in caplog.text
+
+
+def test_change_in_both_scenarios_is_noted_and_a_table_is_exported_by_its_name(caplog, tmp_path) -> None:
+    study = sim.compare("status_quo", "tariffs_rise", sets={"Japan.trust_in_us": 0.3}, replicates=2, until=2027)
+    assert "change made in both scenarios" in caplog.text
+    assert study.export(tmp_path, tables="levels")[0].name == "levels.csv"
+    with pytest.raises(sim.InputError, match=r"sim\.explain\(study"):
+        study.figure("why")

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection
 from enum import StrEnum
+from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated
 
@@ -88,19 +89,18 @@ def export_study_tables(
     produces identical files.
     """
     from sim.common.parsing.files import display_path
-    from sim.common.storage.export import KINDS_WITH_MAIN_TABLES, has_main_tables
+    from sim.common.storage.export import has_main_tables
     from sim.common.storage.output_files import check_output_folder
-    from sim.common.storage.studies import find_study_folder
-    from sim.pipeline.export import asks_for_main_tables, export_tables
+    from sim.pipeline.export import can_export_tables, export_tables
+    from sim.pipeline.latest import StudyNeed, choose_study
     from sim.policy.plugins import load_plugins
     from sim.studies.analysis.tables.tidy import TIDY_TABLE, add_tidy_table
 
-    results_dir = results or DEFAULT_RESULTS_DIR
-    stored_study = _open_possibly_unfinished_study(find_study_folder(study, results_dir))
     table_names = tables or []
-    if asks_for_main_tables(stored_study, table_names) and stored_study.manifest.kind not in KINDS_WITH_MAIN_TABLES:
-        # `latest` then means the latest study that has them, as after `explain`.
-        stored_study = _open_possibly_unfinished_study(find_study_folder(study, results_dir, *KINDS_WITH_MAIN_TABLES))
+    need = StudyNeed("such table", partial(can_export_tables, names=table_names)) if table_names else None
+    stored_study = _open_possibly_unfinished_study(
+        choose_study(study, results or DEFAULT_RESULTS_DIR, need, print_warnings)
+    )
     if TIDY_TABLE in table_names:
         load_plugins(levers or ())
         stored_study, warnings = add_tidy_table(stored_study)

@@ -84,9 +84,13 @@ def write_html_report(
     It is not part of the report.
     """
     from sim.common.storage.output_files import check_output_file, write_output_file
-    from sim.common.storage.studies import find_study_folder, read_manifest
+    from sim.common.storage.studies import read_manifest
+    from sim.pipeline.latest import choose_study
 
-    folders = [find_study_folder(study, results or DEFAULT_RESULTS_DIR) for study in studies or [DEFAULT_STUDY]]
+    folders = [
+        choose_study(study, results or DEFAULT_RESULTS_DIR, None, print_warnings)
+        for study in studies or [DEFAULT_STUDY]
+    ]
     check_output_file(output, "the report", "report.html")
     manifests = [read_manifest(folder) for folder in folders]
 

@@ -8,26 +8,31 @@ from itertools import groupby
 from operator import itemgetter
 from typing import NamedTuple
 
+from sim.common.schema.causes import describe_cause
 from sim.common.schema.outcomes import ALL, YEAR_SEPARATOR, Outcome
 from sim.common.schema.outcomes.builtin import CONQUERED_AT_END
 from sim.common.schema.outcomes.resolver import ScopedOutcome
 from sim.common.utils.formatting import MINUS, ZERO_MARK, format_outcome_difference
 from sim.errors import SourceLocation
+from sim.output.outcome_headings import find_outcome_years
 from sim.output.summary.parts import UNCLEAR_MARK
 from sim.output.summary.rows import ALIGNMENT, MEAN_ALIGNMENT_DECIMALS, SUMMARY_DECIMALS, rounds_to_zero
 from sim.output.wording.phrases import is_significant_row
 from sim.studies.analysis.outcome_resolvers import build_study_outcome_resolver
 from sim.studies.analysis.results import Row, StudyResults
 
+_PACT_CHANCES = ("pact_in_force.ten_years", "pact_in_force.ever")
+
 
 class ShownPart(NamedTuple):
-    """A part of an effect, or its total, with its exact size and its rounded text."""
+    """A part of an effect, or its total, with its exact size, its rounded text and any cause in words."""
 
     name: str
     label: str
     size: float
     is_clear: bool
     text: str
+    phrase: str = ""
 
 
 @dataclass(frozen=True)
@@ -40,6 +45,7 @@ class SplitEffect:
         total: The whole effect.
         changes: Its parts by change, in the order in which they were added.
         causes: Its parts by cause, and then the sum of the tiny ones. Empty except for a country's alignment.
+        decisions: Its parts by whose decision changed. Empty except for the chance of a pact that both scenarios have.
     """
 
     selected: ScopedOutcome
@@ -47,6 +53,7 @@ class SplitEffect:
     total: ShownPart
     changes: Sequence[ShownPart]
     causes: Sequence[ShownPart]
+    decisions: Sequence[ShownPart]
 
     @property
     def outcome(self) -> Outcome:
@@ -70,6 +77,24 @@ def is_alignment(results: StudyResults, selected: ScopedOutcome) -> bool:
     return get_builtin_name(results, selected) == ALIGNMENT
 
 
+def is_pact_chance(results: StudyResults, selected: ScopedOutcome) -> bool:
+    """Return whether an outcome is the chance that a pact forms by some year."""
+    return get_builtin_name(results, selected) in _PACT_CHANCES
+
+
+def find_last_year(results: StudyResults, selected: ScopedOutcome) -> int:
+    """Return the last year that an outcome covers."""
+    years = find_outcome_years(results, selected.outcome)
+    assert years is not None
+    return years[1]
+
+
+def list_decision_rows(results: StudyResults, outcome: str) -> list[Row]:
+    """Return an outcome's rows of `pact_parts`, without the total."""
+    rows = results.rows("pact_parts") if "pact_parts" in results.tables else []
+    return [row for row in rows if row["outcome"] == outcome and row["part"] != "total"]
+
+
 def read_split_effects(results: StudyResults) -> list[SplitEffect]:
     """Return the split outcomes of a study, in the order of its table."""
     resolver = build_study_outcome_resolver(results.manifest)
@@ -77,25 +102,47 @@ def read_split_effects(results: StudyResults) -> list[SplitEffect]:
     for (name, scope), group in groupby(results.rows("effect_parts"), itemgetter("outcome", "scope")):
         selected = resolver.add_scope(ScopedOutcome(resolver.outcomes[name]), scope, SourceLocation("effect_parts"))
         outcome = _adjust_decimals(results, selected)
-        rows = list(group)
+        rows = [_fill_missing_words(results, row) for row in group]
         total = rows[0]["difference"]
         changes = [row for row in rows if row["split"] == "change"]
         causes = _merge_small_causes(outcome, [row for row in rows if row["split"] == "cause"])
-        shown_causes = [part for part in round_parts(outcome, causes, total) if part.text != ZERO_MARK]
         effects.append(
             SplitEffect(
                 selected=replace(selected, outcome=outcome),
                 rows=rows,
                 total=round_parts(outcome, rows[:1], total)[0],
                 changes=round_parts(outcome, changes, total),
-                causes=shown_causes,
+                causes=_drop_zeros(round_parts(outcome, causes, total)),
+                decisions=_drop_zeros(round_parts(outcome, list_decision_rows(results, name), total)),
             )
         )
     return effects
 
 
-def find_leading_effect(effects: Sequence[SplitEffect]) -> SplitEffect:
-    """Return the first outcome: for the country in which it changes most, and otherwise for the region."""
+def _fill_missing_words(results: StudyResults, row: Row) -> Row:
+    """Complete a row of an older study, which has no directions. Only that of trust follows from its part."""
+    if isinstance(row.get("phrase"), str):
+        return row
+    phrase = ""
+    if row["split"] == "cause":
+        phrase = describe_cause(row["part"], row["difference"] * (row["part"] == "trust"), results.manifest.facts)
+    return {**row, "phrase": phrase, "note": ""}
+
+
+def _drop_zeros(parts: Sequence[ShownPart]) -> list[ShownPart]:
+    return [part for part in parts if part.text != ZERO_MARK]
+
+
+def find_leading_effect(results: StudyResults, effects: Sequence[SplitEffect]) -> SplitEffect:
+    """Return the first outcome: for the country in which it changes most, and otherwise for the region.
+
+    If the user has named nothing, a clear change in a pact's chance comes first, as in a comparison's headline.
+    """
+    options = results.manifest.options
+    if options["country"] == ALL and not options["split"]["outcomes"]:
+        for effect in effects:
+            if effect.decisions and is_finding(effect.total):
+                return effect
     candidates = [effect for effect in effects if effect.outcome.name == effects[0].outcome.name]
     countries = [effect for effect in candidates if effect.selected.kind == "country"]
     return max(countries or candidates[-1:], key=lambda effect: (is_finding(effect.total), abs(effect.total.size)))
@@ -147,7 +194,8 @@ def round_parts(outcome: Outcome, rows: Sequence[Row], total: float) -> list[Sho
     for row, count in zip(rows, counts, strict=True):
         is_clear = is_significant_row(row)
         text = format_outcome_difference(outcome, count * unit) + ("" if is_clear else UNCLEAR_MARK)
-        parts.append(ShownPart(row["part"], row["label"], row["difference"], is_clear, text if count else ZERO_MARK))
+        text = text if count else ZERO_MARK
+        parts.append(ShownPart(row["part"], row["label"], row["difference"], is_clear, text, row.get("phrase", "")))
     return parts
 
 

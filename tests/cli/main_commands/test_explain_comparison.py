@@ -1,6 +1,7 @@
 """Every comparison leads to the split of its effects, or to a command that works."""
 
 import json
+import re
 import shlex
 import shutil
 import signal
@@ -137,9 +138,10 @@ def test_against_splits_a_custom_policy_only_on_request(run_cli, tmp_path):
 def test_a_scenario_or_country_keeps_its_name(run_cli, compared, tmp_path):
     for name in ("us_retreat", "Japan"):
         shutil.copytree(compared.folder, tmp_path / "results" / name)
-    assert run_cli("explain", "us_retreat", "Japan", *QUICK).out.startswith("Japan in 2029 under US retreat")
-    plain = run_cli("explain", "Japan", *QUICK).out
-    assert plain.startswith("Japan in 2027 under Asian NATO")
+    assert "\nJapan in 2029 under US retreat" in run_cli("explain", "us_retreat", "Japan", *QUICK).out
+    plain = run_cli("explain", "Japan", *QUICK, "--details").out
+    assert plain.startswith("Japan ")
+    assert "\nAsian NATO, offer of 2027" in plain
     assert "not the scenario's effect, which --against" in " ".join(plain.split())
 
 
@@ -159,3 +161,44 @@ def test_against_notes_only_the_number_of_runs_that_is_not_used(run_cli, tmp_pat
     assert "3 paired runs" in read_screen(result)
     assert result.err.count("has no effect") == 1
     assert "replicates = 7 has no effect" in result.err
+
+
+def test_the_hint_explains_a_changed_chance(run_cli):
+    result = run_cli("compare", "asian_nato", "--set", "pact.quorum=2", *QUICK, "--runs", "100")
+    after, before = re.search(r"forms by 2029 in (\S+) of runs, instead of (\S+)\.", result.out).groups()
+    screen = read_screen(run_cli(*read_hint(result), "--no-figures"))
+    assert f"rises from {before} to {after}, mostly through a lower quorum" in screen
+    total, first, *_ = json.loads(run_cli("results", "latest", "--json").out)["pact_parts"]
+    assert (total["part"], first["part"]) == ("total", "terms")
+
+
+def test_the_hint_explains_a_headline_on_costs(run_cli):
+    result = run_cli("compare", "status_quo", "--set", "burden_demand.target=6", *QUICK, "--runs", "40")
+    country, size = re.search(r"\n\nMean defence spending .* most in (.*), by (\S+)%", result.out).groups()
+    finding = read_screen(run_cli(*read_hint(result), "--no-figures")).partition("\n")[0]
+    assert f"{country}: {size} higher" in finding
+
+
+def test_the_hint_of_a_refusal_repeats_the_comparisons_runs(run_cli, tmp_path):
+    (tmp_path / "base.yaml").write_text("extends: status_quo\nseed: 7", encoding="utf-8")
+    result = run_cli("compare", "base.yaml", "asian_nato", "--runs", "70", "--until", "2027", "--no-figures")
+    share, cost = re.search(r"Australia +(\d+%) +(.*)", result.out).groups()
+    lines = run_cli(*read_hint(result), "--no-figures").out.splitlines()
+    assert lines[0].startswith("Australia refuses")
+    assert cost in lines[0]
+    assert f"willing to sign in {share}" in lines[1]
+    assert len(lines) <= 30
+
+
+def test_latest_is_the_latest_study_that_has_what_is_asked_for(run_cli, tmp_path):
+    result = run_cli("compare", "status_quo", "tariffs_rise", "--set", "add+=Cambodia", *QUICK)
+    assert "Isolate:" not in result.out  # scenarios must share their countries
+    (comparison,) = tmp_path.glob("results/compare-*")
+    run_cli("explain", "latest", "Japan", "--no-figures")
+    for command in ("plot --figure overview --format svg", "export --table comparison", "results --outcome crises"):
+        result = run_cli(*command.split())
+        assert result.code == 0
+        assert f"{comparison.name} is used" in " ".join(result.err.split())
+    plain = run_cli("export")
+    assert "effect_parts.csv" in plain.out
+    assert comparison.name in plain.err

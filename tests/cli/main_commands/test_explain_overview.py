@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 
+import sim
 from sim.output.terminal_layout import SCREEN_WIDTH
 
 SCREEN_LINES = 45
@@ -17,7 +18,7 @@ RELEASE = pytest.mark.release
     ("arguments", "answer", "detail"),
     [
         (("Japan", "--against", "status_quo"), "Japan's alignment in 2028", "choice probability"),
-        pytest.param(("Indonesia",), "Indonesia: Hedging", "Alignment and its drivers", marks=RELEASE),
+        pytest.param(("Indonesia",), "Indonesia hedges", "Alignment and its drivers", marks=RELEASE),
         pytest.param(
             ("Japan", "--against", "asian_nato_with_tariffs", *MANY_CHANGES),
             "Japan's alignment in 2028",
@@ -36,7 +37,7 @@ def test_overview_fits_one_screen_and_leads_with_the_answer(run_cli, arguments, 
     lines = output.out.splitlines()
     assert len(lines) <= SCREEN_LINES
     assert max(len(line) for line in lines if not line.startswith("Saved:")) <= SCREEN_WIDTH
-    assert answer in lines[0 if "--against" in arguments else lines.index("") + 1]
+    assert answer in lines[0 if "--against" in arguments or "all" not in arguments else lines.index("") + 1]
     assert detail not in output.out
     assert run_cli("results", "latest").out == output.out
 
@@ -47,7 +48,14 @@ def test_overview_fits_one_screen_and_leads_with_the_answer(run_cli, arguments, 
 
 @pytest.mark.slow
 def test_posture_that_is_not_the_best_is_explained_by_slow_change(run_cli) -> None:
-    output = run_cli("explain", "status_quo", "Thailand", "--runs", "20", "--no-figures")
+    output = run_cli("explain", "status_quo", "Thailand", "--runs", "20", "--no-figures", "--details")
     text = " ".join(output.out.split())
     assert "below the best alternative" in text
     assert "It starts in this posture, and postures change slowly." in text
+
+    screen = output.out.partition("not a forecast")[0]
+    assert screen.startswith("Thailand hedges in ")
+    assert "against it is assumed" in screen
+    terms = sim.open_study("latest").terms()
+    (row,) = [line for line in screen.splitlines() if line.startswith("Security")]
+    assert row.split() == ["Security", f"{terms.loc['security', 'network'] - terms.loc['security', 'hedge']:+.2f}"]

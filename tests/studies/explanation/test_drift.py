@@ -18,8 +18,8 @@ from sim.model.equations import Conditions
 from sim.model.recorder import COUNTRY_COLUMNS
 from sim.scenario.models import Scenario
 from sim.studies.explanation import gain_causes
+from sim.studies.explanation.cause_inputs import INPUTS_BY_CAUSE
 from sim.studies.explanation.drift import DriftAttribution
-from sim.studies.explanation.gain_causes import INPUTS_BY_CAUSE
 from sim.studies.simulation.factory import ModelFactory
 
 MakeModel = Callable[..., BatchModel]

@@ -10,7 +10,15 @@ from matplotlib.axes import Axes
 from matplotlib.figure import Figure
 
 from sim.common.utils.formatting import ZERO_MARK
-from sim.output.explanation.effect_parts import CAUSES_HEADING, CHANGES_HEADING, ORDER_NOTE, EffectPage
+from sim.output.explanation.effect_parts import (
+    CAUSES_HEADING,
+    CHANGES_HEADING,
+    DECISIONS_HEADING,
+    ORDER_NOTE,
+    EffectPage,
+    describe_posture_shift,
+    list_assumptions,
+)
 from sim.output.explanation.split_effects import ShownPart, get_last_digit, has_split_effects
 from sim.output.plotting.charts import FigureLayout, add_text_annotation, draw_horizontal_bar, set_subplot_title
 from sim.output.plotting.style import GAIN_COLOUR, GRID_COLOUR, LOSS_COLOUR, MUTED_COLOUR, TEXT_COLOUR
@@ -32,22 +40,25 @@ def plot_effect_parts(results: StudyResults) -> dict[str, Figure]:
     page = EffectPage(results)
     effect = page.lead
     panels = {}
-    if len(effect.changes) > 1 or not effect.causes:
+    if len(effect.changes) > 1 or not (effect.causes or effect.decisions):
         panels[CHANGES_HEADING] = effect.changes
     if effect.causes:
         panels[CAUSES_HEADING] = effect.causes
+    if effect.decisions:
+        panels[DECISIONS_HEADING] = list(map(_add_cause_to_label, effect.decisions))
 
     ends = [end for parts in panels.values() for end in _list_ends(parts)]
     span = max(max(ends) - min(ends), _MIN_SPAN_IN_DIGITS * get_last_digit(effect.outcome))
     centre = (max(ends) + min(ends)) / 2
 
-    notes = [page.name_scenarios(), page.describe_levels(effect), page.name_only_change() or ORDER_NOTE]
+    notes = [page.name_scenarios(), page.describe_levels(effect), describe_posture_shift(effect)]
+    notes += [page.name_only_change() or ORDER_NOTE, *list_assumptions(effect)]
     runs = effect.rows[0]["worlds"]
     source = results.format_source_note(runs, results.manifest.options["split"]["seed"])
     unit = "Mean effects in points" if effect.outcome.display == "percent" else "Mean effects"
     source = f"{unit}, rounded to add up; ? may be noise. Not a forecast. {source}"
     height = sum(_HEADING_HEIGHT + _ROW_HEIGHT * (len(parts) + 1) for parts in panels.values())
-    layout = FigureLayout(page.state_finding(), "\n".join(notes), source, height)
+    layout = FigureLayout(page.state_finding(), "\n".join(filter(None, notes)), source, height)
 
     top = _HEADING_HEIGHT - 0.1
     for heading, parts in panels.items():
@@ -58,6 +69,10 @@ def plot_effect_parts(results: StudyResults) -> dict[str, Figure]:
         _draw_waterfall(axes, parts, effect.total)
         top += _HEADING_HEIGHT + panel_height
     return {"why": layout.figure}
+
+
+def _add_cause_to_label(part: ShownPart) -> ShownPart:
+    return part._replace(label=f"{part.label}: {part.phrase}") if part.phrase else part
 
 
 def _list_ends(parts: Sequence[ShownPart]) -> list[float]:

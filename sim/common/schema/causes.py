@@ -1,0 +1,72 @@
+"""The words for the causes of an effect, with their directions."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+
+from sim.common.schema.drift import CONQUEST_CAUSE, EFFECT_CAUSES, OTHER_CAUSE
+from sim.common.schema.labels import fill_power_name_placeholders
+from sim.common.schema.metadata import StudyReferenceData
+
+TERMS_PART = "terms"
+"""The part of a change in a pact's chance that is nobody's decision."""
+
+CAUSE_LABELS: Mapping[str, str] = {
+    **EFFECT_CAUSES,
+    # What is left of a change of posture
+    "membership": "membership of the pact",
+    "script": "a decision that the scenario sets",
+    # The further causes of a change in a pact's chance
+    "duties": "the pact's duties",
+    "planning": "joint planning",
+    "members": "fellow members",
+    "pact_wars": "wars to fight for the pact",
+    "outside_option": "ties to {hub} outside the pact",
+    "ratification": "ratification",
+    "consent": "consent by {hub}",
+    "quorum": "the quorum",
+    "invitees": "the invitees",
+    "timing": "the years on offer",
+    TERMS_PART: "the pact's terms",
+}
+"""The neutral phrase for each cause."""
+
+DIRECTED_PHRASES: Mapping[str, tuple[str, str]] = {
+    "trust": ("lost trust", "greater trust"),
+    "hub_forces": ("weaker protection by {hub}", "stronger protection by {hub}"),
+    "bases": ("less access to neighbours' bases", "more access to neighbours' bases"),
+    "military_balance": ("a worse military balance for {hub}", "a better military balance for {hub}"),
+    "challenger_pressure": ("less pressure from {challenger}", "more pressure from {challenger}"),
+    "challenger_trade": ("less trade with {challenger} at risk", "more trade with {challenger} at risk"),
+    "inducements": ("smaller {adjective} inducements", "larger {adjective} inducements"),
+    "hub_market": ("lower exports to {hub}", "higher exports to {hub}"),
+    "threats": ("smaller announced threats", "larger announced threats"),
+    "own_forces": ("weaker own forces", "stronger own forces"),
+    "politics": ("less support at home", "more support at home"),
+    "partners": ("less help from partners", "more help from partners"),
+    OTHER_CAUSE: ("a smaller threat from other powers", "a greater threat from other powers"),
+    CONQUEST_CAUSE: ("less frequent conquest", "more frequent conquest"),
+    "membership": ("less frequent membership of the pact", "more frequent membership of the pact"),
+    "duties": ("lighter duties in the pact", "heavier duties in the pact"),
+    "planning": ("less joint planning", "more joint planning"),
+    "members": ("less valued fellow members", "more valued fellow members"),
+    "pact_wars": ("fewer wars to fight for the pact", "more wars to fight for the pact"),
+    "outside_option": ("weaker ties to {hub} after a refusal", "closer ties to {hub} after a refusal"),
+    "ratification": ("slower ratification", "faster ratification"),
+    "consent": ("less frequent consent by {hub}", "more frequent consent by {hub}"),
+    "quorum": ("a lower quorum", "a higher quorum"),
+    "invitees": ("dropped invitees", "added invitees"),
+    "timing": ("fewer years on offer", "more years on offer"),
+}
+"""The phrases for a cause that has fallen and one that has risen, whichever way countries answer it."""
+
+_ADJECTIVES = {"CHN": "Chinese"}
+
+
+def describe_cause(cause: str, direction: float, facts: StudyReferenceData) -> str:
+    """Name a cause that has fallen (negative `direction`) or risen (positive). At zero, the phrase is neutral."""
+    phrase = CAUSE_LABELS[cause]
+    if direction and cause in DIRECTED_PHRASES:
+        phrase = DIRECTED_PHRASES[cause][int(direction > 0)]
+    adjective = _ADJECTIVES.get(facts.challenger.code, facts.challenger.name) if facts.challenger else "rival"
+    return fill_power_name_placeholders(phrase, facts).replace("{adjective}", adjective)
