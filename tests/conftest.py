@@ -15,9 +15,9 @@ import small_study
 from hypothesis import settings
 from other_terms import compute_other_terms
 from plugin_state import forget_plugins
+from shared_inputs import share_built_in_inputs
 
-from sim.evidence.loader import Evidence, hash_evidence_files, load_evidence
-from sim.evidence.paths import find_evidence_folder
+from sim.evidence.loader import Evidence, load_evidence
 from sim.scenario.loader import load_scenario
 from sim.scenario.models import Scenario
 from sim.studies.analysis.loader import load_and_analyse_study
@@ -41,7 +41,12 @@ if (tester := os.environ.get("PYTEST_XDIST_WORKER")) and CORES:
 os.environ.pop("PYTHONDONTWRITEBYTECODE", None)
 
 # As in the `pactsim` command: imports, evidence and figures create many objects and hardly any garbage.
-gc.set_threshold(100_000, 20, 20)
+GC_THRESHOLDS = (200_000, 5, 5)
+gc.set_threshold(*GC_THRESHOLDS)
+
+# The command's settings for libraries. The workers inherit them, because they start after this file has been read.
+os.environ.setdefault("ARROW_DEFAULT_MEMORY_POOL", "system")
+os.environ.setdefault("OPENBLAS_NUM_THREADS", "1")
 
 
 def pytest_configure(config: pytest.Config) -> None:
@@ -69,13 +74,30 @@ def pytest_collection_modifyitems(items: list[pytest.Function]) -> None:
 
 
 @pytest.fixture(scope="session", autouse=True)
-def _hash_built_in_evidence_once() -> Iterator[None]:
-    """Every use of the evidence reads all its files to notice edits. Tests edit only copies."""
-    known = {folder: hash_evidence_files(folder) for folder in (ROOT / "seeds", find_evidence_folder())}
+def _share_built_in_inputs() -> Iterator[None]:
     with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(
-            "sim.evidence.loader.hash_evidence_files", lambda root: known.get(root) or hash_evidence_files(root)
-        )
+        share_built_in_inputs(patch)
+        yield
+
+
+@pytest.fixture(scope="module", autouse=True)
+def _free_previous_module() -> None:
+    """Collect its models and figures. What survives is frozen, so that later collections need not scan it."""
+    gc.collect()
+    gc.freeze()
+
+
+@pytest.fixture(autouse=True)
+def _restore_garbage_collection() -> None:
+    """A command all but turns collection off, because its own process ends soon."""
+    gc.set_threshold(*GC_THRESHOLDS)
+
+
+@pytest.fixture(scope="module")
+def without_summaries() -> Iterator[None]:
+    """Leave `summary.md` out of the studies of a module that reads only their tables."""
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr("sim.pipeline.save._write_summary_markdown", lambda *_: None)
         yield
 
 

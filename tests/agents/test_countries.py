@@ -16,6 +16,8 @@ from sim.model.recorder import COUNTRY_COLUMNS
 from sim.studies.simulation.batches import simulate_world_batch
 from sim.studies.simulation.factory import ModelFactory
 
+pytestmark = pytest.mark.usefixtures("without_summaries")
+
 MakeFactory = Callable[..., ModelFactory]
 IDS = np.arange(12)
 

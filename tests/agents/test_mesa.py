@@ -19,6 +19,8 @@ from sim.api.mesa_arguments import MesaScenario
 from sim.evidence.loader import load_evidence
 from sim.model.inputs import list_country_parameter_names
 
+pytestmark = pytest.mark.usefixtures("without_summaries")
+
 SHORT = {"horizon.end": 2031}
 
 

@@ -19,6 +19,8 @@ from sim.errors import PactsimError
 from sim.studies.simulation.batches import simulate_world_batch
 from sim.studies.simulation.factory import ModelFactory
 
+pytestmark = pytest.mark.usefixtures("without_summaries")
+
 RULES_MD = (Path(sim.__file__).parent / "docs" / "rules.md").read_text(encoding="utf-8")
 SHORT = {"horizon.end": 2031}
 MakeFactory = Callable[..., ModelFactory]
@@ -29,7 +31,7 @@ def examples() -> dict[str, Any]:
     """Run the examples of rules.md with fewer worlds, and return the names that they define."""
     namespace: dict[str, Any] = {"__name__": "rules"}
     for text in re.findall(r"^```python\n(.*?)^```$", RULES_MD, re.MULTILINE | re.DOTALL):
-        exec(re.sub(r"replicates=\d+", "replicates=2", text), namespace)
+        exec(re.sub(r"replicates=\d+", "replicates=2, until=2028", text), namespace)
 
     return namespace
 

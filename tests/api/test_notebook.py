@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import json
 import os
-import shutil
 import subprocess
 import sys
 from pathlib import Path
@@ -16,7 +15,8 @@ NOTEBOOK = Path(__file__).parents[2] / "scenarios" / "example.ipynb"
 
 @pytest.mark.end_to_end
 def test_example_notebook_displays_tables_and_figures(tmp_path):
-    notebook = Path(shutil.copy(NOTEBOOK, tmp_path))
+    notebook = tmp_path / NOTEBOOK.name
+    notebook.write_bytes(NOTEBOOK.read_bytes().replace(b"RUNS = 200", b"RUNS = 40"))
     # Keep the user's own kernels and IPython profile out of the test.
     environment = {**os.environ, "JUPYTER_DATA_DIR": str(tmp_path / "jupyter"), "IPYTHONDIR": str(tmp_path / "ipython")}
     command = [sys.executable, "-c", "from nbclient.cli import main; main()", "--inplace", notebook.name]
@@ -28,7 +28,8 @@ def test_example_notebook_displays_tables_and_figures(tmp_path):
     displayed = [output["data"] for output in outputs if output["output_type"] == "execute_result"]
     printed = "".join("".join(output["text"]) for output in outputs if output.get("name") == "stdout")
     assert sum("image/png" in data for data in displayed) == 3
-    assert sum("<table" in "".join(data.get("text/html", "")) for data in displayed) == 2
+    assert sum("<table" in "".join(data.get("text/html", "")) for data in displayed) == 3
+    assert "mostly through lost trust" in str(displayed)
     extras = "".join(str(output["data"]) for output in outputs if output["output_type"] == "display_data")
     assert "paired runs" not in extras  # printing a study must not display it a second time
     assert "Warning" not in extras

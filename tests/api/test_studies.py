@@ -50,8 +50,9 @@ def problems(error: pytest.ExceptionInfo[sim.InputError]) -> list[str]:
             lambda: sim.compare("status_quo", "asian_nato", replicates=14, keep=3, sets=[QUORUM], until=2029),
         ),
         (
-            ("explain", "asian_nato", "japan", "--year", "2030", "--against", "status_quo", "--worlds", "3"),
-            lambda: sim.explain("asian_nato", "japan", 2030, "status_quo", worlds=3),
+            ("explain", "asian_nato", "japan", "--year", "2030", "--against", "status_quo", "--worlds", "3",
+             "--until", "2031"),
+            lambda: sim.explain("asian_nato", "japan", 2030, "status_quo", worlds=3, until=2031),
         ),
     ],
     ids=["run", "compare", "explain"],

@@ -97,13 +97,27 @@ def home(tmp_path_factory: pytest.TempPathFactory) -> Path:
 @pytest.fixture(scope="session")
 def compared(home: Path) -> CommandStudy:
     """A comparison."""
-    return _make_study(home, "compare", "status_quo", "asian_nato", "--replicates", "6", "--no-figures")
+    return _make_study(
+        home, "compare", "status_quo", "asian_nato", "--replicates", "6", "--until", "2036", "--no-figures"
+    )
 
 
 @pytest.fixture(scope="session")
 def explained(home: Path) -> CommandStudy:
     """An explanation with `--against` and `--details`."""
-    words = ("asian_nato", "japan", "--year", "2030", "--against", "status_quo", "--worlds", "4", "--no-figures")
+    words = (
+        "asian_nato",
+        "japan",
+        "--year",
+        "2030",
+        "--until",
+        "2031",
+        "--against",
+        "status_quo",
+        "--worlds",
+        "4",
+        "--no-figures",
+    )
     return _make_study(home, "explain", *words, "--details")
 
 

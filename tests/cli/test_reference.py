@@ -109,9 +109,9 @@ CALLS = {
         "discover somewhere --debate C049 C033",
     ],
     "explain": [
-        f"explain asian_nato JPN --year 2030 --against status_quo --worlds 4 {QUIET}",
-        f"explain asian_nato all --year 2028 --worlds 2 {QUIET}",
-        "explain asian_nato JPN --year 2030 --against status_quo --worlds 4 --no-figures --results plain",
+        f"explain asian_nato JPN --year 2030 --until 2031 --against status_quo --worlds 4 {QUIET}",
+        f"explain asian_nato all --until 2028 --worlds 2 {QUIET}",
+        "explain asian_nato JPN --year 2030 --until 2031 --against status_quo --worlds 4 --no-figures --results plain",
         "explain status_quo Jappan",
         "explain status_quo JPN --year 1999",
         'explain status_quo IND --set "drop=[IND]"',
@@ -337,9 +337,8 @@ def observed(command: str) -> dict[str, Any]:
         if any("--seeds seeds" in line for line in CALLS[command]):
             shutil.copytree(SEEDS, "seeds")  # so that places in it are told alike wherever the project lies
         for line in CALLS[command]:
-            answer = answered(line)
-            if command != "pactsim" and not line.startswith(command):  # it only prepares
-                answer = {"exit": answer["exit"]}
+            only_prepares = command != "pactsim" and not line.startswith(command)
+            answer = {"exit": call(line)[0]} if only_prepares else answered(line)
             for part in {"json", "tables"} & {*answer}:
                 if any(answer[part] == one.get(part) for one in calls.values()):
                     answer[part] = SAME

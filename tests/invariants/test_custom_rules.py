@@ -18,6 +18,8 @@ from sim.studies.simulation import runner as runner
 from sim.studies.simulation.batches import simulate_world_batch
 from sim.studies.simulation.factory import ModelFactory, load_scenario_as_model_factory
 
+pytestmark = pytest.mark.usefixtures("without_summaries")
+
 WORLDS = np.array([0, 3, 4, 11])
 SHORT = {"horizon.end": 2031}
 Rule = type[sim.Country]

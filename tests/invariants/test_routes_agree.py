@@ -23,6 +23,8 @@ from sim.model.catalog import can_vary_by_world
 from sim.model.recorder import COUNTRY_COLUMNS
 from sim.policy.base import path_to_parameter_name
 
+pytestmark = pytest.mark.usefixtures("without_summaries")
+
 RUNS = 3
 COMPARED_COLUMNS = (
     "margin", "effort", "deterrence", "alignment", "cooperation", "reputation", "reliability", "sanction",

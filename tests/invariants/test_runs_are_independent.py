@@ -13,6 +13,8 @@ from sim.studies.simulation import runner
 from sim.studies.simulation.factory import ModelFactory
 from sim.studies.simulation.request import RunRequest
 
+pytestmark = pytest.mark.usefixtures("without_summaries")
+
 RUNS = 4
 EASY_PACT = {"id": "pact", "type": "formal_pact", "start": 2027, "invited": ["AUS", "JPN", "PHL"], "quorum": 2}
 EVENTFUL = {

@@ -21,6 +21,8 @@ from sim.scenario.comparison.study import load_and_harmonise_scenarios
 from sim.studies.sweeps.plan import SweepCommandLineOverrides
 from sim.studies.sweeps.reading.loader import load_scenario_sweep
 
+pytestmark = pytest.mark.usefixtures("without_summaries")
+
 RUNS = 2
 OUTCOMES = ["alignment.end", "trust.mean", "effort.mean", "trade_loss.mean", "hazard.mean", "margin.mean"]
 SHORT = {"extends": "status_quo", "horizon": {"end": 2031}}

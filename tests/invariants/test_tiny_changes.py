@@ -25,6 +25,8 @@ from sim.extras.essays.loader import _ClaimsFileReader
 from sim.extras.web.endpoint import simulate_web_request
 from sim.scenario.effective import find_drawable_parameter
 
+pytestmark = pytest.mark.usefixtures("without_summaries")
+
 BASE = {"name": "base", "extends": "asian_nato", "horizon": 2030}
 COPY = {**BASE, "name": "mine"}
 QUICK = {"replicates": 4, "workers": 1}

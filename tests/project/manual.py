@@ -16,7 +16,7 @@ from __future__ import annotations
 import io
 import re
 import shlex
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Collection, Iterator, Mapping
 from contextlib import redirect_stderr, redirect_stdout
 from dataclasses import dataclass, replace
 from pathlib import Path
@@ -189,7 +189,7 @@ def is_parsed_only(arguments: list[str]) -> bool:
     return any(re.match(entry.pattern, " ".join(arguments)) for entry in PARSED_ONLY)
 
 
-def run_examples(page: str) -> dict[Example, str]:
+def run_examples(page: str, parsed_only: Collection[Example] = ()) -> dict[Example, str]:
     """Run a page's examples in the current folder, and return the output of each command.
 
     Raises:
@@ -204,7 +204,7 @@ def run_examples(page: str) -> dict[Example, str]:
         elif example.kind == "python":
             with patch.multiple(sim, **_scale_down_api()):
                 exec(example.text, namespace)
-        elif is_parsed_only(example.arguments):
+        elif example in parsed_only or is_parsed_only(example.arguments):
             name, *options = example.arguments
             load_cli_command(name).make_context(name, options)
         else:

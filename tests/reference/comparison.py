@@ -37,7 +37,11 @@ class Pair(NamedTuple):
 
 def find_first_difference(scenario: str, runs: Sequence[int], sets: Mapping[str, Any] | None = None) -> str | None:
     """Describe the earliest difference in some runs of a scenario, or return None if there is none."""
-    engine = build_engine(scenario, runs, sets)
+    return compare_with_engine(build_engine(scenario, runs, sets), scenario, runs)
+
+
+def compare_with_engine(engine: BatchModel, scenario: str, runs: Sequence[int]) -> str | None:
+    """Step a new engine of some runs beside the reference model, and describe the earliest difference."""
     readers = [RunReader(engine, position) for position in range(len(runs))]
     models = [Region(reader.read_inputs(), reader.read_draws()) for reader in readers]
     for step in range(engine.inputs.steps):

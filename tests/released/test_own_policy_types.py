@@ -102,12 +102,12 @@ def test_other_commands_take_own_type_without_the_built_in_fields(name, pactsim,
     pactsim("check", "mine.yaml", *OWN)
     assert "Ends China's coercion" in pactsim("levers", name, *OWN)
     pactsim("sweep", "mine.yaml", "--vary", "own.start=2027,2029", *OWN, *QUICK)
-    pactsim("explain", "mine.yaml", "JPN", "--year", "2030", "--worlds", "2", *OWN, "--no-figures")
+    pactsim("explain", "mine.yaml", "JPN", "--until", "2030", "--worlds", "2", *OWN, "--no-figures")
     folder = json.loads(pactsim("run", "mine.yaml", *OWN, *QUICK, "--workers", "2", "--json"))["path"]
     pactsim("run", "--from", folder, *OWN, "--no-figures")
 
     forget_plugins(monkeypatch)
-    pactsim("plot", folder)
+    pactsim("plot", folder, "--format", "svg")
     pactsim("report", folder, "--no-explain")
     assert main(["run", "--from", folder]) == 2
 

@@ -52,7 +52,7 @@ def _find_or_create_explanation(session: QuestionSession, folder: Path, manifest
         return root / name
 
     check_output_folder(root, "a study")
-    answer = simulate_and_build_answer(session, replace(request, require_all=True))
+    answer = simulate_and_build_answer(session, request)
     if answer.interrupted:
         raise KeyboardInterrupt
     session.warn(answer.notes)

@@ -64,7 +64,7 @@ def test_posture_added_by_one_scenario_is_shared_with_the_others(tmp_path: Path)
     assert rows["moved", "MYS", 2026].eq("quiet").all()
     assert rows["plain"].eq("quiet").any()
     assert study.levels("posture.quiet.end")["mean"].gt(0).all()
-    sim.explore(study, tmp_path / "page.html")
+    sim.explore(sim.compare(plain, mine, replicates=3), tmp_path / "page.html")
     assert "quiet" in (tmp_path / "page.html").read_text("utf-8")
 
 

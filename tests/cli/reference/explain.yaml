@@ -23,12 +23,12 @@ takes:
 - --replicates from 1 to 1000000
 - --seed from 0 to 4294967295
 - --workers from 1 to 1024
-pactsim explain asian_nato JPN --year 2030 --against status_quo --worlds 4 --no-figures --json:
+pactsim explain asian_nato JPN --year 2030 --until 2031 --against status_quo --worlds 4 --no-figures --json:
   exit: 0
   json:
     answer: [answers, asked int, chances, choice_gaps, choice_postures, choice_terms, differences, drift_answers,
       drift_causes, drift_indicators, effect_parts, failures int, flips, inputs_fingerprint str, interrupted bool,
-      kind str, modes, overrides dict, path str, politics list, scenarios, seconds float, seed int, study str, version
+      kind str, modes, overrides, path str, politics list, scenarios, seconds float, seed int, study str, version
         str, worlds int]
     answer.answers: [asian_nato, status_quo]
     answer.answers.*[]: [str]
@@ -51,12 +51,14 @@ pactsim explain asian_nato JPN --year 2030 --against status_quo --worlds 4 --no-
     answer.drift_causes[]: [cause str, country str, high float, low float, mean float, scenario str, year int]
     answer.drift_indicators[]: [alignment float, cooperation float, country str, export_share float, median_age
         float, reputation float, sanction float, scenario str, side float, trust float, year int]
-    answer.effect_parts[]: [ci_high float, ci_low float, difference float, label str, level_a float, outcome str,
-      part str, position int, scope str, split str, worlds int]
+    answer.effect_parts[]: [ci_high float, ci_low float, difference float, label str, level_a float, note str, outcome
+        str, part str, phrase str, position int, scope str, split str, worlds int]
     answer.flips[]: [ci_high float, ci_low float, country str, difference float, knob str, level_a float, level_b
         float, meaning str, needed float/null, now float, offered bool, posture str, rival str, scenario str, sets
         str, towards str, unit str, worlds float, year int]
     answer.modes: [recalibrated list, what_if list]
+    answer.overrides: [asian_nato, status_quo]
+    answer.overrides.*[]: [after int, before int, path str]
     answer.scenarios[]: [str]
   files: [results/explain-asian_nato-status_quo-JPN-*/manifest.json, results/explain-asian_nato-status_quo-JPN-*/summary.md]
   tables:
@@ -77,13 +79,13 @@ pactsim explain asian_nato JPN --year 2030 --against status_quo --worlds 4 --no-
       columns: [scenario, replicate, year, country, posture, utility, probability, held, refused]
       content: 1b2c8053
     countries:
-      rows: 1920
+      rows: 576
       columns: [scenario, replicate, year, country, posture, signed, member, side, trust, effort, capability, gdp,
         deterrence, coercion_loss, tariff_loss, trade_loss, government, nuclear, changed, minilaterals, margin,
         fallen, attack_risk, conquest_risk, war, war_loss, alignment, cooperation, reputation, reliability, sanction,
         export_share, median_age, accepts_ties, utility, utility_security, utility_yielding, utility_trade, utility_market,
         utility_demands, utility_home, utility_unexplained, economic_loss, blockade]
-      content: 323326f8
+      content: 27b55f57
     draws:
       rows: 1580
       columns: [replicate, parameter, value]
@@ -103,16 +105,17 @@ pactsim explain asian_nato JPN --year 2030 --against status_quo --worlds 4 --no-
       content: a2252d1f
     effect_parts:
       rows: 19
-      columns: [outcome, scope, split, position, part, label, level_a, difference, ci_low, ci_high, worlds]
-      content: e004c1a1
+      columns: [outcome, scope, split, position, part, label, level_a, difference, ci_low, ci_high, worlds, phrase,
+        note]
+      content: d764c8d5
     failures:
       rows: 0
       columns: [scenario, replicate, error, traceback]
       content: 2743f5d5
     flashpoints:
-      rows: 640
+      rows: 192
       columns: [scenario, replicate, year, flashpoint, deterrence, provocation, hazard, severity, expected_wars]
-      content: 975ab7f0
+      content: fa162a62
     flips:
       rows: 30
       columns: [scenario, knob, meaning, unit, now, posture, needed, rival, country, year, offered, towards, level_a,
@@ -123,9 +126,9 @@ pactsim explain asian_nato JPN --year 2030 --against status_quo --worlds 4 --no-
       columns: [scenario, year, hub_blocks]
       content: 86501d6d
     numbers:
-      rows: 790
+      rows: 792
       columns: [scenario, path, low, value, high, first, set_for, set_to, unit, meaning]
-      content: 09d67bd8
+      content: bfb4ac34
     politics:
       rows: 0
       columns: [scenario, country, part, meaning, value, worlds, year]
@@ -135,17 +138,17 @@ pactsim explain asian_nato JPN --year 2030 --against status_quo --worlds 4 --no-
       columns: [scenario, replicate, year, country, posture, available, term, value]
       content: b95d5459
     theatre:
-      rows: 160
+      rows: 48
       columns: [scenario, replicate, year, administration, pact_offered, pact_in_force, signatories, members, hub_side_share,
         challenger_side_share, unaligned_share, polarisation, mean_trust, hub_capability, challenger_capability,
         assertiveness, mean_tie, hub_fights, hub_blocks, tie_strength, hub_wars, allied_forces, usable_bases]
-      content: 056bdc6e
-pactsim explain asian_nato all --year 2028 --worlds 2 --no-figures --json:
+      content: '15760148'
+pactsim explain asian_nato all --until 2028 --worlds 2 --no-figures --json:
   exit: 0
   json:
     answer: [asked int, choice_gaps, choice_postures, choice_terms, countries, drift_causes, drift_indicators, failures
-        int, flips, inputs_fingerprint str, interrupted bool, kind str, modes, overrides dict, path str, politics,
-      scenarios, seconds float, seed int, study str, version str, worlds int]
+        int, flips, inputs_fingerprint str, interrupted bool, kind str, modes, overrides, path str, politics, scenarios,
+      seconds float, seed int, study str, version str, worlds int]
     answer.choice_gaps[]: [country str, flip float/null, high float, leading str, low float, mean float, other str,
       scenario str, term str, worlds int, year int]
     answer.choice_postures[]: [available float, best float, chosen float, country str, high float, low float, margin
@@ -167,6 +170,8 @@ pactsim explain asian_nato all --year 2028 --worlds 2 --no-figures --json:
         float, meaning str, needed float/null, now float, offered bool, posture str, rival str, scenario str, sets
         str, towards str, unit str, worlds float, year int]
     answer.modes: [recalibrated list, what_if list]
+    answer.overrides: [asian_nato]
+    answer.overrides.asian_nato[]: [after int, before int, path str]
     answer.politics[]: [country str, meaning str, part str, scenario str, value float, worlds float, year int]
     answer.scenarios[]: [str]
   files: [results/explain-asian_nato-all-*/manifest.json, results/explain-asian_nato-all-*/summary.md]
@@ -188,13 +193,13 @@ pactsim explain asian_nato all --year 2028 --worlds 2 --no-figures --json:
       columns: [scenario, replicate, year, country, posture, utility, probability, held, refused]
       content: d24813e2
     countries:
-      rows: 480
+      rows: 72
       columns: [scenario, replicate, year, country, posture, signed, member, side, trust, effort, capability, gdp,
         deterrence, coercion_loss, tariff_loss, trade_loss, government, nuclear, changed, minilaterals, margin,
         fallen, attack_risk, conquest_risk, war, war_loss, alignment, cooperation, reputation, reliability, sanction,
         export_share, median_age, accepts_ties, utility, utility_security, utility_yielding, utility_trade, utility_market,
         utility_demands, utility_home, utility_unexplained, economic_loss, blockade]
-      content: 3600bc0a
+      content: 5da4648a
     draws:
       rows: 790
       columns: [replicate, parameter, value]
@@ -217,9 +222,9 @@ pactsim explain asian_nato all --year 2028 --worlds 2 --no-figures --json:
       columns: [scenario, replicate, error, traceback]
       content: 2743f5d5
     flashpoints:
-      rows: 160
+      rows: 24
       columns: [scenario, replicate, year, flashpoint, deterrence, provocation, hazard, severity, expected_wars]
-      content: 0aa6230e
+      content: 424d56b2
     flips:
       rows: 152
       columns: [scenario, knob, meaning, unit, now, posture, needed, rival, country, year, offered, towards, level_a,
@@ -230,9 +235,9 @@ pactsim explain asian_nato all --year 2028 --worlds 2 --no-figures --json:
       columns: [scenario, year, hub_blocks]
       content: b01f57cc
     numbers:
-      rows: 395
+      rows: 396
       columns: [scenario, path, low, value, high, first, set_for, set_to, unit, meaning]
-      content: 26ade6a1
+      content: 22e65f49
     politics:
       rows: 4
       columns: [scenario, country, part, meaning, value, worlds, year]
@@ -242,12 +247,12 @@ pactsim explain asian_nato all --year 2028 --worlds 2 --no-figures --json:
       columns: [scenario, replicate, year, country, posture, available, term, value]
       content: 67b4392b
     theatre:
-      rows: 40
+      rows: 6
       columns: [scenario, replicate, year, administration, pact_offered, pact_in_force, signatories, members, hub_side_share,
         challenger_side_share, unaligned_share, polarisation, mean_trust, hub_capability, challenger_capability,
         assertiveness, mean_tie, hub_fights, hub_blocks, tie_strength, hub_wars, allied_forces, usable_bases]
-      content: 8060ebb5
-pactsim explain asian_nato JPN --year 2030 --against status_quo --worlds 4 --no-figures --results plain:
+      content: f495d543
+pactsim explain asian_nato JPN --year 2030 --until 2031 --against status_quo --worlds 4 --no-figures --results plain:
   exit: 0
   text:
   - 'Japan''s alignment in # is not clearly changed.'
@@ -256,7 +261,7 @@ pactsim explain asian_nato JPN --year 2030 --against status_quo --worlds 4 --no-
   - 'Pact forms by #: #% -> #%? (share of runs)'
   - 'Changed: Pact offered (#)'
   - Through what? Alignment
-  - 'Change of posture: Pact member in #% -> #% of runs #?'
+  - 'Membership of the pact #?'
   - 'Total #?'
   - 'There are too few runs to trust these results; use at least #.'
   - Means, rounded to add up; · about zero; ? may be noise. This is not a forecast.

@@ -40,11 +40,11 @@ def test_comparison_has_the_stored_effects_in_the_units_of_its_headings(run_cli,
     stored = sim.open_study(compared.folder).table("comparison").set_index(["outcome", "scope"]).sort_index()
     headings = ["Baseline: Status quo", "Scenario: Asian NATO", *EFFECT]
     numbers = stored[["level_a", "level_b", *STORED_EFFECT]]
-    korea = sheets["countries"].loc["South Korea", [f"Alignment in 2045 {SCALE}, {name}" for name in headings]]
+    korea = sheets["countries"].loc["South Korea", [f"Alignment in 2036 {SCALE}, {name}" for name in headings]]
     assert list(korea) == pytest.approx(list(numbers.loc["alignment.end", "KOR"]))
     clashes = sheets["region"].loc["Defenders win a clash, %"]
     assert list(clashes[headings]) == pytest.approx(list(100 * numbers.loc["flashpoint_deterrence.mean", "all"]))
-    assert clashes["Years"] == "mean of 2026-2045"
+    assert clashes["Years"] == "mean of 2026-2036"
     chance = sheets["chances"].query("Event == 'Pact forms by 2035'").loc["Asian NATO", "% of runs"]
     assert chance == pytest.approx(100 * numbers.loc[("pact_in_force.ten_years", "all"), "level_b"])
     about = sheets["about"].to_csv()

@@ -69,7 +69,7 @@ def test_a_comparison_becomes_one_page_with_a_table_for_every_country(run_cli: R
     assert html.count("<table") <= 65
     headers, alignment, *_ = _read_table_of_japan(html)
     assert headers == ["6 runs", "Status quo", "Asian NATO", "Effect"]
-    runs = sim.open_study(folder / "results" / study).table("countries").query("country == 'JPN' and year == 2045")
+    runs = sim.open_study(folder / "results" / study).table("countries").query("country == 'JPN' and year == 2036")
     means = runs.groupby("scenario", observed=True)["alignment"].mean()
     assert alignment[1:3] == [f"{means[name]:.2f}" for name in ("status_quo", "asian_nato")]
     assert 'id="number-countries-JPN-hub_trust"' in html

@@ -51,7 +51,7 @@ def test_a_study_is_varied_in_all_its_scenarios(run_cli: RunCli, compared: Comma
     assert (result.code, result.err) == (0, "")
     made = only(tmp_path / "results")
     expected = (
-        f"Varies {compared.folder.name}: pact_anger: 0.4 -> 0.8; horizon.end: 2045 -> 2030; "
+        f"Varies {compared.folder.name}: pact_anger: 0.4 -> 0.8; horizon.end: 2036 -> 2030; "
         "replicates: 6 -> 5; seed: 2026 -> 7"
     )
     assert expected in " ".join(result.out.split())
@@ -70,7 +70,7 @@ def test_a_study_is_varied_in_all_its_scenarios(run_cli: RunCli, compared: Comma
 
 @pytest.mark.slow
 def test_override_without_effect_repeats_the_study(run_cli: RunCli, compared: CommandStudy) -> None:
-    same = ("--seed", "2026", "--replicates", "6", "--keep", "2000", "--until", "2045")
+    same = ("--seed", "2026", "--replicates", "6", "--keep", "2000", "--until", "2036")
     result = run_cli("run", "--from", str(compared.folder), *same, "--results", "again", "--no-figures")
     assert "identical to the original" in result.err
     assert "Varies" not in result.out
@@ -206,19 +206,19 @@ def test_overrides_appear_in_every_output(run_cli: RunCli, tmp_path: Path) -> No
     ],
 )
 def test_until_sets_the_last_year(run_cli: RunCli, words: tuple[str, ...]) -> None:
-    for folder, last in (("short", ("--until", "2029")), ("long", ("--set", "horizon.end=2029"))):
+    for folder, last in (("short", ("--until", "2027")), ("long", ("--set", "horizon.end=2027"))):
         assert run_cli(*words, *last, "--no-figures", "--results", folder).code == 0
     made = only(Path("short"))
     assert digests(made) == digests(only(Path("long")))
-    assert {one["horizon"]["end"] for one in manifest(made)["scenarios"].values()} == {2029}
+    assert {one["horizon"]["end"] for one in manifest(made)["scenarios"].values()} == {2027}
 
 
 @pytest.mark.parametrize(
     ("words", "named"),
     [
-        (("compare", "status_quo", "asian_nato", "--year", "2032"), "--until"),
+        (("compare", "status_quo", "asian_nato", "--year", "2036"), "--until"),
         (("run", "status_quo", "--until", "2020"), "horizon.end=2020"),
-        (("sweep", "--resume", "results/x", "--until", "2032"), "--until: "),
+        (("sweep", "--resume", "results/x", "--until", "2036"), "--until: "),
     ],
 )
 def test_invalid_last_year_is_rejected(run_cli: RunCli, words: tuple[str, ...], named: str) -> None:
@@ -228,4 +228,4 @@ def test_invalid_last_year_is_rejected(run_cli: RunCli, words: tuple[str, ...], 
 
 
 def test_tipping_asks_for_a_condition_instead_of_a_last_year(run_cli: RunCli) -> None:
-    assert "--until" not in run_cli("tipping", "asian_nato", "--year", "2032").err
+    assert "--until" not in run_cli("tipping", "asian_nato", "--year", "2036").err

@@ -50,7 +50,11 @@ def count_replicates(folder: Path) -> int:
 
 
 def test_every_rename_is_retried(small, tmp_path: Path) -> None:
-    sweep = {"base": "asian_nato", "levers": {"policies.pact.quorum": [2, 3]}, "design": {"type": "grid"}}
+    sweep = {
+        "base": {"extends": "asian_nato", "horizon": 2027},
+        "levers": {"policies.pact.quorum": [2, 3]},
+        "design": {"type": "grid"},
+    }
     with block_renames(lambda source, attempt: attempt == 0) as attempts:
         save_study(small, tmp_path)
         folder = save_study(small, tmp_path, replicates=2)

@@ -21,6 +21,8 @@ from sim.scenario.models import Scenario
 from sim.studies.analysis.tables.tidy import add_tidy_table
 from sim.studies.simulation.factory import ModelFactory
 
+pytestmark = pytest.mark.usefixtures("without_summaries")
+
 SHORT = {"horizon.end": 2030}
 CHANGED = {
     "name": "changed", "extends": "status_quo", "parameters": {"heed": 2}, "postures": {"ally": {"promise": 0.5}},

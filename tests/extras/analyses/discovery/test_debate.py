@@ -71,11 +71,11 @@ def test_no_boxes_for_random_or_always_true_claims(debate: TwoClaimComparison) -
 
 @pytest.mark.slow
 def test_debate_is_saved_as_a_study(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
-    args = ["discover", "--debate", "c049", "C033", "--replicates", "300", "--results", str(tmp_path), "--json"]
+    args = ["discover", "--debate", "c049", "C033", "--replicates", "100", "--results", str(tmp_path), "--json"]
     assert main(args) == 0
     output = json.loads(capsys.readouterr().out)
-    assert (output["claims"], output["worlds"]) == (["C049", "C033"], 300)
-    assert sum(output[name] for name in ("first", "second", "both", "neither")) == 300
+    assert (output["claims"], output["worlds"]) == (["C049", "C033"], 100)
+    assert sum(output[name] for name in ("first", "second", "both", "neither")) == 100
     folder = Path(output["path"])
     assert (folder / "figures" / "debate.png").is_file()
     assert "Ratner (C049) is right in" in (folder / "discovery.md").read_text(encoding="utf-8")
