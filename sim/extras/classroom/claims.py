@@ -87,7 +87,8 @@ def _average_by_replay(differences: Floats, is_exposed: Flags, reason_if_unexpos
     replayed = 1 + np.flatnonzero(counts[1:])
     if len(replayed) < MIN_RUNS:
         raise ClaimNotTestedError("With other random draws, your decisions bring a pact too rarely to measure it.")
-    return np.asarray(totals[replayed] / counts[replayed])
+    means = totals[replayed] / counts[replayed]
+    return np.asarray(means)
 
 
 def _compute_pact_effect(replays: GameReplays, column: str) -> Floats:

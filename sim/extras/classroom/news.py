@@ -306,7 +306,8 @@ def _utility_gain_from_joining_pact(state: ClassroomGameState, country: str) -> 
     terms = state.rollout.terms[-1, :, :, state.rollout.evidence.countries.index(country)]
     posture = int(state.rollout.country_column(country, "posture")[-1, 0])
     posture = min(posture, terms.shape[1] - 1)  # The index of a conquered country lies beyond the last posture.
-    return np.asarray(terms[:, -1] - terms[:, posture])
+    gains = terms[:, -1] - terms[:, posture]
+    return np.asarray(gains)
 
 
 def _find_willing_signers(state: ClassroomGameState) -> set[str]:

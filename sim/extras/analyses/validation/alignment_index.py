@@ -189,7 +189,8 @@ def score_changes(
 def average_recent_years(changes: Floats) -> Floats:
     """Average each year's change with those of the years before it, like the index. Earlier changes are zero."""
     padded = np.concatenate([np.zeros((AVERAGED_YEARS - 1, *changes.shape[1:])), changes])
-    return np.asarray(np.mean([padded[start : start + len(changes)] for start in range(AVERAGED_YEARS)], axis=0))
+    shifted = [padded[start : start + len(changes)] for start in range(AVERAGED_YEARS)]
+    return np.asarray(np.mean(shifted, axis=0))
 
 
 def forecast_with_simple_rules(past: Floats, training: Floats, years: int) -> dict[str, Floats]:

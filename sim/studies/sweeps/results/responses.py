@@ -36,7 +36,9 @@ class OutcomeSumsByLevel:
     def mean(self, levels: slice) -> Floats:
         """Return each group's mean over the pooled levels, shape (groups, columns); NaN for an empty group."""
         with np.errstate(invalid="ignore"):
-            return np.asarray(self.total[levels].sum(axis=0) / self.worlds[levels].sum(axis=0)[:, None])
+            total = self.total[levels].sum(axis=0)
+            worlds = self.worlds[levels].sum(axis=0)[:, None]
+            return np.asarray(total / worlds)
 
 
 class SweepResponseAccumulator:
