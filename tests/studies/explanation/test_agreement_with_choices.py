@@ -76,7 +76,7 @@ def test_a_new_embargo_counts_at_the_rate_of_adjustment() -> None:
 
 
 def test_the_screen_names_both_parts(australia: Any) -> None:
-    labels = [line.split("  ")[0] for line in format_explanation_screen(australia.material)]
+    labels = [line.split("  ")[0].lower() for line in format_explanation_screen(australia.material)]
     assert {"gains too new to count", "announced threats"} <= set(labels)
 
 

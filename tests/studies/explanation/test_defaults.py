@@ -28,7 +28,7 @@ def test_default_year(scenario: str, country: str, sets: dict[str, object], year
     assert set(study.table("choices")["year"]) == {year}
     text = " ".join(str(study).split())
     assert "For another year, use --year" in text
-    assert (f"{year} is the year of the offer" in text) == (year < 2029)
+    assert (f"offer of {year}" in text) == (year < 2029)
 
 
 def test_a_given_year_takes_precedence() -> None:

@@ -149,7 +149,9 @@ def test_neighbours_bases_are_a_cause(make_model: MakeModel) -> None:
 
 def test_field_without_a_cause_counts_as_other(make_model: MakeModel, monkeypatch: pytest.MonkeyPatch) -> None:
     expected = compute_mean_parts(make_model("us_retreat", "horizon.end=2032"), "JPN")
-    monkeypatch.delitem(gain_causes._CAUSE_OF_INPUT, "trust")
+    monkeypatch.setattr(
+        gain_causes.SIDING, "inputs", ["" if name == "trust" else name for name in gain_causes.SIDING.inputs]
+    )
     parts = compute_mean_parts(make_model("us_retreat", "horizon.end=2032"), "JPN")
     assert parts[OTHER] == pytest.approx(expected[CAUSES.index("trust")])
 
