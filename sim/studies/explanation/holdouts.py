@@ -54,6 +54,11 @@ class Holdouts(NamedTuple):
         shape = (n_countries + 2, n_worlds)
         return cls(np.zeros(shape), np.zeros((len(PACT_CAUSES), *shape)), np.zeros((len(SIGNING.inputs), *shape)))
 
+    @property
+    def is_found(self) -> Flags:
+        """Whether anyone has held out; shape (worlds,)."""
+        return np.asarray(self.shares.any(0))
+
     def replace_worlds(self, worlds: Flags, other: Holdouts) -> Holdouts:
         """Return a copy that takes some worlds from another."""
         return Holdouts._make(np.where(worlds, new, old) for old, new in zip(self, other, strict=True))
@@ -152,6 +157,7 @@ def find_other_obstacles(behind: WorldBatch, ahead: WorldBatch) -> Holdouts:
     rate_behind, rate_ahead = (batch.parameters.countries["ratification_rate"] for batch in (behind, ahead))
     is_slower = ahead.is_member & behind.state.signed & ~behind.state.ratified & (rate_behind < rate_ahead)
     has_fewer_years = invited_behind.any(1).sum(0) < invited_ahead.any(1).sum(0)
+    is_uninvited = ahead.is_member & ~invited_behind.any(0)
     obstacles: list[tuple[int | slice, Flags, str]] = [
         (_TERMS, np.asarray(ahead.pact.in_force and not behind.pact.in_force), "script"),
         (_HUB, behind.state.hub_blocks & ahead.pact.led, "consent"),
@@ -159,10 +165,10 @@ def find_other_obstacles(behind: WorldBatch, ahead: WorldBatch) -> Holdouts:
         (slice(_HUB), is_slower, "ratification"),
         (_TERMS, ahead.is_member.sum(0) < behind.pact_terms.quorum, "quorum"),
         (_TERMS, has_fewer_years, "timing"),
-        (_TERMS, (ahead.is_member & ~invited_behind.any(0)).any(0), "invitees"),
+        (_TERMS, np.asarray(is_uninvited.any(0)), "invitees"),
         (_TERMS, np.asarray(True), TERMS_PART),
     ]
     holdouts = Holdouts.create_empty(*ahead.state.posture.shape)
     for actors, where, cause in obstacles:
-        holdouts.blame(actors, where & ~holdouts.shares.any(0), cause)
+        holdouts.blame(actors, where & ~holdouts.is_found, cause)
     return holdouts

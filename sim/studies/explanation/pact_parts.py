@@ -75,10 +75,10 @@ def _run_holdout_job(factory: ModelFactory, job: _HoldoutJob) -> Holdouts:
             for phase, _same_phase in zip(iter_year_phases(behind), iter_year_phases(ahead), strict=True):
                 if phase is negotiate_pact:
                     current = find_holdouts(PactDecisions(behind), PactDecisions(ahead), is_open)
-                    latest = latest.replace_worlds(current.shares.any(0), current)
+                    latest = latest.replace_worlds(current.is_found, current)
                 elif phase is record_year:
                     has_formed = is_open & ahead.state.pact
-                    is_unexplained = behind.state.hub_blocks | ~latest.shares.any(0)
+                    is_unexplained = behind.state.hub_blocks | ~latest.is_found
                     latest = latest.replace_worlds(has_formed & is_unexplained, find_other_obstacles(behind, ahead))
                     is_open = is_open & ~has_formed
     behind.release()

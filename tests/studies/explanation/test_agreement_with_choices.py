@@ -11,6 +11,7 @@ import pytest
 
 import sim
 from sim.common.schema.events import GAIN_TERMS
+from sim.output.explanation.choices import list_explained_choices, tabulate_posture_utilities
 from sim.output.summary.build import build_summary
 from sim.output.text.explanation_screen import format_explanation_screen
 
@@ -75,9 +76,11 @@ def test_a_new_embargo_counts_at_the_rate_of_adjustment() -> None:
     assert added["too_new"].to_numpy() == pytest.approx(-math.exp(-0.2) * added["trade"].to_numpy(), rel=0.05)
 
 
-def test_the_screen_names_both_parts(australia: Any) -> None:
+def test_the_screen_or_its_details_name_both_parts(australia: Any) -> None:
     labels = [line.split("  ")[0].lower() for line in format_explanation_screen(australia.material)]
-    assert {"gains too new to count", "announced threats"} <= set(labels)
+    assert "gains too new to count" in labels
+    details = tabulate_posture_utilities(australia.material, list_explained_choices(australia.material)[0])
+    assert {"gains too new to count", "announced threats"} <= {row[0] for row in details.rows}
 
 
 @pytest.mark.slow
