@@ -67,6 +67,7 @@ def test_no_policy_or_column_is_assigned_in_silence(caplog: pytest.LogCaptureFix
             assert f"`{name}`" in caplog.text
 
 
+@pytest.mark.slow
 def test_rule_that_assigns_a_tariff_is_told_once(caplog: pytest.LogCaptureFixture) -> None:
     class Taxing(sim.Country):
         def step(self) -> None:

@@ -93,6 +93,7 @@ def test_a_country_may_refuse_the_pact(factory: MakeFactory, read_scenario: Call
     assert not run(offer, VectorisedWary, ids)[..., member].any()
 
 
+@pytest.mark.slow
 def test_a_country_may_refuse_a_treaty_that_it_would_gain_by(factory: MakeFactory) -> None:
     model_factory, posture = factory("treaty_for_taiwan"), COUNTRY_COLUMNS.index("posture")
     taiwan = model_factory.scenario_arrays[0].evidence.countries.index("TWN")
@@ -101,6 +102,7 @@ def test_a_country_may_refuse_a_treaty_that_it_would_gain_by(factory: MakeFactor
     assert not (run(model_factory, Stubborn)[..., taiwan, posture] == ally).any()
 
 
+@pytest.mark.slow
 def test_overriding_see_changes_utilities(factory: MakeFactory) -> None:
     model_factory, margin = factory("status_quo"), COUNTRY_COLUMNS.index("margin")
     assert not np.array_equal(run(model_factory, Calm)[..., margin], run(model_factory, None)[..., margin])

@@ -11,6 +11,7 @@ import sim
 SHORT = {"horizon.end": 2028}
 
 
+@pytest.mark.slow
 def test_country_is_found_by_any_name_and_keeps_its_code() -> None:
     model = sim.PactModel(world=0, sets=SHORT)
     korea = next(agent for agent in model.agents if agent.name == "KOR")
@@ -38,6 +39,7 @@ def test_own_country_of_a_subclass_keeps_its_meaning() -> None:
     assert model.country == "mine"
 
 
+@pytest.mark.slow
 def test_rule_finds_a_country_in_a_batch() -> None:
     class Follower(sim.Country):
         records: ClassVar = {"watched": "the trust of Japan"}

@@ -120,6 +120,7 @@ class Entrenched(sim.Country):
         return utilities
 
 
+@pytest.mark.slow
 def test_rule_reads_columns_that_a_rerun_does_not_record(factory: Callable[..., ModelFactory]) -> None:
     source = factory(sim.load_scenario(SCENARIO))
     rerun = ModelFactory(source.evidence, source.scenarios, Entrenched, columns=NO_COLUMNS)

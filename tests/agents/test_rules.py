@@ -57,6 +57,7 @@ def test_imitation_follows_two_of_the_three_nearest(examples: dict[str, Any]) ->
                     assert now[code] == (commonest if votes >= 2 and is_available else before[code])
 
 
+@pytest.mark.slow
 def test_bandwagons_side_with_whoever_is_stronger_near_them(examples: dict[str, Any]) -> None:
     model = sim.PactModel(country=examples["Bandwagon"], seed=3)
     model.step()
@@ -138,6 +139,7 @@ def test_forces_have_the_same_unit() -> None:
     assert troops.hub_forces < japan.hub_forces
 
 
+@pytest.mark.slow
 @pytest.mark.sample(2)
 @pytest.mark.parametrize(("scenario", "posture"), [("status_quo", "ally"), ("asian_nato", "pact")])
 def test_unavailable_posture_is_rejected_with_a_warning(scenario: str, posture: str, caplog: Any) -> None:
@@ -196,6 +198,7 @@ def test_pact_model_matches_sim_run(scenario: str) -> None:
         assert agents[name].tolist() == rows[name].tolist(), name
 
 
+@pytest.mark.slow
 def test_mesa_varies_parameters_and_groups_countries() -> None:
     rows = pd.DataFrame(
         mesa.batch_run(

@@ -100,6 +100,7 @@ print(sim.answer({"scenario": "asian_nato", "worlds": 20})["say"]["lines"][0])
     assert "% of runs" in done.stdout, done.stderr
 
 
+@pytest.mark.slow
 def test_only_the_page_receives_templates() -> None:
     request = {"scenario": "asian_nato", "worlds": 5, "explain": False}
     assert type(sim.answer(request)["say"]["lines"][0]) is str

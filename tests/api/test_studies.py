@@ -36,6 +36,7 @@ def problems(error: pytest.ExceptionInfo[sim.InputError]) -> list[str]:
 
 
 # --- one path --------------------------------------------------------------------------------------------------------
+@pytest.mark.slow
 @pytest.mark.sample(2)
 @pytest.mark.parametrize(
     ("words", "make"),
@@ -230,6 +231,7 @@ def test_options_are_checked_before_anything_runs(options: dict[str, Any], said:
         sim.run("status_quo", **options)
 
 
+@pytest.mark.slow
 def test_setting_without_effect_gives_a_warning(caplog: pytest.LogCaptureFixture) -> None:
     sim.run("status_quo", replicates=1, sets={"countries.BRN.hub_trust": 0.5, "horizon.end": 2027})
     assert "BRN is not included, so its settings have no effect" in caplog.text
@@ -303,6 +305,7 @@ def test_rule_identity_depends_on_code_not_name_or_file() -> None:
     assert is_importable_by_workers(sim.Country)
 
 
+@pytest.mark.slow
 def test_study_with_a_custom_rule_says_how_to_repeat_it(capsys: pytest.CaptureFixture[str]) -> None:
     folder = sim.run("status_quo", country=Loyal, replicates=1, sets={"horizon.end": 2027}).to_folder(figures=False)
     assert main(["run", "--from", str(folder)]) == 2
@@ -439,6 +442,7 @@ def test_second_sheet_of_votes_is_accepted_before_and_after_a_change(caplog: pyt
     assert "sheet 1 of 'votes' is obsolete" in caplog.text
 
 
+@pytest.mark.slow
 def test_change_in_both_scenarios_is_noted_and_a_table_is_exported_by_its_name(caplog, tmp_path) -> None:
     study = sim.compare("status_quo", "tariffs_rise", sets={"Japan.trust_in_us": 0.3}, replicates=2, until=2027)
     assert "change made in both scenarios" in caplog.text

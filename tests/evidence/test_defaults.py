@@ -62,6 +62,7 @@ def test_older_copy_and_its_editions_get_the_default(builtin: Evidence, tmp_path
     assert validate_evidence_folder(older.root) == []
 
 
+@pytest.mark.slow
 def test_custom_country_gets_the_default_unless_it_is_like_another(builtin: Evidence) -> None:
     korea = builtin.countries["KOR"]
     values = {name: parameter.value for name, parameter in korea.parameters.items() if name != "cyber_exposure"}
@@ -81,6 +82,7 @@ def test_default_is_silent_if_the_parameter_says_so(tmp_path: Path) -> None:
     assert mine.notes == ()
 
 
+@pytest.mark.slow
 def test_own_parameter_with_the_name_of_an_alias_keeps_its_value_on_agents(tmp_path: Path) -> None:
     fields = "unit: share, meaning: exposure, mechanism: threat, default: 0.2, warn_if_missing: false"
     folder = copy_seeds(tmp_path / "mine", f"import_dependence: {{{fields}}}\n")

@@ -25,6 +25,7 @@ def iterate_values(data: Any) -> Iterator[dict[str, Any]]:
             yield from iterate_values(item)
 
 
+@pytest.mark.slow
 def test_every_built_in_value_declares_its_provenance_once() -> None:
     paths = [path for path in find_evidence_folder().rglob("*.yaml") if path.stem not in ("timeline", "experiments")]
     values = [(path, value) for path in paths for value in iterate_values(read_yaml(path).data)]
@@ -34,6 +35,7 @@ def test_every_built_in_value_declares_its_provenance_once() -> None:
         assert not {"grade", "assumption"} & value.keys(), (path, value)
 
 
+@pytest.mark.slow
 def test_derived_values_explain_their_calculation_and_unchecked_ones_are_estimates(evidence: Evidence) -> None:
     for edition in (evidence, *map(evidence.for_edition, evidence.editions)):
         for value in iter_parameters(edition):

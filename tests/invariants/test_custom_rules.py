@@ -120,6 +120,7 @@ def generate_expression(rng: random.Random, operations: list[str], depth: int) -
     return rng.choice(operations).format(*operands)
 
 
+@pytest.mark.slow
 @pytest.mark.sample(3)
 @pytest.mark.parametrize("seed", range(6))
 def test_generated_rules_are_independent(study: ModelFactory, seed: int) -> None:
@@ -224,6 +225,7 @@ class AddsBooleans(sim.Country):
         return np.where((self.trust < 0.5) + (self.deterrence < 0.9) >= 2, 1, self.declared)
 
 
+@pytest.mark.slow
 @pytest.mark.sample(6)
 @pytest.mark.parametrize(
     "rule",
@@ -261,6 +263,7 @@ class Learning(sim.Country):
         self.hub_trust = (self.hub_trust + self.neighbours[0].trust) / 2
 
 
+@pytest.mark.slow
 @pytest.mark.sample(4)
 @pytest.mark.parametrize("rule", [Documented, Doubting, Learning, CountsCalls])
 def test_well_behaved_rules_stay_vectorised(study: ModelFactory, rule: Rule) -> None:
@@ -270,6 +273,7 @@ def test_well_behaved_rules_stay_vectorised(study: ModelFactory, rule: Rule) -> 
     assert_equals_pact_model(study, rule)
 
 
+@pytest.mark.slow
 def test_state_on_the_class_starts_afresh_in_each_run(study: ModelFactory, caplog: pytest.LogCaptureFixture) -> None:
     class Remembering(sim.Country):
         lowest: dict[str, Any] = {}  # noqa: RUF012
@@ -284,6 +288,7 @@ def test_state_on_the_class_starts_afresh_in_each_run(study: ModelFactory, caplo
     assert len(Remembering.lowest) == 12  # the last run's values remain
 
 
+@pytest.mark.slow
 def test_state_in_a_closure_starts_afresh_and_logs_keep_all_runs(study: ModelFactory) -> None:
     log: list[str] = []
 

@@ -39,6 +39,7 @@ def assert_equals_separate_run(paired: ExplainedSimulationResult, factory: Model
     assert paired.notes == separate.notes
 
 
+@pytest.mark.slow
 @pytest.mark.sample(4)
 @pytest.mark.parametrize(
     "policy",

@@ -176,6 +176,7 @@ def test_sampled_values_vary_and_fixed_ranges_change_nothing(make_copy, edition,
     np.testing.assert_equal(simulate(folder, edition), before)
 
 
+@pytest.mark.slow
 def test_five_groups_of_powers_and_flashpoints_are_sampled():
     sampled = {"power": set(), "flashpoint": set()}
     for kind, owner, value in list_shown_values(load_evidence()).values():

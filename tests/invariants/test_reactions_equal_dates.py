@@ -157,6 +157,7 @@ def test_the_cases_cover_every_type() -> None:
     assert {template.entry["type"] for template in BACKGROUNDS} >= REFUSED_TYPES
 
 
+@pytest.mark.slow
 def test_an_alliance_without_the_hub_forms_beside_a_policy_that_reacts() -> None:
     exit_and_alliance = [{"type": "hub_exit", "start": 2027, "years": 1}, BACKGROUNDS[-1].entry]
     dated = simulate(load_short_scenario(*exit_and_alliance), [0])
@@ -174,6 +175,7 @@ def test_the_later_of_two_rates_holds() -> None:
     assert_same_tables(Run(simulate(reacting, [0]), 0), Run(simulate(dated, [0]), 0))
 
 
+@pytest.mark.slow
 def test_scenarios_in_one_batch_equal_separate_batches() -> None:
     scenarios = (
         load_short_scenario(*MIXED),
@@ -194,6 +196,7 @@ def test_scenarios_in_one_batch_equal_separate_batches() -> None:
         np.testing.assert_array_equal(together.reaction_steps[:count, indices == index], separate.reaction_steps)
 
 
+@pytest.mark.slow
 @pytest.mark.sample(5)
 @pytest.mark.parametrize("seed", range(5))
 def test_results_do_not_depend_on_the_recorded_columns(seed: int) -> None:

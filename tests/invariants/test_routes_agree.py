@@ -160,6 +160,7 @@ def test_uncertainty_for_all_countries_equals_one_for_each(tmp_path):
     np.testing.assert_array_equal(together, measure_sweep_outcomes(tmp_path, BASE, each, RUNS, "uncertainties"))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("path", "values"), [("horizon.end", [2033, 2030]), ("step", [1, 0.5])])
 def test_sweep_over_time_settings_equals_separate_runs(path, values, tmp_path):
     swept = measure_sweep_outcomes(tmp_path, BASE, {path: values}, RUNS)
@@ -167,6 +168,7 @@ def test_sweep_over_time_settings_equals_separate_runs(path, values, tmp_path):
         np.testing.assert_array_equal(outcomes, measure_run_outcomes(try_load_scenario(BASE, f"{path}={value}"), RUNS))
 
 
+@pytest.mark.slow
 def test_answer_pairs_the_default_baseline_with_the_scenario():
     answer = sim.answer({"scenario": {"extends": "status_quo", "seed": 5, "draws": "central"}, "worlds": RUNS})
     first, second = answer["scenarios"]

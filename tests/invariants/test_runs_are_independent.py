@@ -91,6 +91,7 @@ def test_results_do_not_depend_on_workers(monkeypatch):
         np.testing.assert_array_equal(getattr(parallel, table), getattr(serial, table))
 
 
+@pytest.mark.slow
 @pytest.mark.sample(8)
 @pytest.mark.parametrize("section", ["levers", "uncertainties"])
 @pytest.mark.parametrize(

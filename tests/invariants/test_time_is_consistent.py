@@ -96,6 +96,7 @@ def test_random_scenarios_ignore_order_and_horizon(seed):
     np.testing.assert_array_equal(short, run(policies, LONG_END, step)[:, : short.shape[1]])
 
 
+@pytest.mark.slow
 def test_projections_and_trends_ignore_a_horizon_beyond_their_data():
     long = run([PACT], 2065)
     assert np.isfinite(long).all()

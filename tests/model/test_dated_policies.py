@@ -130,6 +130,7 @@ def test_ally_whose_treaty_is_taken_away_starts_as_a_partner():
     assert (japan["posture"][:, 0] == ALLY - 1).all()
 
 
+@pytest.mark.slow
 def test_purchasing_power_of_an_added_country_follows_a_change_of_its_gdp():
     pakistan = {"name": "Pakistan", "like": "IDN", "near": "IND", "gdp": 375}
     small = scenario_with(countries={"PAK": pakistan})

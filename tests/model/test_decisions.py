@@ -68,6 +68,7 @@ def test_decided_effort_is_approached_at_the_adjustment_rate(simulate: Simulate)
     assert then == pytest.approx(3.5 - (3.5 - first) * np.exp(-0.5))
 
 
+@pytest.mark.slow
 def test_decided_signatories_sign_and_stay(simulate: Simulate) -> None:
     model = simulate(
         "asian_nato",
@@ -85,6 +86,7 @@ def test_decided_signatories_sign_and_stay(simulate: Simulate) -> None:
     assert postures(model, "JPN") == {"pact"}
 
 
+@pytest.mark.slow
 def test_decided_signature_is_void_without_a_quorum(simulate: Simulate) -> None:
     """All three must sign; so where another refuses, the signature that was decided on counts for nothing."""
     model = simulate("asian_nato", decision_override("JPN", "sign: true"), decision_override("AUS", "sign: false"))
@@ -174,6 +176,7 @@ def _run_with_baseline(
     return model_factory, simulate_world_batch(model_factory, np.arange(WORLDS))[0]
 
 
+@pytest.mark.slow
 def test_impossible_decision_leaves_the_world_unchanged(factory: MakeFactory, read_scenario: ReadScenario) -> None:
     """Taiwan has no treaty, and is offered one in a few worlds."""
     offers = "parameters.offer=0.002"
@@ -219,6 +222,7 @@ def test_blocked_decisions_are_reported(
     assert all(part in line for part, line in zip(messages, lines, strict=True))
 
 
+@pytest.mark.slow
 def test_decision_overrides_a_custom_rule() -> None:
     class Loyal(sim.Country):
         """Never leaves the United States."""

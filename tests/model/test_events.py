@@ -140,6 +140,7 @@ def test_events_reproduce_the_yearly_tables(case: str) -> None:
     assert (previous.isna() | (previous == moves["before"])).all()
 
 
+@pytest.mark.slow
 def test_the_cases_have_every_kind_and_cause() -> None:
     events = pd.concat(simulate(case)["events"] for case in CASES)
     assert set(events["event"]) == set(EVENT_KINDS)

@@ -93,6 +93,7 @@ def test_relative_change_starts_from_the_central_value():
     np.testing.assert_allclose(read(build(scenario), "duty"), [[0, 0, 0.05, 0.7, 1]] * 20)
 
 
+@pytest.mark.slow
 def test_study_does_not_report_a_held_level_as_sampled():
     study = sim.run("asian_nato", sets={"postures.ally.duty": 0.4}, replicates=4, until=2027, workers=1)
     numbers = study.table("numbers").set_index("path")[["low", "high"]]

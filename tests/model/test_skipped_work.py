@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 import numpy as np
+import pytest
 
 from sim import Country, PactModel
 
@@ -45,6 +46,7 @@ class Watchful(Country):
         return conditions.replace(hub_access=conditions.hub_access * (1 + self.alarm))
 
 
+@pytest.mark.slow
 def test_custom_utility_does_not_depend_on_who_joins_in_other_worlds(factory, read_scenario):
     scenario = read_scenario("asian_nato", "horizon.end=2030", "policies.pact.quorum=2")
     watchful = replace(factory(scenario), agent=Watchful)

@@ -54,6 +54,7 @@ def test_world_is_bit_identical_in_any_batch(factory: MakeFactory) -> None:
             assert np.array_equal(getattr(whole, part)[index][7:8], getattr(alone, part)[index]), (names[index], part)
 
 
+@pytest.mark.slow
 def test_overridden_parameters_are_not_listed_as_sampled(factory: MakeFactory, read_scenario: ReadScenario) -> None:
     set_for_a_time = "{type: set_parameter, start: 2030, end: 2032, parameter: parameters.heed, value: 3.9}"
     changed = read_scenario(
@@ -72,6 +73,7 @@ def test_overridden_parameters_are_not_listed_as_sampled(factory: MakeFactory, r
             assert np.array_equal(korea, drawn["countries.KOR.hub_trust"])
 
 
+@pytest.mark.slow
 def test_draws_do_not_depend_on_the_horizon_or_other_countries(
     factory: MakeFactory, read_scenario: ReadScenario
 ) -> None:
@@ -93,6 +95,7 @@ def test_the_base_year_is_as_observed(factory: MakeFactory, name: str) -> None:
     assert 0.005 < changes < 0.06  # the record of 1951 to 2025 has 0.025 a country and year
 
 
+@pytest.mark.slow
 def test_overridden_parameter_counts_as_a_change_from_the_base_year(
     factory: MakeFactory, read_scenario: ReadScenario
 ) -> None:
@@ -106,6 +109,7 @@ def test_overridden_parameter_counts_as_a_change_from_the_base_year(
     assert column(always, "effort")[:, 1, japan] == pytest.approx(column(batch, "effort")[:, 1, japan], rel=0.05)
 
 
+@pytest.mark.slow
 def test_a_policy_may_begin_in_the_base_year(factory: MakeFactory, read_scenario: ReadScenario) -> None:
     policies = (
         "{type: credibility_shock, start: 2026, size: -1}",
@@ -129,6 +133,7 @@ def test_pact_put_in_force_keeps_its_members(factory: MakeFactory, read_scenario
     assert members.sum(-1).max() == 3
 
 
+@pytest.mark.slow
 def test_no_pact_without_its_quorum(factory: MakeFactory) -> None:
     batch = run(factory("asian_nato"), np.arange(200))
     members, force = column(batch, "members"), column(batch, "pact_in_force")

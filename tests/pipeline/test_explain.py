@@ -12,6 +12,7 @@ from sim.cli import main
 from sim.errors import InputError
 
 
+@pytest.mark.slow
 @pytest.mark.sample(3)
 @pytest.mark.parametrize(
     ("arguments", "scenario", "country"),
@@ -50,6 +51,7 @@ def test_error_names_the_wrong_argument(
     assert hint in capsys.readouterr().err
 
 
+@pytest.mark.slow
 def test_python_accepts_replicates_or_worlds_but_not_both() -> None:
     assert sim.explain("status_quo", "Japan", replicates=2, sets={"horizon.end": 2027}).worlds == 2
     with pytest.raises(InputError, match="only one"):

@@ -8,6 +8,7 @@ from collections import Counter
 from datetime import date
 from pathlib import Path
 
+import pytest
 import yaml
 
 from sim.evidence.citations import iter_parameters
@@ -39,6 +40,7 @@ def test_all_files_state_the_same_licence() -> None:
     assert f"{LICENCE} licence" in (ROOT / "README.md").read_text(encoding="utf-8")
 
 
+@pytest.mark.slow
 def test_data_terms_name_every_source_of_many_values(evidence: Evidence) -> None:
     editions = [evidence, *map(evidence.for_edition, evidence.editions)]
     values = {id(value): value for edition in editions for value in iter_parameters(edition)}

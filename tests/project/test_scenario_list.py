@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import pytest
 import yaml
 from scenario_list import DOCUMENT, FOLDER, regenerate_list
 
@@ -12,6 +13,7 @@ def test_list_is_current():
     assert regenerate_list(PAGE) == PAGE, "run python tests/project/scenario_list.py"
 
 
+@pytest.mark.slow
 def test_every_scenario_is_listed_under_its_group_with_its_question():
     sections = dict(section.split("\n", 1) for section in PAGE.split("\n## ")[1:])
     paths = sorted(FOLDER.glob("*.yaml"))

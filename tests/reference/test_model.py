@@ -42,6 +42,7 @@ def test_readme_lists_every_file_of_the_model():
     assert linked == {path.name for path in MODEL_FILES} - {"__init__.py"}
 
 
+@pytest.mark.slow
 def test_readme_example_runs():
     (example,) = re.findall(r"```python\n(.*?)```", README, re.DOTALL)
     namespace = {}

@@ -49,6 +49,7 @@ def is_replaced(commit: str, request: str, path: str) -> bool:
     return commit == "13f709c" and (is_country_row or is_mark_of_largest_effect)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", REQUESTS)
 def test_no_released_key_is_missing(name: str) -> None:
     released = set()

@@ -156,6 +156,7 @@ class Siege(registry()["war"]):
 '''
 
 
+@pytest.mark.slow
 def test_own_severity_named_blockade_is_still_a_war():
     Path("siege.py").write_text(WAR_PLUGIN, encoding="utf-8")
     siege = {"type": "siege", "start": 2027, "flashpoints": ["taiwan_strait"], "severity": "blockade"}

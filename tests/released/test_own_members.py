@@ -81,6 +81,7 @@ def test_attribute_of_a_model_keeps_its_value_and_changes_nothing(name: str, exp
     assert getattr(model, name) == ["early", "late"]
 
 
+@pytest.mark.slow
 def test_rule_assigns_its_own_posture_in_a_study() -> None:
     class Mine(sim.Country):
         def choose(self) -> Any:

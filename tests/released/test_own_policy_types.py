@@ -156,6 +156,7 @@ def test_two_plugins_cannot_replace_the_same_type():
         load_plugins(["own.py", "other.py"])
 
 
+@pytest.mark.slow
 def test_stored_scenario_with_own_type_is_plain_data():
     write_files("war")
     stored = sim.run("mine.yaml", levers=["own.py"], replicates=1, until=2028).manifest.scenarios["mine"]

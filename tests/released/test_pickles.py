@@ -113,6 +113,7 @@ def test_model_without_a_version_is_refused(pickles: Path, release: str) -> None
         load(pickles / release, "model")
 
 
+@pytest.mark.slow
 def test_scenario_without_later_fields_can_be_compared():
     scenario = sim.load_scenario("tariffs_rise").model_copy()
     del vars(scenario)["added"], vars(scenario)["dropped"]  # as in 0.9.0

@@ -178,6 +178,7 @@ def extract_studies(commit: str, folder: Path) -> Path:
 USUAL_STUDIES = [name for commit in ("13f709c", *list(RELEASES)[-2:]) for name in RELEASES[commit].stored_values]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", release_except(COMMITS_BY_STUDY, *USUAL_STUDIES))
 def test_study_opens_with_every_stored_table(tmp_path: Path, pactsim: Program, name: str) -> None:
     commit = COMMITS_BY_STUDY[name]
@@ -202,6 +203,7 @@ def test_studies_are_listed(tmp_path: Path, pactsim: Program, commit: str) -> No
     assert states == {**dict.fromkeys(release.stored_values, "finished"), release.killed_sweep: "unfinished"}
 
 
+@pytest.mark.slow
 @for_each_release
 def test_rerun_says_whether_the_model_has_changed(
     tmp_path: Path, capsys: pytest.CaptureFixture[str], commit: str
@@ -234,6 +236,7 @@ def test_story_tells_the_stored_events(tmp_path: Path, pactsim: Program) -> None
     )
 
 
+@pytest.mark.slow
 def test_killed_ranking_is_exported(tmp_path: Path, pactsim: Program) -> None:
     extract_studies("13f709c", tmp_path)
     pactsim("export", RELEASES["13f709c"].killed_sweep, "-o", "out")
@@ -304,6 +307,7 @@ def test_class_game_keeps_its_cards_and_is_a_scenario(
     pactsim("check", path.name)
 
 
+@pytest.mark.slow
 def test_teacher_is_told_of_the_newer_model_after_every_restart(tmp_path: Path) -> None:
     path = Path(shutil.copy(OLD_GAME, tmp_path))
     ClassroomGameSession(path, save_file.load_saved_game(path), minutes=7).update_game()
@@ -315,6 +319,7 @@ def test_teacher_is_told_of_the_newer_model_after_every_restart(tmp_path: Path) 
     assert "recomputed under a newer one" in notice
 
 
+@pytest.mark.slow
 def test_class_game_opens_when_the_cards_have_changed(tmp_path: Path, caplog: pytest.LogCaptureFixture) -> None:
     """The file says what a card did in its release, which need not be what the card does today."""
     text = OLD_GAME.read_text(encoding="utf-8")
@@ -337,6 +342,7 @@ def test_downloaded_scenario_keeps_its_settings() -> None:
     assert (pact["quorum"], tariff["change"]) == (3, 25)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", release_except(LINKS, *LINKS[1:]))
 def test_scenario_in_a_link_is_answered(name: str) -> None:
     link = parse_qs((HERE / name).read_text(encoding="utf-8").strip().removeprefix("#"))
@@ -349,6 +355,7 @@ def test_scenario_in_a_link_is_answered(name: str) -> None:
         assert linked.items() <= answered.items()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", release_except(LINKS_WITH_RANGES, LINKS_WITH_RANGES[1]))
 def test_link_of_format_2_keeps_its_shifted_range_and_its_policies(name: str) -> None:
     link = parse_qs((HERE / name).read_text(encoding="utf-8").strip().removeprefix("#"))

@@ -23,6 +23,7 @@ class Counting(sim.Country):
         return super().weigh(view)
 
 
+@pytest.mark.slow
 def test_see_is_called_once_a_year_in_a_study():
     countries = sim.run("status_quo", country=Counting, replicates=2, until=2029).table("countries")
     calls = countries.groupby(["replicate", "country"], observed=True)["seen"].diff().dropna()

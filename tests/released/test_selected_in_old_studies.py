@@ -7,8 +7,10 @@ from collections.abc import Callable
 from pathlib import Path
 
 import pandas as pd
+import pytest
 
 
+@pytest.mark.slow
 def test_stored_comparison_gives_its_stored_numbers(pactsim: Callable[..., str], of_format: Path) -> None:
     folder = min(of_format.glob("compare-*"))
     (file,) = folder.glob("tables/comparison.*")

@@ -99,6 +99,7 @@ def test_effective_settings_get_no_warning(policy: str, sets: list[str]) -> None
     assert find_warnings(policy, *sets) == []
 
 
+@pytest.mark.slow
 def test_threat_that_deters_everyone_is_not_called_idle() -> None:
     study = sim.run(define(BOYCOTT), **SHORT)
     lines = describe_reactions(study.material, "mine")

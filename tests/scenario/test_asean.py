@@ -83,6 +83,7 @@ def test_an_own_policy_comes_first(name: str, override: str) -> None:
     assert (policy.rate, policy.countries) == (40, ("THA",))
 
 
+@pytest.mark.slow
 def test_in_conditions_outcomes_and_older_studies(tmp_path) -> None:
     scenario = {"extends": "status_quo", "policies": [{**TARIFF, "when": "trust.ASEAN < 0.9"}]}
     study = sim.run(scenario, replicates=3, until=2029, results=tmp_path)

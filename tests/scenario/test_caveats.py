@@ -132,6 +132,7 @@ def test_the_group_of_allies_is_refused_as_a_posture_with_both_postures_suggeste
         load(policies("{type: tariff, rate: 40, exempt: {allies: 1}}"))
 
 
+@pytest.mark.slow
 def test_gradual_trade_dependence_has_a_note_with_the_share_that_results(caplog) -> None:
     policy = {"type": "set_parameter", "start": 2027, "years": 3, "parameter": "AUS.trade_dependence", "value": 17.3}
     study = sim.run({"extends": "status_quo", "policies": [policy]}, replicates=100, until=2030, workers=1)

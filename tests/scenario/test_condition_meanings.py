@@ -222,6 +222,7 @@ def read_last_year(study, code):
     )
 
 
+@pytest.mark.slow
 def test_where_takes_the_conditions_of_policies(study):
     taiwan, japan = read_last_year(study, "TWN"), read_last_year(study, "JPN")
     places = study.table("flashpoints").query("scenario == 'mine' and flashpoint == 'taiwan_strait'")
@@ -240,6 +241,7 @@ def test_where_takes_the_conditions_of_policies(study):
         assert select_run(study.store, where=text).n_candidates == matches.sum(), text
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("text", "advice"),
     [
@@ -254,6 +256,7 @@ def test_where_keeps_a_doubtful_number_and_says_how_it_is_read(study, text, advi
     assert advice in selected.notes[0]
 
 
+@pytest.mark.slow
 def test_a_war_on_a_condition_has_a_result_on_the_screen_and_in_the_matrix(study):
     final = study.table("countries").query("year == 2035 and country == 'TWN'").groupby("scenario", observed=True)
     before, after = (int(100 * (1 - final["fallen"].mean()[name]) + 0.5) for name in ("baseline", "mine"))

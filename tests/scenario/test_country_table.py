@@ -181,6 +181,7 @@ def test_later_override_replaces_a_range(override: str, value: float) -> None:
     assert set(sample_trust(scenario, "JPN")) == {value}
 
 
+@pytest.mark.slow
 def test_narrow_range_is_a_what_if_like_a_number() -> None:
     options: dict[str, Any] = {"replicates": 4, "workers": 1}
     table = sim.countries()[["trust_in_us"]].astype(object)

@@ -16,6 +16,7 @@ from sim.studies.simulation.measurement import OutcomeToMeasure, simulate_and_me
 Read = Callable[..., Scenario]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["jimbo_view", "ratner_view"])
 def test_documented_command_is_a_fair_comparison(name: str, read_scenario: Read, evidence: Evidence) -> None:
     command = read_scenario(name).description.partition(f"pactsim compare network_alone {name}")

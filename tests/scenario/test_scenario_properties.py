@@ -107,6 +107,7 @@ def test_misspelt_key_is_reported_with_its_location(
         assert lines[problem.address.line - 1][problem.address.column - 1 :].startswith(f"{misspelt}:")
 
 
+@pytest.mark.slow
 @given(data=SCENARIOS, draw=st.data())
 @SLOW_START
 def test_damaged_file_loads_or_raises_input_error(
@@ -122,6 +123,7 @@ def test_damaged_file_loads_or_raises_input_error(
         load_scenario(file, (), EVIDENCE)
 
 
+@pytest.mark.slow
 @given(path=st.text(alphabet="abcJPN.[]0=policieshorizon", max_size=20), value=st.text(max_size=10))
 @SLOW_START
 def test_any_override_applies_or_raises_input_error(

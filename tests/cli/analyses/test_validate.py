@@ -93,6 +93,7 @@ def test_a_calibration_leaves_a_folder_and_changes_nothing(run_cli: RunCli, tmp_
     assert (folder / "figures" / "posterior.png").stat().st_size > 10_000
 
 
+@pytest.mark.slow
 def test_a_forced_choice_is_shown_and_not_stored(run_cli: RunCli, tmp_path: Path) -> None:
     words = ("forced-choice", "us_retreat", "--year", "2040", "--worlds", "4")
     result = run_cli(*words)

@@ -95,6 +95,7 @@ def test_completions_include_local_files(tmp_path: Path, monkeypatch: pytest.Mon
     assert "JPN" in complete_country_codes("")
 
 
+@pytest.mark.slow
 def test_a_completion_imports_nothing_heavy(tmp_path: Path) -> None:
     script = (
         "import sys, atexit; from sim.cli import main; "

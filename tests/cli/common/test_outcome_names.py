@@ -128,6 +128,7 @@ def test_every_spelling_means_the_same_in_every_command(route: str, study, sweep
     assert {name: resolve(name) for name in list_spellings()} == list_spellings()
 
 
+@pytest.mark.slow
 def test_sweep_measures_every_spelling(sweep) -> None:
     assert set(sweep.manifest.options["show"]) == set(list_spellings().values())
     assert set(sweep.table("worlds")) >= set(list_spellings().values())
@@ -135,6 +136,7 @@ def test_sweep_measures_every_spelling(sweep) -> None:
     assert [selected.key for selected in for_sensitivity] == list(list_spellings().values())
 
 
+@pytest.mark.slow
 def test_python_finds_the_stored_row_of_every_spelling(study) -> None:
     table = study.table("comparison").query("b == 'us_retreat'")
     keys = (table["outcome"].astype(str) + "." + table["scope"].astype(str)).str.removesuffix(".all")
@@ -156,6 +158,7 @@ def test_every_spelling_without_a_year_can_be_drawn(study) -> None:
             assert resolve_yearly_quantity(study.material, quantity.name)[0].path == quantity.path, name
 
 
+@pytest.mark.slow
 @pytest.mark.sample(4)
 @pytest.mark.parametrize(
     ("name", "message"),
@@ -232,6 +235,7 @@ def test_value_is_the_same_on_every_route(name: str, study, tmp_path) -> None:
         assert "Ranked by" in str(ranked)
 
 
+@pytest.mark.slow
 def test_count_of_countries_is_a_share_of_runs_for_one_country(study, sweep) -> None:
     assert study.difference("nuclear.Korea", "us_retreat").unit == "share of runs"
     assert study.levels("nuclear", of="Korea").attrs["unit"] == "share of runs"
@@ -240,6 +244,7 @@ def test_count_of_countries_is_a_share_of_runs_for_one_country(study, sweep) -> 
     assert study.levels("nuclear").attrs["unit"] == "countries"
 
 
+@pytest.mark.slow
 def test_paths_take_outcome_names(study) -> None:
     assert sorted(set(study.paths("alignment.allies")["scope"])) == ALLIES
     assert study.paths("defenders_prevail", of="Taiwan Strait").equals(
@@ -247,6 +252,7 @@ def test_paths_take_outcome_names(study) -> None:
     )
 
 
+@pytest.mark.slow
 def test_assumptions_are_drawn_for_the_selected_outcome(run_cli) -> None:
     run = sim.run("status_quo", replicates=100, until=2027, workers=1)
     texts = " ".join(text.get_text() for text in run.figure("assumptions", outcome="trust.Japan").findobj(Text))
@@ -258,6 +264,7 @@ def test_assumptions_are_drawn_for_the_selected_outcome(run_cli) -> None:
     assert "assumptions" not in run_cli("plot", *options).out
 
 
+@pytest.mark.slow
 def test_sensitivity_of_a_comparison_points_to_its_figure_and_table(run_cli, study) -> None:
     for words in ((str(study.store.path),), ("latest", "--results", str(study.store.path.parent))):
         stderr = run_cli("sensitivity", *words).err
@@ -268,6 +275,7 @@ def test_sensitivity_of_a_comparison_points_to_its_figure_and_table(run_cli, stu
 # --- Conditions ---
 
 
+@pytest.mark.slow
 def test_side_of_an_ally_meets_its_own_threshold(study) -> None:
     sides = study.table("countries").query("scenario == 'status_quo' and country == 'JPN' and year == 2031")
     allied = int((sides["posture"] == "ally").sum())
@@ -275,6 +283,7 @@ def test_side_of_an_ally_meets_its_own_threshold(study) -> None:
     assert f"{allied} of {RUNS}" in " ".join(str(story).split())
 
 
+@pytest.mark.slow
 def test_bare_share_gets_a_hint_to_write_per_cent(run_cli, study, sweep) -> None:
     story = ("story", str(study.store.path), "--no-figures", "--where")
     tipping = ("tipping", "status_quo", "--vary", "parameters.heed", "--points", "2", "--runs", "2", "--no-figures")
@@ -318,6 +327,7 @@ def test_utilities_that_cannot_be_compared_carry_a_warning(study, sweep, warning
     assert "spends: The scenarios set defence spending differently" in " ".join(str(ranked).split())
 
 
+@pytest.mark.slow
 @pytest.mark.sample(4)
 @pytest.mark.parametrize(
     ("scenario", "vary", "reason"),

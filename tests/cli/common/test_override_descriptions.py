@@ -33,6 +33,7 @@ def test_changed_line_gives_the_old_and_the_new_value(run_cli, scenario: str, ov
     assert f"Changed: {line}" in read_text(run_cli("run", scenario, "--set", override, *QUICK))
 
 
+@pytest.mark.slow
 @pytest.mark.sample(4)
 @pytest.mark.parametrize(
     ("override", "lines"),
@@ -54,6 +55,7 @@ def test_every_output_lists_each_country_in_the_same_words(run_cli, tmp_path, ov
         assert [line for line in lines if f"Changed: {line}" not in text] == []
 
 
+@pytest.mark.slow
 def test_summary_and_manifest_have_the_rate_paid(run_cli, tmp_path) -> None:
     output = run_cli("run", "car_tariffs", "--set", "Japan.tariff=25", *QUICK, "--json")
     folder = tmp_path / json.loads(output.out)["path"]

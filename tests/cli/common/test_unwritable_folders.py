@@ -11,6 +11,8 @@ from typing import Any
 import pytest
 from cli_results import CommandStudy, RunCli
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def closed(monkeypatch: pytest.MonkeyPatch) -> Callable[[Path], None]:

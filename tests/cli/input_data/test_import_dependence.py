@@ -99,6 +99,7 @@ def test_attribute_of_a_rule_keeps_its_own_meaning(caplog: pytest.LogCaptureFixt
     assert find_agent(model).get_parameter("import_dependence") == 4.2
 
 
+@pytest.mark.slow
 def test_page_has_a_slider_and_none_for_announcing(evidence: Evidence) -> None:
     controls = build_explorer_controls(evidence, ["JPN"], load_scenario("status_quo").resolved())
     assert controls["numbers"]["countries.JPN.imports_challenger"][:2] == ["Goods imported from China", 4.2]

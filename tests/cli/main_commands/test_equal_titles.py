@@ -16,6 +16,7 @@ def write_twins(heading: str) -> None:
         Path(f"{name}.yaml").write_text(text.replace("NAME", name), encoding="utf-8")
 
 
+@pytest.mark.slow
 @pytest.mark.sample(3)
 @pytest.mark.parametrize(
     "heading",

@@ -56,6 +56,7 @@ def test_a_users_outcome_keeps_its_stem_label_and_unit(read_scenario):
     assert resolver.resolve("nuclear.mean.Japan", OPTION).outcome.unit == "share of runs and years"
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("isolated_plugins")
 def test_a_users_stored_outcome_never_gets_the_builtin_value():
     own = sim.Outcome("gdp.end", "Mine", "probability", "countries", "trust", "end", "mean")
@@ -79,6 +80,7 @@ def test_a_folder_is_refused_before_it_is_simulated(run_cli, tmp_path, name):
     assert not list(tmp_path.glob("out/*"))
 
 
+@pytest.mark.slow
 def test_a_sweep_gives_a_countrys_outcomes_as_a_run_does(run_cli, study):
     result = run_cli(*SWEEP, "--country", "Japan", "--outcome", "capability,trade_loss.end@2028", "--json")
     assert result.code == 0, result.err
@@ -88,6 +90,7 @@ def test_a_sweep_gives_a_countrys_outcomes_as_a_run_does(run_cli, study):
         assert row["mean"] == pytest.approx(study.levels(row["outcome"], of="Japan")["mean"].item())
 
 
+@pytest.mark.slow
 def test_a_sweep_prints_only_the_named_country(run_cli):
     out = run_cli(*SWEEP, "--country", "Korea").out
     assert "South Korea" in out

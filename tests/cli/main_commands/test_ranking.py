@@ -75,6 +75,7 @@ def test_a_row_equals_the_scenarios_own_comparison(ranked: sim.Comparison, folde
     assert own.ranking().loc[name, "crises.sum"] == row["crises.sum"]
 
 
+@pytest.mark.slow
 def test_fewer_crises_come_first_and_a_placebo_changes_nothing(ranked: sim.Comparison) -> None:
     table = ranked.ranking()
     assert len(table) == len(FILES)
@@ -200,6 +201,7 @@ def test_an_interrupted_ranking_continues(
     assert read_json(output)["ranking"] == read_json(run_cli(*command, "--results", "whole"))["ranking"]
 
 
+@pytest.mark.slow
 def test_scenarios_are_compared_while_others_are_simulated(run_cli: RunCli, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("sim.studies.sweeps.ranking.choose_worlds_per_unit", lambda *_: 6)
     write_unit, compare = SweepCheckpoint.write_unit, sweep_ranking._compare_with_baseline

@@ -12,6 +12,8 @@ from cli_results import RunCli
 
 from sim.studies.sweeps.execution.checkpoint import SweepCheckpoint
 
+pytestmark = pytest.mark.slow
+
 QUICK = ("--runs", "2", "--until", "2029", "--no-figures", "--workers", "1")
 RESUME = ("sweep", "--resume", "latest", "--no-figures", "--workers", "1")
 FILES = {
@@ -65,7 +67,6 @@ def test_both_routes_name_an_edited_scenario(run_cli: RunCli, name: str) -> None
     assert "has changed (the scenario a (countries)); it restarts" in " ".join(repeated.err.split())
 
 
-@pytest.mark.slow
 def test_both_routes_name_edited_evidence(run_cli: RunCli) -> None:
     assert run_cli("evidence", "--copy", "seeds").code == 0
     interrupt(run_cli, "compare", "set", "--seeds", "seeds")

@@ -47,6 +47,7 @@ def list_names(*sources: str | Path, **options: Any) -> list[str]:
     return [scenario.name for scenario in select(*sources, **options).scenarios]
 
 
+@pytest.mark.slow
 @pytest.mark.sample(4)
 @pytest.mark.parametrize("files", [*permutations(["a", "p"]), *permutations(["a", "old", "p"])])
 def test_a_listed_file_is_skipped_only_if_it_cannot_run(files: Sequence[str]) -> None:
@@ -156,6 +157,7 @@ def test_the_advice_on_years_keeps_a_files_horizon(run_cli: RunCli, arguments: l
     assert "--until 2050" in run_cli("compare", *arguments).err
 
 
+@pytest.mark.slow
 def test_pattern_skips_a_built_in_scenario_that_refuses_an_override(run_cli) -> None:
     result = run_cli("compare", "status_quo", "pact_with_[kv]*", "--set", "pact.led=false", *QUICK)
     assert result.code == 0, result.err

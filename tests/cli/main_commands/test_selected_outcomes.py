@@ -55,6 +55,7 @@ def unwrap(text: str) -> str:
     return " ".join(text.split())
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("year", ["", "@2029"])
 def test_printed_numbers_equal_those_of_python_for_every_outcome(run_cli: RunCli, comparison: Any, year: str) -> None:
     names = [name + year for name in NAMES if not (year and name.endswith("ten_years"))]
@@ -79,6 +80,7 @@ def test_printed_numbers_equal_those_of_python_for_every_outcome(run_cli: RunCli
             assert effect == "·" or effect.endswith("?") == (expected.low <= 0 <= expected.high)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "expected"),
     [
@@ -120,6 +122,7 @@ def test_country_does_not_hide_an_outcome_of_the_flashpoints(run_cli: RunCli, co
     assert "--country has no effect on crises.sum" in result.err
 
 
+@pytest.mark.slow
 def test_options_leave_the_study_and_the_json_keys_as_they_are(run_cli: RunCli, comparison: Any) -> None:
     result = run_cli(*PACT_AND_TARIFF, *SMALL, "--outcome", "trust.end@2030", "--country", "Japan", "--json")
     data = json.loads(result.out)
@@ -147,6 +150,7 @@ def test_footer_names_a_figure_however_long_the_path(comparison: Any, tmp_path: 
     assert saved.endswith(f"{comparison.name} (figures/overview.png)")
 
 
+@pytest.mark.slow
 def test_run_gives_the_mean_and_the_range_of_the_kept_runs(run_cli: RunCli) -> None:
     result = run_cli("run", "us_retreat", *SMALL, "--keep", "4", "--outcome", "trust.end@2030.Japan")
     countries = sim.open_study("latest").table("countries")
@@ -158,6 +162,7 @@ def test_run_gives_the_mean_and_the_range_of_the_kept_runs(run_cli: RunCli) -> N
     assert "Covers the 4 runs with yearly detail" in result.out
 
 
+@pytest.mark.slow
 def test_each_scenario_of_a_ranking_stands_beside_its_own_baseline(run_cli: RunCli, tmp_path: Path) -> None:
     (tmp_path / "mine").mkdir()
     files = {
@@ -179,6 +184,7 @@ def test_each_scenario_of_a_ranking_stands_beside_its_own_baseline(run_cli: RunC
     assert "The baselines differ" in result.out
 
 
+@pytest.mark.slow
 def test_effect_without_a_value_is_not_printed(run_cli: RunCli, tmp_path: Path) -> None:
     (tmp_path / "taken.yaml").write_text(
         "policies: [{type: conquest, countries: [TWN], start: 2028}]", encoding="utf-8"
@@ -188,6 +194,7 @@ def test_effect_without_a_value_is_not_printed(run_cli: RunCli, tmp_path: Path) 
     assert "these risks cannot be compared" in unwrap(result.out)
 
 
+@pytest.mark.slow
 def test_sweep_gives_the_outcomes_that_it_recorded(run_cli: RunCli) -> None:
     assert run_cli("sweep", "asian_nato", "--vary", "tariff=0,50", *SMALL, "--outcome", "trust.Japan").code == 0
     sweep: Any = sim.open_study("latest")

@@ -30,6 +30,7 @@ def test_the_typical_run_is_closest_to_the_medians() -> None:
     assert find_typical_run(np.array([[0, 0, 0, 0, 1.0], [1, 9, 5, 4, 4.5], [3, 3, 3, 3, 3]])) == 2
 
 
+@pytest.mark.slow
 def test_run_with_unusually_many_chance_moves_is_not_typical(study: sim.Comparison, tmp_path: Path) -> None:
     stored = open_study(study.to_folder(tmp_path, figures=False))
     typical = select_run(stored).replicate
@@ -41,6 +42,7 @@ def test_run_with_unusually_many_chance_moves_is_not_typical(study: sim.Comparis
         assert select_run(stored).replicate != typical
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("cause", "security", "residual", "expected"),
     [
@@ -63,6 +65,7 @@ def test_terms_are_named_only_if_they_favoured_a_move(
     assert explain_event(event, study.manifest.facts) == expected.replace("-", "\N{MINUS SIGN}")
 
 
+@pytest.mark.slow
 def test_every_move_is_told_with_a_reason(study: sim.Comparison) -> None:
     moves = study.table("events").query("scenario == 'asian_nato' and event == 'posture' and replicate < 5")
     assert len(moves) > 5
@@ -74,6 +77,7 @@ def test_every_move_is_told_with_a_reason(study: sim.Comparison) -> None:
         assert ((events["reason"] != "") | events["text"].str.contains("conquered")).all()
 
 
+@pytest.mark.slow
 def test_a_condition_selects_among_the_runs_that_meet_it(study: sim.Comparison) -> None:
     story = study.story(where="pact_in_force.end > 0")
     formed = study.table("theatre").query("scenario == 'asian_nato' and year == 2035 and pact_in_force")
@@ -85,6 +89,7 @@ def test_a_condition_selects_among_the_runs_that_meet_it(study: sim.Comparison) 
     assert not lines.query("event == 'election'")["differs"].any()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("arguments", "message"),
     [
@@ -102,6 +107,7 @@ def test_a_missing_run_is_explained(study: sim.Comparison, arguments: dict[str, 
         study.story(**arguments)
 
 
+@pytest.mark.slow
 def test_without_events_the_yearly_tables_give_the_same_moves_without_reasons(study: sim.Comparison) -> None:
     tables = {name: entry for name, entry in study.manifest.tables.items() if name != "events"}
     older = StoredStudy(study.store.path, study.manifest.model_copy(update={"tables": tables}))
@@ -114,6 +120,7 @@ def test_without_events_the_yearly_tables_give_the_same_moves_without_reasons(st
     assert "no table of events" in str(sim.Study(older).story(3))
 
 
+@pytest.mark.slow
 def test_side_changes_agree_with_the_yearly_table(study: sim.Comparison) -> None:
     rows = study.table("countries").query("scenario == 'status_quo' and posture != 'conquered'")
     rows = rows.assign(move=rows["side"] - rows.groupby(["replicate", "country"])["side"].transform("first"))

@@ -62,6 +62,7 @@ def test_workbook_has_real_numbers_and_marks_those_that_may_be_noise(run_cli, co
     assert True in marks
 
 
+@pytest.mark.slow
 def test_run_has_the_range_of_its_runs_and_no_effect(run_cli, simulated) -> None:
     crises = export_csv(run_cli, simulated.folder)["region"].loc["Crises"]
     stored = sim.open_study(simulated.folder).table("levels").query("outcome == 'crises.sum' and scope == 'all'")
@@ -132,12 +133,14 @@ def test_stored_table_named_main_comes_first(run_cli) -> None:
     assert Path("out/main.csv").read_text(encoding="utf-8") == "n\n7\n"
 
 
+@pytest.mark.slow
 def test_latest_passes_over_an_explanation(run_cli, compared, explained) -> None:
     for study in (compared, explained):
         shutil.copytree(study.folder, Path("results", study.folder.name), copy_function=shutil.copyfile)
     assert "countries" in export_csv(run_cli)
 
 
+@pytest.mark.slow
 def test_refusals_write_nothing(run_cli, compared, explained) -> None:
     for words, message in {
         (str(explained.folder),): "needs a finished run, comparison, ranking or sweep",
@@ -149,6 +152,7 @@ def test_refusals_write_nothing(run_cli, compared, explained) -> None:
         assert message in " ".join(result.err.split())
 
 
+@pytest.mark.slow
 def test_full_export_names_the_main_tables_first(run_cli, simulated) -> None:
     result = run_cli("export", str(simulated.folder), "--format", "parquet")
     assert "--table main" in " ".join(result.err.split("note:")[1].split())

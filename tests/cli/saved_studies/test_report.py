@@ -134,6 +134,7 @@ def test_a_run_in_another_format_and_an_explanation_become_chapters(
     assert html.count("<figure>") == 1  # the first chapter opens with the overview; an explanation has none
 
 
+@pytest.mark.slow
 def test_a_kind_without_sections_of_its_own_shows_its_page_and_its_figures(run_cli: RunCli, tmp_path: Path) -> None:
     assert run_cli("landscape", "--scenario", "asian_nato", "--no-figures").code == 0
     (study,) = (tmp_path / "results").iterdir()

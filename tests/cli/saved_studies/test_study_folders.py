@@ -33,6 +33,7 @@ def only(root: Path) -> Path:
     return folder
 
 
+@pytest.mark.slow
 def test_study_is_reproduced_exactly(run_cli: RunCli, compared: CommandStudy, tmp_path: Path) -> None:
     result = run_cli("run", "--from", str(compared.folder / "manifest.json"), "--results", "again", "--no-figures")
     assert result.code == 0
@@ -101,6 +102,7 @@ def test_an_explanation_is_varied(run_cli: RunCli, explained: CommandStudy) -> N
     assert manifest(only(Path("results")))["options"]["year"] == 2028  # that of 2030 is simulated no more
 
 
+@pytest.mark.slow
 def test_the_terms_of_an_explanation_add_up(explained: CommandStudy) -> None:
     number = re.compile(r"[+\N{MINUS SIGN}]?\d+\.\d\d")
     lines = explained.result.out.split("Utility of each posture, by term")[1].split("gain from")[0].splitlines()

@@ -62,6 +62,7 @@ def test_custom_outcome_is_compared_and_saved(home: Path, run_cli: RunCli) -> No
     assert "--levers mine.py" in run_cli("run", "--from", str(study.path)).err
 
 
+@pytest.mark.slow
 def test_formula_that_modifies_a_column_leaves_the_study_unchanged(home: Path, run_cli: RunCli) -> None:
     in_place = 'trust = countries["trust"]\n    trust -= 1\n    return -countries["effort"] * trust'
     source = OUTCOMES.replace('return countries["effort"] * (1 - countries["trust"])', in_place)

@@ -42,6 +42,7 @@ def own(tmp_path: Path) -> Path:
     return tmp_path
 
 
+@pytest.mark.slow
 def test_a_file_is_run_only_when_it_is_named(own: Path, run_cli: RunCli) -> None:
     result = run_cli("check", "mine.yaml")
     assert (result.code, result.out, "'summit'" in result.err) == (2, "", True)

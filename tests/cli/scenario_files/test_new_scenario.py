@@ -69,6 +69,7 @@ def test_edited_cell_equals_the_override_and_is_the_only_change(run_cli, edit, o
     assert listed in printed
 
 
+@pytest.mark.slow
 def test_policies_can_be_switched_on(edit):
     edit("#  - {type: formal_pact", "  - {type: formal_pact")
     assert_same_runs("mine.yaml", "asian_nato")
@@ -76,6 +77,7 @@ def test_policies_can_be_switched_on(edit):
     assert_same_runs("mine.yaml", "asian_nato", "tariff=25")
 
 
+@pytest.mark.slow
 def test_baseline_follows_the_edited_last_year(run_cli, edit):
     edit("2045", "2029")
     assert run_cli("compare", "status_quo", "mine.yaml", *QUICK).code == 0
@@ -83,6 +85,7 @@ def test_baseline_follows_the_edited_last_year(run_cli, edit):
     assert last_years.tolist() == [2029, 2029]
 
 
+@pytest.mark.slow
 def test_override_of_an_edited_cell_starts_from_that_cell(run_cli, edit):
     edit("0.48", "0.45")
     printed = run_cli("compare", "mine.yaml", "--set", "JPN.trust_in_us=0.3", "--until", "2028", *QUICK).out
@@ -132,6 +135,7 @@ def test_unedited_cell_keeps_a_corrected_value_of_the_evidence(run_cli, edit):
     assert scenario.countries == {"KOR": {"median_age": 55}}
 
 
+@pytest.mark.slow
 def test_copy_states_each_value_once(run_cli):
     Path("own.yaml").write_text("extends: status_quo\ncountries: {Japan: {trust_in_us: 0.31}}", encoding="utf-8")
     run_cli("new", "first.yaml", "--copy", "own.yaml")
@@ -147,6 +151,7 @@ def test_parent_with_an_unknown_policy_can_be_extended(run_cli):
     assert "extends: own.yaml" in Path("child.yaml").read_text(encoding="utf-8")
 
 
+@pytest.mark.slow
 def test_suggested_command_runs(run_cli):
     run_cli("new", "own.yaml")
     printed = run_cli("new", "yes.yaml", "--extends", "own").out

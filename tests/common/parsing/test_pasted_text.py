@@ -36,6 +36,7 @@ def test_unicode_space_reads_like_a_space(loader: Any, space: str) -> None:
         assert parse_yaml(pasted, "f", loader=loader).data == expected
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("invisible", ["\u200b", "\u202a", "\ufeff"])
 def test_zero_width_character_is_ignored_outside_quotes(loader: Any, invisible: str) -> None:
     text = SCENARIO.replace('"', "")

@@ -174,6 +174,7 @@ def test_any_text_is_read_or_refused_by_both_parsers(text: str) -> None:
             parse_yaml(text, "f", loader=loader)
 
 
+@pytest.mark.slow
 @given(st.binary(max_size=200))
 def test_any_bytes_give_data_or_an_input_error(tmp_path_factory: pytest.TempPathFactory, content: bytes) -> None:
     path = tmp_path_factory.mktemp("bytes") / "f.yaml"
@@ -190,6 +191,7 @@ _DATA = st.recursive(
 )
 
 
+@pytest.mark.slow
 @given(_DATA)
 def test_json_is_read_as_json(data: Any) -> None:
     text = json.dumps(data, ensure_ascii=False)

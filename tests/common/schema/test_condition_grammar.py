@@ -59,6 +59,7 @@ def test_blockade_can_stand_without_a_comparison(route):
     assert test.comparison == fallen.comparison
 
 
+@pytest.mark.slow
 @given(conditions)
 def test_both_routes_read_the_same_thresholds(text):
     when, where = (parse_condition(text, resolver, HERE) for resolver in RESOLVERS.values())

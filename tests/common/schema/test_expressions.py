@@ -32,6 +32,7 @@ def test_threshold_round_trips_through_its_text(sign: str, value: float, gap: st
     assert threshold.is_met_by(np.array([math.nan, value])).tolist() == [False, "=" in sign]
 
 
+@pytest.mark.slow
 @given(st.text(max_size=60))
 def test_tokens_cover_everything_but_whitespace(text: str) -> None:
     parser, result = ExpressionParser(text, LOCATION), []

@@ -49,6 +49,7 @@ def count_replicates(folder: Path) -> int:
     return open_study(folder).table("theatre")["replicate"].nunique()
 
 
+@pytest.mark.slow
 def test_every_rename_is_retried(small, tmp_path: Path) -> None:
     sweep = {
         "base": {"extends": "asian_nato", "horizon": 2027},

@@ -214,6 +214,7 @@ def test_tables_are_compared_with_a_stated_tolerance(small, tmp_path, values, no
     assert note in text
 
 
+@pytest.mark.slow
 def test_large_table_is_compared_in_chunks_across_formats(small, tmp_path, monkeypatch) -> None:
     monkeypatch.setattr(table_reader, "STREAMING_MIN_ROWS", 16)
     frames = small.make_frames()

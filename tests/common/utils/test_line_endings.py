@@ -32,6 +32,7 @@ def test_text_hashes_as_lf_and_binary_as_it_is() -> None:
     assert hash_file_content(b"\0\r\n") == hashlib.sha256(b"\0\r\n").hexdigest()
 
 
+@pytest.mark.slow
 def test_evidence_and_scenario_give_the_same_study(tmp_path: Path) -> None:
     seeds = shutil.copytree(find_evidence_folder(), tmp_path / "seeds")
     scenario = shutil.copy(find_scenario_files()["asian_nato"], tmp_path)

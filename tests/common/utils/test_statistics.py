@@ -93,6 +93,7 @@ def test_wilson_interval_matches_manual_calculation() -> None:
     assert high == pytest.approx([2.70554 / 12.70554, 1], abs=1e-4)
 
 
+@pytest.mark.slow
 @given(ROWS, ROWS)
 def test_swapping_scenarios_flips_every_sign(a, b) -> None:
     (mean, low, _), (reversed_mean, _, high) = (
@@ -105,6 +106,7 @@ def test_swapping_scenarios_flips_every_sign(a, b) -> None:
     assert share_of_positive_differences(b - a) == pytest.approx(1 - share_of_positive_differences(a - b))
 
 
+@pytest.mark.slow
 @given(ROWS, ROWS)
 def test_interval_contains_the_mean_and_spread_is_within_the_range(a, b) -> None:
     differences = b - a

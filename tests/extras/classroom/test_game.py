@@ -245,6 +245,7 @@ def test_same_action_has_same_wording_for_player_and_model(initial_state: Classr
     assert japan["model"] == [(japan["did"][0], "its voters are against a pact")]
 
 
+@pytest.mark.slow
 def test_debrief_explains_a_lead_from_the_same_actions() -> None:
     data = build_game_debrief_data(create_initial_game_state(load_game_deck(), 1).play_round({"AUS": "stay_ally"}))
     (seat,) = data["seats"]
@@ -262,6 +263,7 @@ def test_cards_averting_war_are_listed_once() -> None:
     assert result["found"] == ["the United States “Talk to China” and China “Talk to America”"]
 
 
+@pytest.mark.slow
 def test_lone_signer_keeps_its_posture(initial_state: ClassroomGameState) -> None:
     state = initial_state
     for _ in initial_state.deck.rounds:

@@ -25,6 +25,7 @@ ARMS = "  without: asian_nato\n  with: asian_nato_with_tariffs\n"
 EXPECT = "  expect: [{outcome: side.end, change: lower}]\n"
 
 
+@pytest.mark.slow
 def test_every_claim_has_an_experiment_or_a_reason(evidence: Evidence) -> None:
     entries = load_claim_experiments(evidence, FOLDER)
     theories = [name for name in entries if name not in evidence.claims]
@@ -40,6 +41,7 @@ def test_every_claim_has_an_experiment_or_a_reason(evidence: Evidence) -> None:
     assert str(read_raw_claim_entry(evidence.claims["C011"])["question"]).endswith("?")
 
 
+@pytest.mark.slow
 def test_balance_of_threat_arms_differ_in_one_policy(evidence: Evidence) -> None:
     balance = load_claim_experiments(evidence, FOLDER)["T01"]
     assert isinstance(balance, ClaimExperiment)

@@ -132,6 +132,7 @@ def test_false_reversals_are_rare() -> None:
     assert 180 <= result.count("undecided") <= 200
 
 
+@pytest.mark.slow
 @given(
     values=st.lists(SIZED, min_size=2, max_size=80),
     edge=SIZED,

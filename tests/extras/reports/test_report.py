@@ -79,6 +79,7 @@ def parse_and_check(html: str) -> ParsedPage:
     return page
 
 
+@pytest.mark.slow
 def test_report_opens_with_proposal_answer_and_chart(reported: SimpleNamespace) -> None:
     header = reported.html.partition("<header>")[2].partition("</header>")[0]
     positions = [header.index(part) for part in ("offers Australia and Japan a pact", 'class="answer"', "<figure")]
@@ -95,10 +96,12 @@ def test_report_has_one_section_on_what_would_reverse_the_answer(tmp_path: Path)
     assert html.index("What would reverse it") < html.index(chapter.opening.reversal[:20])
 
 
+@pytest.mark.slow
 def test_embedded_fonts_carry_their_licence(reported: SimpleNamespace) -> None:
     assert reported.html.count("@font-face") == reported.html.count("SIL Open Font License") == 2
 
 
+@pytest.mark.slow
 def test_levels_that_round_alike_get_more_decimals(reported: SimpleNamespace) -> None:
     row = {"level_a": 0.416, "level_b": 0.424, "difference": 0.008, "ci_low": 0.007, "ci_high": 0.009, "p_better": 0.6}
     difference = OutcomeDifference(reported.results.outcomes["side.end"], row)
@@ -128,6 +131,7 @@ def test_report_loads_no_external_resources(reported: SimpleNamespace) -> None:
     assert "url(http" not in reported.html
 
 
+@pytest.mark.slow
 def test_every_figure_has_a_label_a_data_table_and_one_tab_stop(reported: SimpleNamespace) -> None:
     figures = re.findall(r"<figure id=.*?</figure>", reported.html, re.DOTALL)
     assert len(figures) > 5
@@ -143,6 +147,7 @@ def test_every_figure_has_a_label_a_data_table_and_one_tab_stop(reported: Simple
         assert figure.count('tabindex="0"') == 2  # the first mark, and the table
 
 
+@pytest.mark.slow
 def test_tooltips_become_a_table_with_years_as_columns(reported: SimpleNamespace) -> None:
     texts = ["Japan, 2026: ally", "Japan, 2027: ally", "Japan, 2030: hedge", "India, 2030: network", "Trust: more: 0.5"]
     table = build_table_from_tooltips([TooltipBox(0, 0, 1, 1, text) for text in texts], reported.results)
@@ -152,12 +157,14 @@ def test_tooltips_become_a_table_with_years_as_columns(reported: SimpleNamespace
     ]  # fmt: skip
 
 
+@pytest.mark.slow
 def test_great_powers_are_named(reported: SimpleNamespace) -> None:
     text = re.sub(r"<style.*?</style>|<script.*?</script>|<[^>]+>", " ", reported.html, flags=re.DOTALL)
     assert "trust in the US" in text
     assert re.findall(r".{30}\b(?:hubs?|challengers?|spokes?)\b.{20}", text, flags=re.IGNORECASE) == []
 
 
+@pytest.mark.slow
 def test_scenario_text_is_escaped(reported: SimpleNamespace) -> None:
     assert "A pact &lt;offered&gt;." in reported.html
     assert "<script>" not in render_markdown_as_html(["a <script>alert(1)</script> b"], lambda _: None)
@@ -194,6 +201,7 @@ def test_each_chapter_uses_the_evidence_of_its_edition(reported: SimpleNamespace
         assert f">{format_with_thousands_separator(evidence.countries['JPN'].parameters['gdp'].value)}</td>" in row[0]
 
 
+@pytest.mark.slow
 def test_reproduction_steps_depend_on_how_the_study_was_run(reported: SimpleNamespace) -> None:
     original = reported.results.manifest
     repeat = f"pactsim run --from {original.study}/manifest.json"
@@ -228,6 +236,7 @@ def evidence() -> InputEvidenceRenderer:
     return InputEvidenceRenderer(load_evidence(), ("AUS", "JPN", "PHL"))
 
 
+@pytest.mark.slow
 def test_settings_table_shows_only_differences(reported: SimpleNamespace, evidence: InputEvidenceRenderer) -> None:
     original = reported.results
     tariff = {"type": "tariff", "id": "duties", "start": 2028, "change": 10.0}
@@ -293,5 +302,6 @@ def test_labels_in_the_colour_of_a_line_are_dark_enough() -> None:
     assert all(1.05 / (relative_luminance(darken_for_text(colour)) + 0.05) >= 4.5 for colour in SCENARIO_COLOURS)
 
 
+@pytest.mark.slow
 def test_report_shows_the_terms_of_its_inputs(reported: SimpleNamespace) -> None:
     assert reported.html.count("Not for commercial use") == 1

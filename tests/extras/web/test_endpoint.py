@@ -42,6 +42,7 @@ def test_invalid_value_is_reported_with_its_key(invalid: dict[str, Any]) -> None
     assert problem.startswith(next(iter(invalid)))
 
 
+@pytest.mark.slow
 def test_answer_without_explanations_has_the_same_numbers() -> None:
     quick = sim.answer({**REQUEST, "worlds": [1, 2, 3, 4, 5, 6], "explain": False})
     full = sim.answer(REQUEST)
@@ -70,6 +71,7 @@ def test_scenario_equal_to_its_baseline_is_answered() -> None:
     assert answer["say"]["lines"]
 
 
+@pytest.mark.slow
 def test_paused_answer_equals_an_uninterrupted_one(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(resumable, "SLICE_SECONDS", 0)
     assert answer_explorer_request({**REQUEST, "worlds": 7, "client": "tab"}) == {"pending": True}

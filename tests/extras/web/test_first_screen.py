@@ -55,6 +55,7 @@ def test_offered_pact_keeps_both_bases_beside_another_policy() -> None:
     assert MAP_COLOURS[offered["say"]["colours"][1][offered["overview"]["countries"].index("AUS")]] == DARKEST_BLUE
 
 
+@pytest.mark.slow
 def test_pact_is_not_imposed_if_the_request_says_so() -> None:
     answer = sim.answer({"scenario": "asian_nato", "worlds": 2, "impose": False})
     assert len(answer["overview"]["columns"]) == 1

@@ -73,6 +73,7 @@ def test_every_control_and_stored_phrase_has_a_row(keys: list[str]) -> None:
     assert sorted(needed - set(keys)) == []
 
 
+@pytest.mark.slow
 def test_every_row_is_used(keys: list[str], templates: set[str]) -> None:
     texts = {*find_script_literals(), *compose_script_templates(), *collect_page_phrases()}
     used = templates | {normalize_translation_key(text) for text in texts}

@@ -29,6 +29,7 @@ def find_row(answer: dict[str, Any], key: str, label: str) -> dict[str, Any]:
     return row
 
 
+@pytest.mark.slow
 def test_series_of_each_country_are_shares_of_runs(study: sim.Comparison, answer: dict[str, Any]) -> None:
     for (scenario, code), rows in study.table("countries").groupby(["scenario", "country"], observed=True):
         series = answer["series"]["scenarios"][study.scenarios.index(scenario)]
@@ -39,6 +40,7 @@ def test_series_of_each_country_are_shares_of_runs(study: sim.Comparison, answer
             assert series[f"{name}.{code}"] == pytest.approx(values.groupby(rows["year"]).mean().tolist())
 
 
+@pytest.mark.slow
 def test_outcomes_are_relative_to_the_baseline(study: sim.Comparison, answer: dict[str, Any]) -> None:
     trust = study.difference("trust.mean")
     row = find_row(answer, "outcomes", "Trust in the US, 0 to 1")
@@ -63,6 +65,7 @@ def test_outcomes_have_their_released_labels_and_order(answer: dict[str, Any]) -
     ]
 
 
+@pytest.mark.slow
 def test_moves_are_absolute_and_descending(study: sim.Comparison, answer: dict[str, Any]) -> None:
     japan = study.difference("alignment.end.JPN")
     row = find_row(answer, "moves", "Japan")
@@ -85,6 +88,7 @@ def test_effects_of_a_pact_are_those_of_the_runs_that_end_with_it() -> None:
     assert find_row(answer, "moves", "Japan")["value"] == pytest.approx(move, abs=ROUNDING)
 
 
+@pytest.mark.slow
 def test_single_run_has_no_interval_and_is_valid_json() -> None:
     answer = sim.answer({"scenario": "taiwan_attacked", "world": 1})
     assert find_row(answer, "moves", "Taiwan")["low"] is None

@@ -12,6 +12,8 @@ from sim.common.schema.outcomes import UNIT_COLUMNS
 from sim.extras.web.series import REGIONAL_SERIES, SERIES_TABLES, build_yearly_series
 from sim.studies.analysis.runs.yearly_arrays import YearlyStudyTableArrays
 
+pytestmark = pytest.mark.slow
+
 RUNS = 30
 ROUNDING = 1e-4
 

@@ -63,6 +63,7 @@ def refused():
     return content | {"name": "refused", "policies": [OFFERED_PACT, america_first, *ALL_SIGN]}
 
 
+@pytest.mark.slow
 def test_run_names_the_us_as_the_obstacle(refused):
     study = sim.run(refused, replicates=20, workers=1)
     votes, theatre = study.table("pact_votes"), study.table("theatre")
@@ -75,6 +76,7 @@ def test_run_names_the_us_as_the_obstacle(refused):
     assert f"{blocked:.0%} of runs, enough countries ratify but the US refuses" in details
 
 
+@pytest.mark.slow
 def test_explanation_names_the_us_as_the_obstacle(refused):
     study = sim.explain(refused, "Japan", year=2032, replicates=20, workers=1)
     blocked = study.table("theatre").query("year == 2032")["hub_blocks"].mean()

@@ -79,6 +79,7 @@ def test_a_veto_keeps_the_treaty(factory: MakeFactory, read_scenario: ReadScenar
     assert would_sign(without_veto).mean() > would_sign(beside).mean() + 0.1
 
 
+@pytest.mark.slow
 def test_countries_without_a_treaty_may_sign(factory: MakeFactory, read_scenario: ReadScenario) -> None:
     end = "{type: treaty_offer, start: 2027, countries: [AUS, JPN, PHL], ended: true}"
     offer = "{type: formal_pact, start: 2027, invited: [AUS, JPN, PHL]}"
@@ -128,6 +129,7 @@ def test_moving_away_from_the_hub_lowers_pressure(factory: MakeFactory, read_sce
     )
 
 
+@pytest.mark.slow
 def test_embargo_costs_more_trade_than_security(factory: MakeFactory, read_scenario: ReadScenario) -> None:
     embargo = "policies=[{type: embargo, start: 2028, countries: [JPN], share: 1}]"
     baseline, embargoed = (

@@ -15,6 +15,8 @@ from sim.output.plotting.style import use_figure_style
 from sim.pipeline.figure_selection import add_missing_figure_tables
 from sim.studies.analysis.loader import load_and_analyse_study
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture(scope="module")
 def study():
@@ -57,7 +59,6 @@ def test_single_scenario_shows_its_levels(worlds, tmp_path) -> None:
     np.testing.assert_allclose(line.get_ydata(), expected, atol=1e-6)
 
 
-@pytest.mark.slow
 def test_each_scenario_has_its_own_line(worlds, tmp_path) -> None:
     names = ("status_quo", *(f"variant_{index}" for index in range(5)))
     results = load_and_analyse_study(worlds.write_random_study(tmp_path, names).path)
@@ -67,7 +68,6 @@ def test_each_scenario_has_its_own_line(worlds, tmp_path) -> None:
     assert_is_legible(figure)
 
 
-@pytest.mark.slow
 @pytest.mark.sample(2)
 @pytest.mark.parametrize(
     ("outcome", "column"),

@@ -15,6 +15,8 @@ import sim
 from sim.output.plotting.renderer import draw_figure_by_name
 from sim.output.plotting.style import use_figure_style
 
+pytestmark = pytest.mark.slow
+
 SIZE = {"replicates": 100, "until": 2030, "workers": 1}
 WILLINGNESS, TERMS, MOVES, TRADE_OFF = range(4)
 TRACK = "#eef0f2"
@@ -203,7 +205,6 @@ def test_panel_is_left_out_without_its_table(study) -> None:
     assert [list_texts(axes)[0] for axes in draw(study, pact_changes=None, pact_effects=None).axes] == headings[:1]
 
 
-@pytest.mark.slow
 def test_run_of_a_pact_with_few_runs_states_no_finding() -> None:
     with compute_other_terms():
         figure = sim.run("asian_nato", replicates=4, until=2028, workers=1).figure("overview")

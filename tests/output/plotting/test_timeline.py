@@ -13,6 +13,8 @@ from sim.output.plotting.style import use_figure_style
 from sim.studies.analysis.loader import load_and_analyse_study
 from sim.studies.analysis.results import StudyResults
 
+pytestmark = pytest.mark.slow
+
 TARIFF = {"type": "tariff", "change": 10.0, "start": 2028}
 
 

@@ -70,6 +70,7 @@ def test_change_names_its_scenarios_unless_it_applies_to_all() -> None:
     ]
 
 
+@pytest.mark.slow
 def test_one_scenario_is_compared_before_and_after(halved: sim.Comparison) -> None:
     before, after = (halved.manifest.scenarios[name] for name in halved.scenarios)
     assert is_before_after(halved.material)
@@ -109,6 +110,7 @@ def test_lead_of_an_uninvited_country_matches_its_utility_terms(halved: sim.Comp
     assert float(match[2]) == pytest.approx(leads[1] - leads[0], abs=0.005)
 
 
+@pytest.mark.slow
 def test_gain_of_an_invited_country_matches_its_votes() -> None:
     results = simulate_change("asian_nato", "Philippines.trade_dependence*=2")
     before, after = (row for row in results.rows("pact_votes") if row["country"] == "PHL")
@@ -117,6 +119,7 @@ def test_gain_of_an_invited_country_matches_its_votes() -> None:
     assert f"moves this by {after['worth'] - before['worth']:+.2f}, through trade with China" in text
 
 
+@pytest.mark.slow
 def test_large_effect_gets_no_explanation() -> None:
     assert explain(simulate_change("asian_nato", "all.trust_in_us=0.05")) == ""
 

@@ -77,6 +77,7 @@ def test_list_gives_the_differences_of_the_users_scenarios_only(evidence):
     assert list(build_simulation_manifest(request, evidence, 1).differences) == ["mine"]
 
 
+@pytest.mark.slow
 def test_sweep_of_another_policy_lists_a_dated_value():
     mine = {"name": "mine", "extends": "status_quo", **dated(0.45)}
     sweep = sim.sweep("status_quo", mine, vary={"tariff": [0, 10]}, replicates=2, until=2030, workers=1)

@@ -13,6 +13,8 @@ from sim.output.sections.ranking import build_ranking_page, tabulate_ranking_in_
 from sim.output.sections.ranking_matrix import MatrixChange, RankingMatrix
 from sim.output.terminal_page import lay_out_page
 
+pytestmark = pytest.mark.slow
+
 RUNS = 60
 SMALL = {"replicates": 4, "until": 2029, "workers": 1}
 FILES = {
@@ -110,7 +112,6 @@ def test_order_is_by_alignment_while_the_stored_table_keeps_its_own(study, cells
     assert stored["flashpoint_deterrence.mean"].is_monotonic_decreasing
 
 
-@pytest.mark.slow
 @pytest.mark.sample(2)
 @pytest.mark.parametrize(
     ("rank", "first", "last"), [("crises", "relents", "presses"), ("defenders_prevail", "slows", "surges")]
@@ -144,7 +145,6 @@ def test_a_scripted_war_has_its_result_and_cost(study, cells):
     assert cells["retreat"][falls] == cells["retreat"][losses] == ""
 
 
-@pytest.mark.slow
 def test_figure_has_one_column_on_pacts(study):
     texts = " ".join(" ".join(list_figure_texts(study.material)).split())
     assert texts.count("Pact forms") == 1
@@ -159,7 +159,6 @@ def test_few_runs_give_counts_and_name_no_absentee():
     assert quorum.cells == {"pact_with_india": "any 3 of 4"}
 
 
-@pytest.mark.slow
 def test_added_countries_continue_in_another_table():
     added = {"add": ["BRN", "KHM", "LAO", "MMR", "MNG", "PNG"]}
     results = sim.compare("status_quo", "us_retreat", "china_presses", sets=added, **SMALL).material
@@ -241,7 +240,6 @@ def test_a_pact_names_its_least_willing_country_and_its_largest_cost(study, cell
     assert "The changes include the runs in which no pact forms." in str(study)
 
 
-@pytest.mark.slow
 def test_a_folder_has_the_votes_of_a_comparison(study):
     alone = sim.compare("status_quo", "pact_of_seven", replicates=RUNS, until=2036, workers=1).table("pact_votes")
     ranked = study.table("pact_votes").query("scenario == 'seven'")

@@ -7,6 +7,8 @@ import yaml
 
 import sim
 
+pytestmark = pytest.mark.slow
+
 CONQUEST = "{type: conquest, start: 2028, countries: [TWN]}"
 IMPOSED = "{type: formal_pact, start: 2029, invited: [AUS, JPN], in_force: true}"
 
@@ -103,7 +105,6 @@ def test_policies_are_told_as_they_act(policies: list[str], expected: list[str])
     assert list_headlines(simulate(*policies)) == expected
 
 
-@pytest.mark.slow
 def test_a_country_that_a_war_conquers_takes_no_part_in_later_policies() -> None:
     study = simulate(
         "{type: security_guarantee, countries: [TWN], change: -1}",

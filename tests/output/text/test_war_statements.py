@@ -11,6 +11,8 @@ from sim.output.summary.build import build_summary
 from sim.studies.analysis.caveats import list_study_caveats
 from sim.studies.analysis.results import StudyResults
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture(scope="module")
 def results():
@@ -41,7 +43,6 @@ def test_imposed_war_is_reported_with_its_cost(results):
     assert summary.find_row("economic_loss.sum").changes["all"].difference > 1
 
 
-@pytest.mark.slow
 def test_crises_that_a_conquest_ends_are_no_finding():
     conquest = {"type": "conquest", "start": 2028, "countries": ["TWN"]}
     study = sim.compare(

@@ -56,6 +56,7 @@ PLACEBOS: dict[str, Effect] = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("runs", [150, 1000])
 @pytest.mark.parametrize("name", PLACEBOS)
 def test_noise_is_reported_as_a_reversal_no_more_often_than_stated(name: str, runs: int) -> None:

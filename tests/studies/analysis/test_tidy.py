@@ -41,6 +41,7 @@ def compared() -> sim.Comparison:
     return sim.compare("status_quo", CHANGED, replicates=6, keep=4, sets=SHORT)
 
 
+@pytest.mark.slow
 def test_parameter_set_in_one_scenario_has_values_in_all(compared: sim.Comparison) -> None:
     rows = compared.table("tidy").set_index("scenario")
     assert not rows.isna().any(axis=None)
@@ -51,6 +52,7 @@ def test_parameter_set_in_one_scenario_has_values_in_all(compared: sim.Compariso
     assert rows["countries.PHL.treaty"].to_dict() == {"status_quo": "in_force", "changed": "none"}
 
 
+@pytest.mark.slow
 def test_rows_match_the_parameters_that_the_model_used(
     compared: sim.Comparison, factory: Callable[..., ModelFactory], read_scenario: Callable[..., Scenario]
 ) -> None:
@@ -100,6 +102,7 @@ def without_parameter_table(study: sim.Study, **entries: Any) -> StoredStudy:
     return StoredStudy(study.store.path, made.model_copy(update={"tables": tables, **entries}))
 
 
+@pytest.mark.slow
 def test_older_study_is_completed_from_seed_and_evidence(compared: sim.Comparison) -> None:
     with_tidy, warnings = add_tidy_table(without_parameter_table(compared))
     assert warnings == []
@@ -108,6 +111,7 @@ def test_older_study_is_completed_from_seed_and_evidence(compared: sim.Compariso
     )
 
 
+@pytest.mark.slow
 def test_unrecoverable_values_of_an_older_study_are_missing(compared: sim.Comparison) -> None:
     with_tidy, warnings = add_tidy_table(without_parameter_table(compared, seeds_fingerprint="0" * 64))
     rows = with_tidy.table("tidy").set_index("scenario")
@@ -135,6 +139,7 @@ def test_draws_from_custom_evidence_cover_unsaved_worlds(evidence: Evidence, tmp
     pd.testing.assert_frame_equal(rows[["parameters.heed", trust]], other.table("tidy")[["parameters.heed", trust]])
 
 
+@pytest.mark.slow
 def test_changed_random_generator_does_not_alter_stored_draws(
     compared: sim.Comparison, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -250,6 +255,7 @@ def test_custom_record_has_a_column_per_country(tmp_path: Path) -> None:
     assert "choices made so far" in codebook["label"]["choices.mean.JPN"]
 
 
+@pytest.mark.slow
 def test_study_without_draws_has_only_outcomes() -> None:
     study = sim.run({"extends": "status_quo", "draws": "central", "horizon": {"end": 2027}}, replicates=2)
     assert [*study.table("tidy")][:5] == ["scenario", "point", "replicate", "seed", "pact_in_force.ten_years"]

@@ -25,6 +25,7 @@ def test_depth_is_existing_plus_accepted_times_strength() -> None:
     assert depths.tolist() == [pytest.approx([0.3, 0.2, 1, 0])]
 
 
+@pytest.mark.slow
 def test_table_holds_the_ties_that_the_model_uses(study, factory, read_scenario) -> None:
     (model,) = factory(read_scenario("deepen_the_network", "horizon.end=2032")).build_models(np.arange(12))
     model.run()
@@ -38,6 +39,7 @@ def test_table_holds_the_ties_that_the_model_uses(study, factory, read_scenario)
         assert row.depth == pytest.approx((depth * ~model.state.fallen[[first, second]].any(0)).mean())
 
 
+@pytest.mark.slow
 def test_ties_start_from_the_evidence_and_end_in_the_links(study) -> None:
     ties = study.table("ties").query("kind == 'tie' and depth > 0").set_index(["year", "scenario", "first", "second"])
     base_year = {tuple(sorted(tie.pair)): tie.value for tie in study.manifest.facts.ties if tie.value}
@@ -46,6 +48,7 @@ def test_ties_start_from_the_evidence_and_end_in_the_links(study) -> None:
     assert links["value"].to_dict() == ties.loc[2032]["depth"].to_dict()
 
 
+@pytest.mark.slow
 def test_outcome_is_the_mean_over_all_pairs(study) -> None:
     final = study.table("ties").query("kind == 'tie' and year == 2032").groupby("scenario")
     pair_count = math.comb(len(study.material.countries), 2)

@@ -31,6 +31,7 @@ def assert_within_stated_rate(reported: list[bool]) -> None:
     assert sum(reported) <= binom.ppf(0.99, len(reported), FALSE_DISCOVERY_RATE)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("placebo", PLACEBOS)
 @pytest.mark.parametrize(("runs", "seeds"), [(40, 400), pytest.param(1000, 3000, marks=pytest.mark.release)])
 def test_placebos_are_reported_no_more_often_than_the_stated_rate(placebo: str, runs: int, seeds: int) -> None:

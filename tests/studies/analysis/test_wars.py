@@ -72,6 +72,7 @@ def study() -> sim.Comparison:
     return sim.compare("taiwan_attacked", "taiwan_attacked_member", "taiwan_attacked_us_retreat", replicates=150)
 
 
+@pytest.mark.slow
 def test_summary_matches_the_wars_table(study: sim.Comparison) -> None:
     wars = study.table("wars").set_index(["scenario", "who"])
     (war,) = build_wars(study.material, "taiwan_attacked_member")
@@ -89,6 +90,7 @@ def test_conquered_countries_take_no_side(study: sim.Comparison) -> None:
     assert "Taiwan sides with" not in sim.brief(study).markdown()
 
 
+@pytest.mark.slow
 def test_war_table_shows_published_cost_estimates(study: sim.Comparison) -> None:
     (table,) = tabulate_scripted_war_results(study.material, "taiwan_attacked")
     cells = {row[0]: row for row in table.rows}

@@ -15,6 +15,8 @@ from sim.output.explanation.choices import list_explained_choices, tabulate_post
 from sim.output.summary.build import build_summary
 from sim.output.text.explanation_screen import format_explanation_screen
 
+pytestmark = pytest.mark.slow
+
 RUNS = 20
 YEAR = 2027
 FIXED = {"heed": 2, "step": 0.5, "treaty_exit": 0.4, "further_rung": 0.1, "noise": 1, "adjustment": 0.2}
@@ -66,7 +68,6 @@ def test_events_and_margins_have_the_gains_of_the_explanation(australia: Any) ->
         assert row["margin"] == pytest.approx(utility[row["posture"]] - utility.drop(row["posture"]).max(), abs=1e-5)
 
 
-@pytest.mark.slow
 def test_a_new_embargo_counts_at_the_rate_of_adjustment() -> None:
     def explain(*policies: dict[str, Any]) -> pd.DataFrame:
         terms = read_terms(sim.explain(make_scenario("status_quo", *policies), "AUS", YEAR, replicates=3))
@@ -83,7 +84,6 @@ def test_the_screen_or_its_details_name_both_parts(australia: Any) -> None:
     assert {"gains too new to count", "announced threats"} <= {row[0] for row in details.rows}
 
 
-@pytest.mark.slow
 def test_a_threat_is_the_obstacle_and_its_withdrawal_changes_the_vote() -> None:
     scenario = make_scenario("asian_nato", BOYCOTT)
     threatened = sim.explain(scenario, "AUS", YEAR, replicates=RUNS)

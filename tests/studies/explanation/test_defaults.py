@@ -11,6 +11,7 @@ import sim
 pytestmark = pytest.mark.usefixtures("with_other_terms")
 
 
+@pytest.mark.slow
 @pytest.mark.sample(6)
 @pytest.mark.parametrize(
     ("scenario", "country", "sets", "year"),
@@ -31,6 +32,7 @@ def test_default_year(scenario: str, country: str, sets: dict[str, object], year
     assert (f"offer of {year}" in text) == (year < 2029)
 
 
+@pytest.mark.slow
 def test_a_given_year_takes_precedence() -> None:
     assert set(sim.explain("asian_nato", "Australia", 2028, replicates=2, until=2029).table("choices")["year"]) == {
         2028

@@ -97,6 +97,7 @@ def test_causes_add_up_after_changes_of_posture(make_model: MakeModel) -> None:
     assert np.abs(parts[OTHER]).max() < 1e-9
 
 
+@pytest.mark.slow
 def test_custom_utility_goes_to_the_remainder(make_model: MakeModel) -> None:
     parts = attribute_all_steps(make_model("us_retreat", "horizon.end=2032", rule=Sceptic))
     assert np.abs(parts[OTHER]).max() > 0.01

@@ -61,6 +61,7 @@ def pact(factory: MakeFactory) -> Tables:
     return explain(factory("asian_nato"), ALL_COUNTRIES, 2027)
 
 
+@pytest.mark.slow
 def test_terms_add_up_to_the_utility_and_probabilities_to_one(pact: Tables) -> None:
     key = ["country", "replicate", "posture"]
     sums = pact["terms"].groupby(key)["value"].sum()
@@ -92,6 +93,7 @@ def test_margin_follows_from_the_explained_utilities(factory: MakeFactory) -> No
         assert margin.to_numpy() == pytest.approx(expected[row, margin.index])
 
 
+@pytest.mark.slow
 def test_explained_gain_from_a_pact_is_the_one_that_decided(factory: MakeFactory, pact: Tables) -> None:
     (model,) = factory("asian_nato").build_models(range(WORLDS))
     while model.signing_terms is None:
@@ -107,6 +109,7 @@ def test_explained_gain_from_a_pact_is_the_one_that_decided(factory: MakeFactory
         assert gain.to_numpy() == pytest.approx(expected[worlds], abs=1e-9)
 
 
+@pytest.mark.slow
 def test_offered_treaty_is_available(factory: MakeFactory) -> None:
     choices = explain(factory("treaty_for_taiwan"), "TWN", 2028)["choices"]
     assert (choices["posture"] == "ally").sum() == WORLDS
@@ -176,6 +179,7 @@ def test_existing_policies_are_changed_rather_than_duplicated(factory: MakeFacto
     assert override.startswith("policies.burden_demand_KOR={")  # the existing policies are for other countries
 
 
+@pytest.mark.slow
 def test_comparison_has_interventions_for_countries_that_refuse(factory: MakeFactory) -> None:
     comparison = factory("status_quo", "asian_nato")
     ids = np.arange(60)
@@ -205,6 +209,7 @@ def test_parts_of_domestic_politics_add_up_and_are_named(factory: MakeFactory, p
     assert with_korea["mistrust"] == "mistrust of South Korea"
 
 
+@pytest.mark.slow
 def test_government_is_a_part_of_the_gain_from_signing(
     factory: MakeFactory, read_scenario: Callable[..., Scenario], pact: Tables
 ) -> None:

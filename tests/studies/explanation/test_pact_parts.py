@@ -93,6 +93,7 @@ def taxed():
     return study.difference(CHANCE), sim.explain(study)
 
 
+@pytest.mark.slow
 def test_knocking_out_the_named_cause_removes_the_effect(taxed):
     effect, explanation = taxed
     _, first, *_ = explanation.table("pact_parts").itertuples()
@@ -104,6 +105,7 @@ def test_knocking_out_the_named_cause_removes_the_effect(taxed):
     assert abs(rest) < abs(effect.value) / 2
 
 
+@pytest.mark.slow
 def test_finding_notebook_and_waterfall_give_the_chance(taxed):
     effect, explanation = taxed
     (finding,) = explanation.answer()

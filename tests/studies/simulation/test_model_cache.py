@@ -17,6 +17,7 @@ MakeFactory = Callable[..., ModelFactory]
 SHORT = "horizon.end=2029"
 
 
+@pytest.mark.slow
 def test_shared_calibration_equals_that_of_a_mesa_model(
     factory: MakeFactory, read_scenario: Callable[..., Scenario]
 ) -> None:

@@ -74,6 +74,7 @@ def test_point_equals_the_run_with_set(
     assert first != last
 
 
+@pytest.mark.slow
 def test_earlier_value_is_kept_in_the_records_and_in_the_saved_file(evidence: Evidence, tmp_path: Path) -> None:
     sweep = prepare(evidence, "all.trust_in_us*=0.5,1", "Korea.gdp-=0:200", sets=("Japan.trust_in_us=0.3",))
     assert sweep.notes == ()

@@ -174,6 +174,7 @@ outcomes: [trust.mean, hazard.mean]
 """
 
 
+@pytest.mark.slow
 def test_summary_tables_match_worlds_table(read: Read, study: Callable[..., Path]) -> None:
     stored = open_study(study(read(TEXT, base="base: asian_nato")))
     assert (stored.manifest.kind, stored.manifest.options["points"], stored.manifest.failures) == ("sweep", 30, 0)

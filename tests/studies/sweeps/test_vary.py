@@ -65,6 +65,7 @@ def test_parameter_alone_spans_its_range_in_the_evidence(evidence: Evidence) -> 
     assert plan.countries == ("JPN",)
 
 
+@pytest.mark.slow
 def test_default_number_of_runs_falls_with_the_number_of_points(evidence: Evidence) -> None:
     grids = (["tariff=0:50"], ["tariff=0:50", "all.trust_in_us=0.2,0.5,0.8"], ["all.trust_in_us=0:1:0.01"])
     assert [prepare(evidence, *vary).plan.replicates for vary in grids] == [1000, 500, 100]
@@ -132,5 +133,6 @@ def test_saved_file_repeats_a_table_design(read: Read, evidence: Evidence, tmp_p
     assert_saved_file_repeats(sweep, tmp_path, evidence)
 
 
+@pytest.mark.slow
 def test_saved_file_repeats_a_historical_scenario(evidence: Evidence, tmp_path: Path) -> None:
     assert_saved_file_repeats(prepare(evidence, "heed=1,2", scenario="eastern_flank_2014"), tmp_path, evidence)

@@ -29,6 +29,7 @@ StudyFactory = Callable[..., StoredStudy]
 TABLES = {**CORE_TABLES, **get_question_table_schemas()}
 
 
+@pytest.mark.slow
 @pytest.mark.sample(4)
 @pytest.mark.parametrize("file_format", EXPORT_FORMATS)
 def test_every_table_can_be_exported(make_study: StudyFactory, tmp_path: Path, file_format: str) -> None:

@@ -36,6 +36,7 @@ def test_results_are_means_over_worlds(make_context: ContextFactory) -> None:
     assert both.commitment_ranges == first.commitment_ranges + second.commitment_ranges
 
 
+@pytest.mark.slow
 def test_worlds_with_a_conquered_candidate_are_excluded(make_context: ContextFactory) -> None:
     context = make_context(
         "flashpoints.taiwan_strait.hazard=0.4", among=("JPN", "PHL", "TWN"), stochastic=True, year=2044

@@ -15,6 +15,8 @@ from sim.evidence.loader import Evidence
 from sim.extras.analyses.discovery.debate import MAP_BINS, TwoClaimComparison
 from sim.extras.essays.loader import ClaimExperiment, load_claim_experiments
 
+pytestmark = pytest.mark.slow
+
 PARAMETERS = ("law.deterrence", "law.goodwill", "law.provocation")
 
 
@@ -31,7 +33,6 @@ def debate(evidence: Evidence) -> TwoClaimComparison:
     return TwoClaimComparison((first, second), evidence, PARAMETERS, draws, supported, ~supported, np.arange(900))
 
 
-@pytest.mark.slow
 def test_decisive_parameters_are_found(debate: TwoClaimComparison) -> None:
     assert (sorted(debate.relevant_parameters), debate.map_axes) == ([0, 2], [0, 2])
     first, second = debate.find_supporting_boxes(1, 0.05, 3)
@@ -69,7 +70,6 @@ def test_no_boxes_for_random_or_always_true_claims(debate: TwoClaimComparison) -
     assert [discovery.question for discovery in always.find_supporting_boxes(1, 0.05, 3)] == ["C033"]
 
 
-@pytest.mark.slow
 def test_debate_is_saved_as_a_study(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     args = ["discover", "--debate", "c049", "C033", "--replicates", "100", "--results", str(tmp_path), "--json"]
     assert main(args) == 0

@@ -68,6 +68,7 @@ def test_boxes_agree_with_the_sweep_tables(study: Path, capsys: pytest.CaptureFi
     assert names == {"boxes_old1.png", "boxes_old1.svg", "boxes-annotated.png"}  # they show the previous search
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("condition", "count"), [("trust < 9", 99), ("trust > 9", 0)])
 def test_condition_that_always_or_never_holds_is_answered(
     study: Path, tmp_path: Path, capsys: pytest.CaptureFixture[str], condition: str, count: int
@@ -88,6 +89,7 @@ def test_condition_that_always_or_never_holds_is_answered(
     assert earlier_page in [path.read_bytes() for path in copy.glob("discovery_old*.md")]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("condition", "expected"), [("CHANGE(trust) > 0", "CHANGE"), ("trst.mean < 1", "'trust.mean'")]
 )

@@ -146,6 +146,7 @@ def test_elementary_effects_of_a_plane_are_its_slopes(made: Callable[..., Stored
     assert "`kind`: no, yes" in text
 
 
+@pytest.mark.slow
 def test_other_designs_use_distribution_distances(made: Callable[..., StoredStudy]) -> None:
     dimensions = [*ISHIGAMI, words("kind", "a", "b", "c"), uniform("nothing", 0, 1)]
 
@@ -159,6 +160,7 @@ def test_other_designs_use_distribution_distances(made: Callable[..., StoredStud
     assert find_non_influential_dimensions([finding]) == ["nothing"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("several", [60, 100])
 def test_small_sample_does_not_rule_out_weak_effects(made: Callable[..., StoredStudy], several: int) -> None:
     """A slope of 1/3 next to a slope of 1 explains a tenth of the variance, which must not be reported as no effect."""
@@ -186,6 +188,7 @@ def test_constant_and_pure_noise_outcomes(made: Callable[..., StoredStudy]) -> N
 
 
 # --- chance and distances ---------------------------------------------------------------------------------------------
+@pytest.mark.slow
 def test_noise_share_matches_a_manual_calculation(made: Callable[..., StoredStudy]) -> None:
     """Means 2 and 4: variance 2. Residuals of 1: four squares over one degree of freedom, over two worlds: 2."""
     assert estimate_monte_carlo_noise_share(np.array([[1.0, 3.0], [5.0, 3.0]])) == pytest.approx(1.0)

@@ -80,6 +80,7 @@ def test_movement_is_compared_with_the_observed_interval(index: ObservedIndex, c
     assert row.verdict == verdict
 
 
+@pytest.mark.slow
 def test_all_rows_are_shown_and_only_comparisons_are_counted(evidence: Evidence) -> None:
     rows = list(module.score_alignment_against_index(load_alignment_history(evidence), 4, 1))
     measures = [row.measure for row in rows]
