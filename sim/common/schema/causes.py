@@ -42,7 +42,7 @@ DIRECTED_PHRASES: Mapping[str, tuple[str, str]] = {
     "hub_market": ("lower exports to {hub}", "higher exports to {hub}"),
     "threats": ("smaller announced threats", "larger announced threats"),
     "own_forces": ("weaker own forces", "stronger own forces"),
-    "politics": ("less support at home", "more support at home"),
+    "politics": ("less domestic support for siding with {hub}", "more domestic support for siding with {hub}"),
     "partners": ("less help from partners", "more help from partners"),
     OTHER_CAUSE: ("a smaller threat from other powers", "a greater threat from other powers"),
     CONQUEST_CAUSE: ("less frequent conquest", "more frequent conquest"),

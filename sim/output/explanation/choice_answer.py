@@ -66,15 +66,15 @@ def build_choice_answer(results: StudyResults, choice: ChoiceKey) -> ChoiceAnswe
             subject = f"{results.manifest.title(scenario)}, offer of {format_year(year)}"
         return _answer_offer(results, choice, offer, subject)
 
+    held = choices.get_modal_posture_row(results, choice)["posture"]
     sentences = _describe_posture(results, choice)
     if imposed:
         sentences.append(f"The scenario decides: {imposed}.")
-    elif offer is not None and len(offer.refused) >= min(MIN_RUNS_FOR_SHARE, offer.n_runs):
+    elif offer is not None and offer.posture != held and len(offer.refused) >= min(MIN_RUNS_FOR_SHARE, offer.n_runs):
         sentences.append(
             f"It is willing to sign the {offer.agreement} in {_format_share_of_offers(offer, ~offer.refused)}."
         )
 
-    held = choices.get_modal_posture_row(results, choice)["posture"]
     other = choices.find_next_best_posture(results, choice)
     terms = choices.select_rows_of_explained_choice(results, "terms", choice).query("available")
     gains = (choices.pivot_utility_terms(terms, other) - choices.pivot_utility_terms(terms, held)).dropna()

@@ -28,6 +28,8 @@ def mark_group_changes(entries: Sequence[ScenarioEdit], baseline: Scenario, scen
             free = [edit for edit in edits if edit not in shared]
             if len(free) > max(len(edits) / 2, 1):
                 shared |= dict.fromkeys(free, change)
+                if change.group in by_country:  # `all` is also stored under its own name
+                    shared[by_country[change.group]] = change
     return [replace(entry, shared=shared.get(entry)) for entry in entries]
 
 

@@ -158,10 +158,11 @@ def find_other_obstacles(behind: WorldBatch, ahead: WorldBatch) -> Holdouts:
     is_slower = ahead.is_member & behind.state.signed & ~behind.state.ratified & (rate_behind < rate_ahead)
     has_fewer_years = invited_behind.any(1).sum(0) < invited_ahead.any(1).sum(0)
     is_uninvited = ahead.is_member & ~invited_behind.any(0)
+    hub_has_left: Flags = ~np.asarray(is_pact_still_possible(behind), np.bool_)
     obstacles: list[tuple[int | slice, Flags, str]] = [
         (_TERMS, np.asarray(ahead.pact.in_force and not behind.pact.in_force), "script"),
         (_HUB, behind.state.hub_blocks & ahead.pact.led, "consent"),
-        (_HUB, np.logical_not(is_pact_still_possible(behind)) & ahead.pact.led, "consent"),
+        (_HUB, hub_has_left & ahead.pact.led, "consent"),
         (slice(_HUB), is_slower, "ratification"),
         (_TERMS, ahead.is_member.sum(0) < behind.pact_terms.quorum, "quorum"),
         (_TERMS, has_fewer_years, "timing"),

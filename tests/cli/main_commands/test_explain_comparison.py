@@ -202,3 +202,19 @@ def test_latest_is_the_latest_study_that_has_what_is_asked_for(run_cli, tmp_path
     plain = run_cli("export")
     assert "effect_parts.csv" in plain.out
     assert comparison.name in plain.err
+
+
+def test_the_hint_passes_over_a_sentence_without_a_number(run_cli):
+    result = run_cli("compare", "status_quo", "supplies_cut", *QUICK, "--runs", "40")
+    assert "no country has clearly moved. South Korea loses most" in result.out
+    assert read_hint(result)[2:] == ["South Korea", "--outcome", "economic_loss.sum"]
+
+
+@pytest.mark.parametrize(("timing", "is_split"), [("start: 2027", True), ("when: serious_crisis", False)])
+def test_a_chance_is_split_unless_a_custom_policy_would_run_again(run_cli, tmp_path, timing, is_split):
+    (tmp_path / "levy.py").write_text(PLUGIN.format(points=30), encoding="utf-8")
+    (tmp_path / "mine.yaml").write_text(f"extends: asian_nato\npolicies: [{{type: levy, {timing}}}]", encoding="utf-8")
+    run_cli("compare", "asian_nato", "mine.yaml", "--levers", "levy.py", *QUICK)
+    result = run_cli("explain", "latest", "--outcome", "pact", "--levers", "levy.py", "--json", "--no-figures")
+    assert ("pact_parts" in json.loads(result.out)) == is_split
+    assert ("only by change" in " ".join(result.err.split())) != is_split

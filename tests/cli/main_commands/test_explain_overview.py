@@ -59,3 +59,10 @@ def test_posture_that_is_not_the_best_is_explained_by_slow_change(run_cli) -> No
     terms = sim.open_study("latest").terms()
     (row,) = [line for line in screen.splitlines() if line.startswith("Security")]
     assert row.split() == ["Security", f"{terms.loc['security', 'network'] - terms.loc['security', 'hedge']:+.2f}"]
+
+
+@pytest.mark.slow
+def test_runs_with_a_conquest_are_counted(run_cli) -> None:
+    output = run_cli("explain", "taiwan_attacked", "Taiwan", "--runs", "10", "--until", "2030", "--no-figures").out
+    assert "is conquered in" in output
+    assert "under Taiwan is attacked: 10 runs" in output
