@@ -13,7 +13,6 @@ from sim.common.utils.formatting import (
     format_year,
 )
 from sim.common.utils.messages import capitalize_first
-from sim.common.utils.statistics import MIN_RUNS_FOR_SHARE
 from sim.common.utils.text_table import RowStyle, TextTable
 from sim.output.explanation import choices
 from sim.output.explanation.choices import ChoiceKey, OfferResponse
@@ -61,7 +60,7 @@ def build_choice_answer(results: StudyResults, choice: ChoiceKey) -> ChoiceAnswe
     imposed = describe_imposed_decision(results.manifest.scenarios[scenario], country, year)
     offer = None if imposed else choices.read_response_to_offer(results, choice)
     subject = f"{results.manifest.country(country)} in {format_year(year)} under {results.manifest.title(scenario)}"
-    if offer is not None and 2 * (offer.fallback != offer.posture).sum() >= offer.n_runs:
+    if offer is not None and not offer.is_too_rare and 2 * (offer.fallback != offer.posture).sum() >= offer.n_runs:
         if find_year_of_offer(results, scenario) == int(year):
             subject = f"{results.manifest.title(scenario)}, offer of {format_year(year)}"
         return _answer_offer(results, choice, offer, subject)
@@ -70,10 +69,11 @@ def build_choice_answer(results: StudyResults, choice: ChoiceKey) -> ChoiceAnswe
     sentences = _describe_posture(results, choice)
     if imposed:
         sentences.append(f"The scenario decides: {imposed}.")
-    elif offer is not None and offer.posture != held and len(offer.refused) >= min(MIN_RUNS_FOR_SHARE, offer.n_runs):
-        sentences.append(
-            f"It is willing to sign the {offer.agreement} in {_format_share_of_offers(offer, ~offer.refused)}."
-        )
+    elif offer is not None and offer.posture != held:
+        sentences += offer.describe_availability()
+        if not offer.is_too_rare:
+            willing = _format_share_of_offers(offer, ~offer.refused)
+            sentences.append(f"It is willing to sign the {offer.agreement} in {willing}.")
 
     other = choices.find_next_best_posture(results, choice)
     terms = choices.select_rows_of_explained_choice(results, "terms", choice).query("available")
@@ -105,6 +105,7 @@ def _answer_offer(results: StudyResults, choice: ChoiceKey, offer: OfferResponse
         sentences = [f"{name} is willing to sign the {offer.agreement} in {willing}. Its largest gain is {gain}."]
 
     held = choices.get_modal_posture_row(results, choice)["posture"]
+    sentences += offer.describe_availability()
     stays = (offer.fallback[is_open] == held).mean() >= _MIN_USUAL_SHARE
     heading = f"Signing, against {_get_words(results, held).staying if stays else 'refusing'}"
     return ChoiceAnswer(sentences, subject, _tabulate_gains(results, heading, offer.gains[is_open]))

@@ -52,7 +52,7 @@ def test_a_study_is_varied_in_all_its_scenarios(run_cli: RunCli, compared: Comma
     assert (result.code, result.err) == (0, "")
     made = only(tmp_path / "results")
     expected = (
-        f"Varies {compared.folder.name}: pact_anger: 0.4 -> 0.8; horizon.end: 2036 -> 2030; "
+        f"Varies {compared.folder.name}: horizon.end: 2036 -> 2030; pact_anger: 0.4 -> 0.8; "
         "replicates: 6 -> 5; seed: 2026 -> 7"
     )
     assert expected in " ".join(result.out.split())
@@ -62,7 +62,7 @@ def test_a_study_is_varied_in_all_its_scenarios(run_cli: RunCli, compared: Comma
     assert about["varies"]["study"] == compared.folder.name != made.name
     for name, scenario in about["scenarios"].items():
         assert (scenario["parameters"], scenario["horizon"]["end"]) == ({"pact_anger": 0.8}, 2030)
-        assert about["varies"]["changes"][name][0] == {"path": "parameters.pact_anger", "before": 0.4, "after": 0.8}
+        assert about["varies"]["changes"][name][1] == {"path": "parameters.pact_anger", "before": 0.4, "after": 0.8}
     assert digests(compared.folder) == kept
     again = run_cli("run", "--from", f"results/{made.name}", "--no-figures")
     assert "identical to the original" in again.err
@@ -208,11 +208,11 @@ def test_overrides_appear_in_every_output(run_cli: RunCli, tmp_path: Path) -> No
     ],
 )
 def test_until_sets_the_last_year(run_cli: RunCli, words: tuple[str, ...]) -> None:
-    for folder, last in (("short", ("--until", "2027")), ("long", ("--set", "horizon.end=2027"))):
+    for folder, last in (("short", ("--until", "2029")), ("long", ("--set", "horizon.end=2029"))):
         assert run_cli(*words, *last, "--no-figures", "--results", folder).code == 0
     made = only(Path("short"))
     assert digests(made) == digests(only(Path("long")))
-    assert {one["horizon"]["end"] for one in manifest(made)["scenarios"].values()} == {2027}
+    assert {one["horizon"]["end"] for one in manifest(made)["scenarios"].values()} == {2029}
 
 
 @pytest.mark.parametrize(
