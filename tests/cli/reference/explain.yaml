@@ -107,7 +107,7 @@ pactsim explain asian_nato JPN --year 2030 --until 2031 --against status_quo --w
       rows: 19
       columns: [outcome, scope, split, position, part, label, level_a, difference, ci_low, ci_high, worlds, phrase,
         note]
-      content: d764c8d5
+      content: c7bc6033
     failures:
       rows: 0
       columns: [scenario, replicate, error, traceback]
