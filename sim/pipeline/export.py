@@ -17,7 +17,7 @@ from sim.common.storage.export import (
 )
 from sim.common.storage.sheets import Sheet
 from sim.common.storage.studies import StoredStudy
-from sim.errors import InputError
+from sim.errors import InputError, log_warning
 
 
 def asks_for_main_tables(study: StoredStudy, tables: Sequence[str]) -> bool:
@@ -53,8 +53,10 @@ def _build_main_sheets(study: StoredStudy) -> list[Sheet]:
     # These imports are slow, and other exports do not need them.
     from sim.output.sections.ranking import shows_ranking
     from sim.output.sheets.scenarios import build_ranking_sheets, build_summary_sheets
+    from sim.output.sheets.selection import build_selection_sheet
     from sim.output.sheets.sweeps import build_sweep_sheets
     from sim.studies.analysis.loader import load_stored_study_results
+    from sim.studies.analysis.stored_outcomes import StoredOutcomeLookup
 
     manifest = study.manifest
     if not has_main_tables(study):
@@ -63,8 +65,10 @@ def _build_main_sheets(study: StoredStudy) -> list[Sheet]:
     results = load_stored_study_results(study)
     if manifest.kind == "sweep":
         sheets = build_sweep_sheets(results)
-    elif shows_ranking(results):
-        sheets = build_ranking_sheets(results)
     else:
-        sheets = build_summary_sheets(results)
+        sheets = build_ranking_sheets(results) if shows_ranking(results) else build_summary_sheets(results)
+        try:
+            sheets.append(build_selection_sheet(StoredOutcomeLookup(study, results, warns=False)))
+        except InputError as error:  # it may need the user's own outcome, or tables that have been deleted
+            log_warning(f"the selected outcomes are left out: {error.problems[0].message}")
     return [sheet.drop_empty_columns() for sheet in sheets if sheet.rows]

@@ -16,6 +16,7 @@ from sim.errors import InputError, InputProblem, SourceLocation
 from sim.pipeline.cluster import ExecutorOption, SchedulerOption, SweepExecutorChoice, connect_dask_cluster
 from sim.pipeline.completion import complete_scenario_names, complete_sweep_names
 from sim.pipeline.options import DEFAULT_RESULTS_DIR, make_cli_value_option
+from sim.pipeline.outcome_selection import OutcomeSelection
 from sim.pipeline.question import Answer, AnswerBasis, QuestionSession, question
 
 if TYPE_CHECKING:
@@ -91,8 +92,9 @@ def run_parameter_sweep(
     Without VALUES, the range comes from the evidence or from the policy's field.
 
     With one or two parameters, the table and response.png show each country's
-    final alignment and the outcomes of a comparison. By default each point has
-    1,000, 500, 200 or 100 runs: the most that keeps the sweep within 10,000 runs.
+    final alignment and the outcomes of a comparison. Effects are measured from the
+    baseline of `compare --set`. By default each point has 1,000, 500, 200 or 100
+    runs: the most that keeps the points within 10,000 runs.
 
     A sweep file (100 runs per point by default) also offers other designs: one at
     a time, a Latin hypercube, Sobol' or Morris samples, or your own table. With a
@@ -114,6 +116,8 @@ def run_parameter_sweep(
     cluster, see sim/docs/cluster.md in the installed package
     (`pip show pactsim` prints its location).
     """  # noqa: D301  the backspace character stops Click from rewrapping the paragraph
+    from sim.pipeline.stored_selection import record_selection
+    from sim.studies.sweeps.baseline import prepare_baseline
     from sim.studies.sweeps.job import create_or_reuse_sweep_job, execute_sweep, resume_sweep
     from sim.studies.sweeps.reading.loader import load_scenario_sweep, load_sweep_file
     from sim.studies.sweeps.reading.saved_file import render_sweep_files
@@ -149,7 +153,9 @@ def run_parameter_sweep(
         session.warn(job.notes)
 
         plan = job.sweep.plan
-        with session.progress_bar(plan.worlds, f"sweep {plan.name}") as bar:
+        baseline = prepare_baseline(job.sweep, evidence)
+        n_worlds = plan.worlds + (baseline.sweep.plan.worlds if baseline.sweep else 0)
+        with session.progress_bar(n_worlds, f"sweep {plan.name}") as bar:
             execution = execute_sweep(
                 job,
                 evidence,
@@ -157,10 +163,13 @@ def run_parameter_sweep(
                 table_format=session.table_format or "parquet",
                 progress=bar.advance,
                 cluster=cluster,
+                baseline=baseline,
             )
             # The sweep's lock and temporary tables are needed until the study is saved.
             manifest, tables = session.resources.enter_context(execution)
 
+    if plan.changes.countries:  # on its own, --outcome only adds to the overview
+        manifest = record_selection(manifest, OutcomeSelection(plan.changes.show, plan.changes.countries))
     notes = []
     if manifest.failures:
         notes.append(f"{format_count(manifest.failures, 'run')} failed and had to be excluded; see the table 'failed'")

@@ -14,7 +14,11 @@ CHECKPOINT_POINTS_FILE = "points.parquet"
 """File with the points of an incomplete sweep."""
 CHECKPOINT_PARTS_FOLDER = "parts"
 """Folder with the finished units of an incomplete sweep."""
-CHECKPOINT_PART_NAME = re.compile(r"\d{6,}\.parquet|\.\d{6,}\.parquet-[0-9a-f]+")
+BASELINE_PART_PREFIX = "baseline-"
+"""Marks the units of a sweep's baseline."""
+CHECKPOINT_PART_NAME = re.compile(
+    rf"(?P<partial>\.)?(?P<prefix>{BASELINE_PART_PREFIX}|)(?P<unit>\d{{6,}})\.parquet(?(partial)-[0-9a-f]+)"
+)
 """Name of a finished unit of a sweep, or of one that a killed process was writing."""
 SCORECARD_FILE = "scorecard.json"
 """File in which `pactsim validate` saves its scores."""

@@ -10,6 +10,7 @@ from sim.common.schema.outcomes import ALL, Outcome
 from sim.common.schema.parameter_names import to_display_path
 from sim.common.utils.formatting import format_axis_value, format_count, format_outcome_difference, join_words
 from sim.output.sweeps.labels import relabel_outcome
+from sim.output.sweeps.outcomes import SweptOutcome, select_shown_outcomes
 from sim.studies.analysis.results import Row, StudyResults, dataframe_to_dicts
 
 PointVerdict = Literal["better", "worse", "unclear"]
@@ -58,14 +59,14 @@ def list_sweep_grid_comparisons(results: StudyResults) -> list[BaselineDifferenc
     table = results.frame("differences")
     table = table[table["scope"] == ALL].merge(results.frame("points"), on="point")
     directed = {name for name in table["outcome"] if results.outcomes[name].better in ("higher", "lower")}
-    requested = [name for name in results.manifest.options.get("show") or () if name in directed]
-    names = list(dict.fromkeys([*requested, *results.select_headline_outcomes(directed)]))[:MAX_DESCRIBED_OUTCOMES]
+    shown = [selected.key for selected in select_shown_outcomes(results)[0]]
+    names = [name for name in shown if name in directed] or results.select_headline_outcomes(directed)
 
     comparisons = []
     for scenario in results.scenarios[1:]:
-        for name in names:
+        for name in names[:MAX_DESCRIBED_OUTCOMES]:
             rows = dataframe_to_dicts(table[(table["scenario"] == scenario) & (table["outcome"] == name)])
-            if rows:
+            if rows and not SweptOutcome(results.outcomes[name]).is_void(results, scenario):
                 outcome = relabel_outcome(results.manifest, results.outcomes[name])
                 comparisons.append(BaselineDifferenceGrid(scenario, outcome, rows))
     return comparisons

@@ -9,9 +9,11 @@ from sim.common.utils.formatting import format_number
 from sim.common.utils.markdown import Markdown
 from sim.common.utils.messages import capitalize_first
 from sim.common.utils.text_table import TextTable
+from sim.output.summary.parts import UNCLEAR_MARK
 from sim.output.sweeps.effects import SweepDimensionEffect, rank_sweep_effects
 from sim.output.sweeps.outcomes import SweptOutcome
 from sim.studies.analysis.results import Row, StudyResults
+from sim.studies.sweeps.overview import BASELINE_TABLE
 
 INTERVAL_HEADER = "90% CI"
 
@@ -26,6 +28,18 @@ def format_widest_margin(outcome: SweptOutcome, rows: Sequence[Row]) -> str:
     return f"\N{PLUS-MINUS SIGN}{margin}{' points' if is_percent else ''}"
 
 
+def describe_averaging(results: StudyResults) -> str:
+    """Say what the means behind a dimension's effect average over."""
+    options = results.manifest.options
+    n_others = len(options["dimensions"]) - 1
+    if n_others < 1:
+        return "Means are over runs."
+    others = "the other parameter" if n_others == 1 else f"the other {n_others} parameters"
+    if options["design"]["type"] == "one_at_a_time":
+        return f"Means are over runs, at the central value of {others}."
+    return f"Means are over runs and over all values of {others}."
+
+
 def tabulate_main_effects(results: StudyResults, outcome: SweptOutcome, max_rows: int) -> Iterator[TextTable]:
     """Yield a table for each scenario with the effect of each dimension on one outcome, the largest first."""
     ranked = outcome.rank_effects(results)
@@ -37,13 +51,12 @@ def tabulate_main_effects(results: StudyResults, outcome: SweptOutcome, max_rows
         for effect in effects[:max_rows]:
             means = [effect.format_mean(end).removesuffix("%") for end in ("from", "to")]
             ends = [str(effect.row[end]).replace(" to ", "..") for end in ("from", "to")]
-            mark = "" if effect.row["clear"] else "*"
-            change = effect.formatted_difference.replace(" points", "")
-            rows.append([f"{capitalize_first(effect.name)}: {ends[0]} vs. {ends[1]}{mark}", *means, change])
+            change = effect.format_difference(unit="")
+            rows.append([f"{capitalize_first(effect.name)}: {ends[0]} vs. {ends[1]}", *means, change])
 
         notes = []
         if not all(effect.row["clear"] for effect in effects[:max_rows]):
-            notes.append("* Not statistically significant, given the number of parameters.")
+            notes.append(f"{UNCLEAR_MARK} may be noise, given the number of parameters.")
         if len(effects) > max_rows:
             notes.append(f"Showing {max_rows} of {len(effects)} parameters.")
         subject = f" in {results.manifest.title(scenario)}" if len(results.scenarios) > 1 else ""
@@ -58,6 +71,8 @@ def tabulate_strongest_effects(results: StudyResults, code: str = "") -> list[Te
         results: The results of a sweep.
         code: A delimiter such as a backtick. If given, dimensions are shown by their path instead of their name.
     """
+    if BASELINE_TABLE in results.tables:  # these effects are from the first value, unlike the others that it shows
+        return []
     effects = rank_sweep_effects(results)
     tables = []
     for scenario in results.scenarios:
@@ -67,7 +82,9 @@ def tabulate_strongest_effects(results: StudyResults, code: str = "") -> list[Te
         if not rows:
             continue
         omitted = "; ".join(effect.outcome.label for effect in strongest if not effect.is_significant)
-        note = f"Negligible or not statistically significant: {omitted}." if omitted else ""
+        note = describe_averaging(results)
+        if omitted:
+            note += f" Negligible or not statistically significant: {omitted}."
         title = "Largest effect on each outcome"
         if len(results.scenarios) > 1:
             title += f": {results.manifest.title(scenario)}"
@@ -81,7 +98,7 @@ def _build_strongest_effect_row(strongest: SweepDimensionEffect, delimiter: str)
     label = SweptOutcome(strongest.outcome).label_with_unit
     dimension = Markdown(f"{delimiter}{strongest.path}{delimiter}") if delimiter else strongest.name
     means = ", ".join(f"{strongest.format_mean(end)} at {strongest.row[end]}" for end in ("from", "to"))
-    return [label, dimension, means, strongest.formatted_difference]
+    return [label, dimension, means, strongest.format_difference()]
 
 
 def _get_interval(row: Row) -> tuple[float, float]:

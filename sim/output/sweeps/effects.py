@@ -7,14 +7,17 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 from sim.common.schema.outcomes import ALL, Outcome
+from sim.common.schema.outcomes.resolver import ScopedOutcome
 from sim.common.utils.formatting import (
     MAX_EXTRA_DECIMALS,
     format_interval,
     format_outcome_difference,
     format_outcome_value_pair,
 )
+from sim.output.summary.parts import UNCLEAR_MARK
 from sim.output.sweeps.labels import relabel_outcome
 from sim.scenario.wording.setting_labels import label_parameter_with_unit
+from sim.studies.analysis.caveats import is_void
 from sim.studies.analysis.results import Row, StudyResults
 
 MIN_EFFECT_SIZE = 0.02
@@ -56,9 +59,8 @@ class SweepDimensionEffect:
         )
         return mean_from if end == "from" else mean_to
 
-    @property
-    def formatted_difference(self) -> str:
-        """The effect and its interval as text, with enough decimals to distinguish it from zero."""
+    def format_difference(self, unit: str = " points") -> str:
+        """Format the effect and its interval, with enough decimals to tell it from zero. A percentage gets `unit`."""
         outcome = self.outcome
         difference = float(self.row["difference"])
         extra_decimals = 0
@@ -68,9 +70,10 @@ class SweepDimensionEffect:
             ):
                 break
             extra_decimals += 1
-        unit = " points" if outcome.display == "percent" else ""
+        mark = "" if self.row["clear"] else UNCLEAR_MARK
+        unit = unit if outcome.display == "percent" else ""
         interval = format_interval(outcome, float(self.row["ci_low"]), float(self.row["ci_high"]), extra_decimals)
-        return f"{format_outcome_difference(outcome, difference, extra_decimals)}{unit} ({interval})"
+        return f"{format_outcome_difference(outcome, difference, extra_decimals)}{mark}{unit} ({interval})"
 
 
 def rank_effect_rows(results: StudyResults, rows: Sequence[Row]) -> list[SweepDimensionEffect]:
@@ -86,6 +89,15 @@ def rank_effect_rows(results: StudyResults, rows: Sequence[Row]) -> list[SweepDi
 
 
 def rank_sweep_effects(results: StudyResults) -> dict[tuple[str, str], list[SweepDimensionEffect]]:
+    """Return the ranked regional effects to show, without those that a scripted conquest leaves without meaning."""
+    return {
+        (scenario, name): effects
+        for (scenario, name), effects in _rank_all_effects(results).items()
+        if not is_void(results.manifest, ScopedOutcome(results.outcomes[name]), scenario)
+    }
+
+
+def _rank_all_effects(results: StudyResults) -> dict[tuple[str, str], list[SweepDimensionEffect]]:
     """Return the regional effects by scenario and outcome, significant ones first and then by decreasing size."""
     effects: dict[tuple[str, str], list[SweepDimensionEffect]] = {}
     for effect in rank_effect_rows(results, [row for row in results.rows("effects") if row["scope"] == ALL]):
@@ -97,7 +109,7 @@ def rank_sweep_effects(results: StudyResults) -> dict[tuple[str, str], list[Swee
 def sweep_effects_to_json(results: StudyResults) -> list[dict[str, object]]:
     """Return the ranked effects as JSON records, each with the path of its dimension instead of the number."""
     records: list[dict[str, object]] = []
-    for effects in rank_sweep_effects(results).values():
+    for effects in _rank_all_effects(results).values():
         for effect in effects:
             columns = {name: value for name, value in effect.row.items() if name != "number"}
             records.append({"path": effect.path, **columns})
