@@ -141,6 +141,55 @@ def test_point_equals_the_comparison_or_both_are_refused(case):
         pd.testing.assert_frame_equal(simulate_sweep(str(saved_file)), worlds)
 
 
+OTHER_KINDS = [
+    Case([{}], "ASEAN.trust_in_us", [0.1, 0.7]),
+    Case([{}], "appetite", [0.3, 0.9]),
+    Case([{}], "allies.trade_dependence*", [0.5, 1.5]),
+    Case([{"extends": "asian_nato"}], "pact.in_force", ["false", "true"]),
+    Case([{"extends": "asian_nato"}], "pact.invited+", ["IND", "VNM"]),
+    Case([{}], "Thailand.posture", ["ally", "accommodate"]),
+    Case([{}], "China.growth_per_worker", [2, 5]),
+    Case([{"countries": {"JPN": {"hub_trust": 0.3}}}], "all.trust_in_us", [0.2, 0.7]),
+]
+
+
+def list_single_scenario_cases() -> list[Case]:
+    """Keep the scenario with the most policies. Another's fixed values would be held, which is a documented gap."""
+    cases = []
+    for scenarios, path, values in generate_cases():
+        scenario = max(scenarios, key=lambda settings: len(settings.get("policies", ())))
+        is_other_gap = path.endswith(("effort", "preparedness")) and "formal_pact" in str(scenario) + path
+        if not is_other_gap:
+            cases.append(Case([scenario], path.removeprefix("B:"), values))
+    return OTHER_KINDS + cases
+
+
+@pytest.mark.slow
+@pytest.mark.sample(16)
+@pytest.mark.parametrize("case", list_single_scenario_cases(), ids=lambda case: case.path)
+def test_effect_equals_that_of_the_comparison_and_of_its_explanation(case):
+    (file,) = write_scenarios(case)
+    options = {"replicates": 4, "workers": 1}
+    vary = [f"{case.path}={','.join(map(str, case.values))}"]
+    try:
+        comparison = sim.compare(file, sets=[f"{case.path}={case.values[-1]}"], **options)
+    except sim.InputError:
+        with pytest.raises(sim.InputError):
+            sim.sweep(file, vary=vary, **options)
+        return
+    sweep = sim.sweep(file, vary=vary, **options)
+    table = sweep.table("overview_baseline")
+    both = table.query("point == 1").merge(comparison.table("comparison"), on=["outcome", "scope"])
+    assert {"JPN", "all"} <= set(both["scope"])
+    expected = both[["level_a", "difference_y", "ci_low_y"]].to_numpy()
+    assert both[["baseline", "difference_x", "ci_low_x"]].to_numpy() == pytest.approx(expected, rel=1e-5, abs=1e-5)
+
+    highest = int(not isinstance(case.values[0], float) or case.values[1] > case.values[0])
+    stored = table.query(f"point == {highest} and outcome == 'alignment.end' and scope == 'JPN'")["difference"].item()
+    parts = sim.explain(sweep, "Japan", workers=1).table("effect_parts")  # few runs give no headline
+    assert parts["difference"].iloc[0] == pytest.approx(stored, abs=1e-6)
+
+
 DOUBTFUL_CASES = [
     Case([{}, {}], "provocation", [1, 4]),
     Case([{}, {"policies": [{"type": "tariff", "change": 15}]}], "tariff", [10, 30]),
@@ -225,7 +274,8 @@ def test_sweep_names_the_policies_that_only_one_scenario_has_unless_it_varies_th
     assert "Changed: Tariff on all countries from 2027" in screen
 
     screen, notes = run_sweep_command(capsys, "status_quo", "a.yaml", "--vary", "tariff=10,40", "--runs", "2")
-    assert "25%" not in screen
+    assert "region at 25%" not in screen
+    assert "Baseline: a, with tariffs of 25%" in screen
     assert "a: In 2028" in screen
     assert "status_quo has no such policy" in notes
 
