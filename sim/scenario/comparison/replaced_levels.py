@@ -30,6 +30,7 @@ class _Level(NamedTuple):
         span: The years in which it can hold.
         is_conditional: Whether it can start at any time within them.
         is_added: Whether it adds to others, so that it can be replaced but replaces nothing.
+        n_payers: The number of countries of a tariff's rate. With equal starts, the rate for fewer holds.
     """
 
     targets: frozenset[tuple[str, str]]
@@ -37,6 +38,7 @@ class _Level(NamedTuple):
     span: tuple[float, float] = (-math.inf, math.inf)
     is_conditional: bool = False
     is_added: bool = False
+    n_payers: int = 0
 
     def overlaps(self, other: _Level) -> bool:
         is_simultaneous = self.span[0] < other.span[1] and other.span[0] < self.span[1]
@@ -44,7 +46,9 @@ class _Level(NamedTuple):
 
     def replaces(self, other: _Level) -> bool:
         latest_start = self.span[1] if self.is_conditional else self.span[0]
-        return not self.is_added and (self.rank, latest_start) > (other.rank, other.span[0]) and self.overlaps(other)
+        priority = (self.rank, latest_start, -self.n_payers)
+        is_higher = priority > (other.rank, other.span[0], -other.n_payers)
+        return not self.is_added and is_higher and self.overlaps(other)
 
 
 def order_replaced_levels(
@@ -109,7 +113,7 @@ def _read_level(edit: ScenarioEdit, scenario: Scenario) -> _Level | None:
         return None
     start, end = policy.span
     if get_condition(policy):  # it answers the previous step
-        return level._replace(span=(max(start, scenario.start + scenario.step), end), is_conditional=True)
+        return level._replace(span=(max(start, scenario.start + scenario.step), end), is_conditional=True, n_payers=0)
     return level._replace(span=(start, end))
 
 
@@ -124,7 +128,7 @@ def _read_policy_level(policy: Policy, scenario: Scenario) -> _Level | None:
     own_targets = frozenset(product([policy.type], vars(policy).get("countries") or scenario.include))
     if isinstance(policy, Tariff):
         if policy.rate is not None:
-            return _Level(own_targets, (policy.precedence, not policy.gives_way))
+            return _Level(own_targets, (policy.precedence, not policy.gives_way), n_payers=len(own_targets))
         # Only an exclusive rate of higher precedence replaces a change, and none replaces a sectoral one.
         return _Level(own_targets, (policy.precedence, 2), is_added=True) if policy.coverage == 1 else None
     if rule.later_holds:

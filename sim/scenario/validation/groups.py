@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from dataclasses import replace
 from itertools import combinations
 from typing import get_args, get_origin
@@ -135,14 +135,21 @@ def list_group_entries(tree: YamlNode) -> list[str]:
     return sorted(keys, key=lambda key: COUNTRY_GROUPS.index(key.casefold()))[::-1]
 
 
-def copy_values_to_members(group: str, tree: YamlNode, evidence: Evidence) -> YamlNode:
-    """Replace a group's entry under `countries` by values for each member that has none yet."""
+def copy_values_to_members(group: str, tree: YamlNode, evidence: Evidence, codes: Collection[str] = ()) -> YamlNode:
+    """Replace a group's entry under `countries` by values for each member that has none yet.
+
+    The members are those among `codes`, or by default among the simulated countries.
+    """
     shared = tree.get(("countries", group))
     if shared is None or not shared.is_mapping:
         return tree  # validation reports anything but a mapping
     tree = copy_yaml_tree_without_node(tree, ("countries", group))
     left_out: dict[str, list[str]] = {}
-    for code in list_group_members(group, tree, evidence):
+    if codes:
+        resolver = _build_resolver([code for code in evidence.countries if code in codes], tree, evidence)
+    else:
+        resolver = build_tree_resolver(tree, evidence)
+    for code in resolver.expand(group):
         entry = tree.get_mapping("countries", code)
         keys = ("countries", code, *([WHAT_IF] if defines_new_actor_or_flashpoint("countries", entry) else []))
         for name, value in shared.get_mapping().items():
@@ -154,8 +161,8 @@ def copy_values_to_members(group: str, tree: YamlNode, evidence: Evidence) -> Ya
             elif own.data != new.data:
                 left_out.setdefault(name, []).append(code)
     notes = [
-        f"{shared.key_location}: {describe_group_exceptions(group, name, codes, evidence)}"
-        for name, codes in left_out.items()
+        f"{shared.key_location}: {describe_group_exceptions(group, name, members, evidence)}"
+        for name, members in left_out.items()
     ]
     return replace(tree, notes=(*tree.notes, *notes))
 

@@ -28,7 +28,8 @@ def shorten_scenario_titles(manifest: Manifest, max_length: int) -> dict[str, st
         elif len(variant) <= max_length:
             titles[name] = variant
         else:
-            titles[name] = f"\N{HORIZONTAL ELLIPSIS}{variant[1 - max_length :].lstrip()}"
+            _, _, whole_words = variant[-max_length:].partition(" ")
+            titles[name] = f"\N{HORIZONTAL ELLIPSIS}{whole_words or variant[1 - max_length :]}"
     return distinguish_scenario_texts(titles, max_length)
 
 
