@@ -7,7 +7,6 @@ from typing import TYPE_CHECKING
 
 from sim.common.schema.outcomes import ALL
 from sim.errors import InputError, SourceLocation, suggest_similar_name
-from sim.studies.analysis.stored_outcomes import StoredOutcomeLookup as StoredOutcomeLookup
 
 if TYPE_CHECKING:
     from sim.common.schema.outcomes.resolver import ScopedOutcome

@@ -159,6 +159,8 @@ def list_single_scenario_cases() -> list[Case]:
     for scenarios, path, values in generate_cases():
         scenario = max(scenarios, key=lambda settings: len(settings.get("policies", ())))
         is_other_gap = path.endswith(("effort", "preparedness")) and "formal_pact" in str(scenario) + path
+        if path.endswith("quorum"):
+            values = [3, 2]
         if not is_other_gap:
             cases.append(Case([scenario], path.removeprefix("B:"), values))
     return OTHER_KINDS + cases
@@ -184,7 +186,7 @@ def test_effect_equals_that_of_the_comparison_and_of_its_explanation(case):
     expected = both[["level_a", "difference_y", "ci_low_y"]].to_numpy()
     assert both[["baseline", "difference_x", "ci_low_x"]].to_numpy() == pytest.approx(expected, rel=1e-5, abs=1e-5)
 
-    highest = int(not isinstance(case.values[0], float) or case.values[1] > case.values[0])
+    highest = int(isinstance(case.values[0], str) or case.values[1] > case.values[0])
     stored = table.query(f"point == {highest} and outcome == 'alignment.end' and scope == 'JPN'")["difference"].item()
     parts = sim.explain(sweep, "Japan", workers=1).table("effect_parts")  # few runs give no headline
     assert parts["difference"].iloc[0] == pytest.approx(stored, abs=1e-6)

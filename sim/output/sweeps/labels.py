@@ -5,19 +5,10 @@ from __future__ import annotations
 from dataclasses import replace
 
 from sim.common.schema.labels import build_power_name_placeholders
-from sim.common.schema.manifest import Manifest, find_common_year_range
+from sim.common.schema.manifest import Manifest, find_measured_years
 from sim.common.schema.outcomes import FIRST_YEARS, Outcome
 from sim.common.schema.outcomes.labels import PACT_CHANCE_LABEL, SUMMARY_LABELS, label_summary_outcome
 from sim.studies.sweeps.overview import ALIGNMENT, PACT_EVER, PACT_IN_TEN_YEARS
-
-
-def find_measured_years(manifest: Manifest) -> tuple[int, int] | None:
-    """Return the first and the last year that a sweep's outcomes cover, or None if these differ between points."""
-    if years := manifest.options.get("years"):
-        return years[0], years[1]
-    if any(path.partition(".")[0] == "horizon" for path in manifest.options["dimensions"]):
-        return None
-    return find_common_year_range(manifest)
 
 
 def name_last_year(manifest: Manifest) -> str:

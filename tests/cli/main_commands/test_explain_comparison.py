@@ -85,7 +85,7 @@ def test_the_hint_names_the_peak_and_no_conquered_country(run_cli, tmp_path, pol
         ("compare status_quo tariffs_rise us_retreat", "US retreat vs. Status quo"),
         ("compare mine/", "Japan's trust in the US 0.48 -> 0.20"),
         ("run us_retreat", "Japan in 2029 under US retreat"),
-        ("sweep us_retreat --vary tariff=50", "Japan in 2029 under US retreat"),
+        ("sweep us_retreat --vary step=0.5,1", "Japan in 2029 under US retreat"),
     ],
 )
 def test_other_studies_get_a_command_that_works(run_cli, tmp_path, command, expected):
