@@ -1,5 +1,15 @@
 # Seats, rounds and cards of `pactsim class`. Copy this file, change it, and play it: pactsim class --cards my_cards.yaml
 # A card's effects are policies, as in scenarios (pactsim levers lists them). They last for the years of a round.
+# Its other keys are:
+#   seat or stands - The power that holds the card, or the postures from which countries can play it
+#   rounds - The rounds in which it is available, such as [1, 3]; all by default
+#   posture, effort, quarrel - For countries: the new posture; added defence spending, % of GDP; the remaining share of the dispute with China
+#   only_if: partner - The card counts only if the partner also signs. Texts refer to it as {partner}; write {{ for a brace
+#   with: {USA: usa_trade} - The card works only if that team plays that card in the same round
+#   unless: signed - The card works only if nobody signs in that round
+#   opens: [TWN] - Countries that may join the pact from then on
+#   home - Domestic points for a power; a rule of the game, not of the model
+#   does, fails - The projector's text on success and failure
 title: Asia
 extends: status_quo
 seats: [USA, CHN, JPN, KOR, PHL, AUS]

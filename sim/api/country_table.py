@@ -41,7 +41,7 @@ def countries(
         >>> table.attrs["units"]["trade_dependence"]
         '% of exports'
         >>> table.loc["JPN", "trust_in_us"] = 0.3
-        >>> sim.load_scenario("asian_nato", countries=table).countries
+        >>> sim.load_scenario("asian_nato", countries=table).countries  # with the stored name of trust_in_us
         {'JPN': {'hub_trust': 0.3}}
     """
     import pandas as pd

@@ -22,8 +22,10 @@ ELSEWHERE = ("Country", "InputError", "RunFailed", "Scenario")
 def examples() -> Iterator[doctest.DocTest]:
     """Yield the doctests of `sim.api`."""
     finder = doctest.DocTestFinder(exclude_empty=True)
-    for path in sorted(API.glob("*.py")):
-        module = import_module("sim.api" if path.stem == "__init__" else f"sim.api.{path.stem}")
+    for path in sorted(API.rglob("*.py")):
+        module = import_module(
+            ".".join(("sim.api", *path.relative_to(API).with_suffix("").parts)).removesuffix(".__init__")
+        )
         yield from (found for found in finder.find(module) if found.examples)
 
 

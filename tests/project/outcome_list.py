@@ -36,8 +36,11 @@ def format_outcome_table() -> str:
             definition = RUN_TABLES[default.table].column(default.column).meaning
             definition = replace_roles_with_power_names(definition, resolver.labels.facts)
             meaning = definition if definition.startswith(meaning) else f"{meaning}: {definition}"
-        rows.append((f"`{stem}`", ", ".join(standard), ", ".join(on_request), meaning, default.unit))
-    return format_table(("Stem", "Standard", "On request", "Meaning", "Unit"), rows)
+        if on_request:
+            standard.append(f"({', '.join(on_request)})")
+        unit = "share of countries" if stem.startswith("posture.") else default.unit
+        rows.append((f"`{stem}`", ", ".join(standard), meaning, unit))
+    return format_table(("Stem", "Suffixes", "Meaning", "Unit"), rows)
 
 
 def regenerate_table(text: str) -> str:
