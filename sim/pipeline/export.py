@@ -70,5 +70,5 @@ def _build_main_sheets(study: StoredStudy) -> list[Sheet]:
         try:
             sheets.append(build_selection_sheet(StoredOutcomeLookup(study, results, warns=False)))
         except InputError as error:  # it may need the user's own outcome, or tables that have been deleted
-            log_warning(f"the selected outcomes are left out: {error.problems[0].message}")
+            log_warning(f"the selected outcomes are left out: {error.problems[0].sentence}")
     return [sheet.drop_empty_columns() for sheet in sheets if sheet.rows]
