@@ -7,7 +7,7 @@ from typing import Any
 import numpy as np
 import pytest
 
-from sim.extras.web.resumable import run_to_completion
+from sim.common.utils.resumable import run_to_completion
 from sim.extras.web.single_pass import (
     ExplainedSimulationResult,
     iter_paired_simulation_steps,

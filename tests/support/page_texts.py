@@ -8,10 +8,13 @@ import re
 from collections.abc import Iterator
 from functools import cache
 from html import unescape
+from itertools import chain
 from pathlib import Path
 from typing import Any
 
 import sim
+from sim.common.parsing.country_groups import GROUPS
+from sim.common.schema.causes import CAUSE_LABELS, DIRECTED_PHRASES
 from sim.common.utils.formatting import attach_unit
 from sim.common.utils.messages import Message
 from sim.evidence.loader import load_evidence
@@ -21,12 +24,14 @@ from sim.extras.web.endpoint import simulate_web_request
 from sim.extras.web.explorer.page import build_explorer_and_dashboard_data, build_scenario_display_texts
 from sim.extras.web.explorer.translations import TRANSLATIONS_FILE, iter_translatable_texts
 from sim.model.utility import HOME_PARTS
+from sim.output.explanation.step_labels import POLICY_LABELS, VARIANT_LABELS, strip_format_specifications
 from sim.output.plotting.basemap import BORDERS_NOTE
 from sim.output.wording.limitations import describe_model_limitations
 from sim.output.wording.phrases import format_posture_as_verb_phrase
 from sim.scenario.files.catalogue import list_scenarios
 from sim.scenario.loader import load_scenario
 from sim.scenario.wording.description import get_or_generate_scenario_texts
+from sim.scenario.wording.setting_labels import label_setting
 from sim.studies.analysis.results import StudyResults
 
 STORED_PHRASES = (
@@ -43,8 +48,9 @@ _DOUBLE_QUOTED = re.compile(r'"(?:[^"\\]|\\.)*"')
 
 
 def find_python_templates() -> set[str]:
-    """Return the string literals in `sim/` that are passed to `Message` or `translatable`."""
-    templates = set()
+    """Return the string literals in `sim/` that are passed to `Message` or `translatable`, and a split's labels."""
+    labels = [*POLICY_LABELS.values(), *(template for *_, template in VARIANT_LABELS)]
+    templates = {*map(strip_format_specifications, labels), *CAUSE_LABELS.values(), *chain(*DIRECTED_PHRASES.values())}
     for path in Path(sim.__file__).parent.rglob("*.py"):
         source = path.read_text(encoding="utf-8")
         if "translatable(" not in source and "Message(" not in source:
@@ -121,13 +127,23 @@ def collect_control_phrases() -> Iterator[str]:
         yield from options.values()
 
 
+def collect_split_phrases() -> Iterator[str]:
+    """Yield the names of settings and of their owners in the labels of a split."""
+    results, _ = _build_sample_page()
+    evidence = load_evidence()
+    for name in (*evidence.definitions, *evidence.hub.parameters, *evidence.flashpoints["taiwan_strait"].parameters):
+        yield label_setting(f"countries.JPN.{name}", {}, results.manifest.facts, {"JPN": ""})
+    yield from (group.possessive for group in GROUPS.values())
+    yield from ("China's", "pact", "hub exit", "mistrust")
+
+
 def collect_page_phrases() -> Iterator[str]:
     """Yield the whole phrases that the page takes from its HTML, the evidence, the scenarios and stored tables."""
     results, data = _build_sample_page()
     evidence = load_evidence()
     yield from _read_html_phrases()
     yield from ("English", "Machine-translated", ".", PROVENANCE_LEGEND, BORDERS_NOTE)
-    yield from (*STORED_PHRASES, *OTHER_COUNTRIES)
+    yield from (*STORED_PHRASES, *OTHER_COUNTRIES, *collect_split_phrases())
     for text in iter_translatable_texts(
         [describe_model_limitations(), build_scenario_display_texts(results, "status_quo"), data]
     ):

@@ -1,12 +1,13 @@
-"""The words for the causes of an effect, with their directions."""
+"""The words for the causes of an effect, with their directions. Each phrase needs a row in `words.csv`."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping
 
 from sim.common.schema.drift import CONQUEST_CAUSE, EFFECT_CAUSES, OTHER_CAUSE
-from sim.common.schema.labels import fill_power_name_placeholders
+from sim.common.schema.labels import build_power_name_placeholders
 from sim.common.schema.metadata import StudyReferenceData
+from sim.common.utils.messages import Message, translatable
 
 TERMS_PART = "terms"
 """The part of a change in a pact's chance that is nobody's decision."""
@@ -60,7 +61,7 @@ DIRECTED_PHRASES: Mapping[str, tuple[str, str]] = {
 }
 """The phrases for a cause that has fallen and one that has risen, whichever way countries answer it."""
 
-_ADJECTIVES = {"CHN": "Chinese"}
+_ADJECTIVES = translatable({"CHN": "Chinese"})
 
 
 def describe_cause(cause: str, direction: float, facts: StudyReferenceData) -> str:
@@ -69,4 +70,4 @@ def describe_cause(cause: str, direction: float, facts: StudyReferenceData) -> s
     if direction and cause in DIRECTED_PHRASES:
         phrase = DIRECTED_PHRASES[cause][int(direction > 0)]
     adjective = _ADJECTIVES.get(facts.challenger.code, facts.challenger.name) if facts.challenger else "rival"
-    return fill_power_name_placeholders(phrase, facts).replace("{adjective}", adjective)
+    return Message(phrase, adjective=adjective, **build_power_name_placeholders(facts))

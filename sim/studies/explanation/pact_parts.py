@@ -7,7 +7,7 @@ missing, and otherwise to the terms. The parts therefore add up in every run.
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Generator, Iterator, Sequence
 from contextlib import closing
 from typing import Any, NamedTuple
 
@@ -16,7 +16,8 @@ import numpy as np
 from sim.common.schema.causes import TERMS_PART, describe_cause
 from sim.common.schema.labels import build_power_name_placeholders
 from sim.common.schema.metadata import StudyReferenceData
-from sim.common.utils.messages import capitalize_first
+from sim.common.utils.messages import Message, capitalize_first
+from sim.common.utils.resumable import run_to_completion
 from sim.common.utils.statistics import mean_with_confidence_interval
 from sim.model.mechanisms.offers import negotiate_pact
 from sim.model.numerics import Floats
@@ -49,40 +50,68 @@ def simulate_holdouts(
         workers: Number of processes.
         progress: Called with the number of finished runs, summed over scenarios.
     """
-    jobs = []
-    for sign in (-1, 1):
-        jobs += [_HoldoutJob(ids, sign, year) for ids in split_into_batches(np.flatnonzero(changes == sign).tolist())]
+    jobs = _plan_holdout_jobs(np.arange(len(changes)), changes, year)
     n_changed = sum(len(job.ids) for job in jobs)
     progress(2 * (len(changes) - n_changed))
 
-    batches = [Holdouts.create_empty(len(factory.scenario_arrays[0].evidence.countries), 0)]
+    batches = []
     with closing(map_jobs_across_workers(factory, _run_holdout_job, jobs, 2 * n_changed, workers)) as results:
         for job, holdouts in zip(jobs, results, strict=True):
             batches.append(holdouts)
             progress(2 * len(job.ids))
-    return Holdouts._make(np.concatenate(arrays, axis=-1) for arrays in zip(*batches, strict=True))
+    return _join_holdouts(factory, batches)
+
+
+def iter_holdout_steps(
+    factory: ModelFactory, ids: WorldIds, changes: Floats, year: int
+) -> Generator[None, None, Holdouts]:
+    """Do the work of `simulate_holdouts` for some runs in this process, yielding before each step."""
+    batches = []
+    for job in _plan_holdout_jobs(ids, changes, year):
+        holdouts = yield from _iter_holdout_job(factory, job)
+        batches.append(holdouts)
+    return _join_holdouts(factory, batches)
+
+
+def _plan_holdout_jobs(ids: WorldIds, changes: Floats, year: int) -> list[_HoldoutJob]:
+    jobs = []
+    for sign in (-1, 1):
+        jobs += [_HoldoutJob(batch, sign, year) for batch in split_into_batches(ids[changes == sign].tolist())]
+    return jobs
+
+
+def _join_holdouts(factory: ModelFactory, batches: Sequence[Holdouts]) -> Holdouts:
+    empty = Holdouts.create_empty(len(factory.scenario_arrays[0].evidence.countries), 0)
+    return Holdouts._make(np.concatenate(arrays, axis=-1) for arrays in zip(empty, *batches, strict=True))
 
 
 def _run_holdout_job(factory: ModelFactory, job: _HoldoutJob) -> Holdouts:
+    return run_to_completion(_iter_holdout_job(factory, job))
+
+
+def _iter_holdout_job(factory: ModelFactory, job: _HoldoutJob) -> Generator[None, None, Holdouts]:
     scenario = factory.scenarios[0]
     n_steps = round((job.year + 1 - scenario.start) / scenario.step)
     behind, ahead = list(factory.build_models(job.ids))[:: job.sign]  # the pact forms in `ahead`
     latest = Holdouts.create_empty(len(ahead.state.posture), ahead.worlds)
     is_open = np.ones(ahead.worlds, np.bool_)
 
-    with np.errstate(all="ignore"):  # extreme parameters may overflow
+    try:
         while ahead.t < n_steps and is_open.any():
-            for phase, _same_phase in zip(iter_year_phases(behind), iter_year_phases(ahead), strict=True):
-                if phase is negotiate_pact:
-                    current = find_holdouts(PactDecisions(behind), PactDecisions(ahead), is_open)
-                    latest = latest.replace_worlds(current.is_found, current)
-                elif phase is record_year:
-                    has_formed = is_open & ahead.state.pact
-                    is_unexplained = behind.state.hub_blocks | ~latest.is_found
-                    latest = latest.replace_worlds(has_formed & is_unexplained, find_other_obstacles(behind, ahead))
-                    is_open = is_open & ~has_formed
-    behind.release()
-    ahead.release()
+            yield
+            with np.errstate(all="ignore"):  # extreme parameters may overflow
+                for phase, _same_phase in zip(iter_year_phases(behind), iter_year_phases(ahead), strict=True):
+                    if phase is negotiate_pact:
+                        current = find_holdouts(PactDecisions(behind), PactDecisions(ahead), is_open)
+                        latest = latest.replace_worlds(current.is_found, current)
+                    elif phase is record_year:
+                        has_formed = is_open & ahead.state.pact
+                        is_unexplained = behind.state.hub_blocks | ~latest.is_found
+                        latest = latest.replace_worlds(has_formed & is_unexplained, find_other_obstacles(behind, ahead))
+                        is_open = is_open & ~has_formed
+    finally:
+        behind.release()
+        ahead.release()
     return Holdouts._make(job.sign * values / latest.shares.sum(0) for values in latest)
 
 
@@ -92,7 +121,7 @@ def iter_pact_parts(
     """Yield a row for the total, and one for everyone who held out in any of `n_runs` runs, the largest first."""
     labels = {code: facts.countries[code].name for code in countries}
     labels["hub"] = capitalize_first(build_power_name_placeholders(facts)["hub"])
-    labels[TERMS_PART] = "Terms or timing"
+    labels[TERMS_PART] = Message("Terms or timing")
 
     rows = []
     for actor, (part, label) in enumerate(labels.items()):

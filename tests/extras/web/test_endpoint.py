@@ -9,7 +9,8 @@ from unittest.mock import Mock
 import pytest
 
 import sim
-from sim.extras.web import live_runs, resumable
+from sim.common.utils import resumable
+from sim.extras.web import live_runs
 from sim.extras.web.endpoint import answer_explorer_request
 
 SHORT = {"horizon": {"end": 2029}}

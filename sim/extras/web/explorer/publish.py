@@ -18,6 +18,7 @@ from sim.common.utils.messages import Message, join_list, join_sentences
 from sim.common.utils.quoting import format_shell_command
 from sim.errors import InputError
 from sim.evidence.loader import Evidence
+from sim.extras.reports.question import compose_scenario_question
 from sim.extras.web.explorer.belief_answers import (
     MIN_VIEW_WORLDS,
     WorldsMatchingBeliefs,
@@ -54,7 +55,6 @@ from sim.output.wording.beliefs import (
     list_significant_parameters,
 )
 from sim.output.wording.phrases import get_great_power_names
-from sim.scenario.wording.description import get_or_generate_scenario_texts
 from sim.studies.analysis.loader import load_stored_study_results
 from sim.studies.analysis.results import StudyResults
 from sim.studies.analysis.runs.selection import select_run
@@ -191,7 +191,7 @@ def _build_published_urls(address: str, image_path: Path) -> PublishedPageUrls:
 def _render_preview_image(results: StudyResults) -> bytes:
     """Render the preview image for the first scenario after the baseline."""
     scenario = results.scenarios[1]
-    question = get_or_generate_scenario_texts(results.manifest.scenarios[scenario]).question
+    question = compose_scenario_question(results, scenario)
     headline, number = compose_headline(build_summary(results, scenario))
     return render_link_preview_image(results, scenario, question, headline, number)
 

@@ -271,6 +271,14 @@ export function hasEdits() {
   return Boolean(state.customBaseline || listEdits().length);
 }
 
+/** Return whether the starting scenario's question still applies: its policies are unchanged, or it still has none. */
+export function keepsStartingPolicies() {
+  if (typeof state.customScenario !== "object") return true;
+  const [originals, policies] = [startingScenario(), state.customScenario ?? {}].map(listPolicies);
+  if (!originals.length) return !policies.length;
+  return originals.every((original) => policies.some((policy) => !listChangedFields(original, policy).length));
+}
+
 /**
  * List the reader's changes: the baseline, policies, assumptions and beliefs, in that order.
  * @returns {Change[]}

@@ -99,3 +99,11 @@ export function joinNames(names) {
   if (names.length === 1) return last;
   return message("{others} and {last}", { others: joinWithCommas(names.slice(0, -1)), last });
 }
+
+/**
+ * Write a file's name as an argument of a command.
+ * @param {string} name
+ */
+export function quoteFileName(name) {
+  return /^[\p{L}\p{N}_.-]+$/u.test(name) ? name : `"${name}"`;
+}

@@ -25,7 +25,7 @@ const answers = new Map();
 
 /**
  * The latest request, in JSON, until the model has replied to it.
- * @type {{key: string, replied: Promise<void>} | undefined}
+ * @type {{key: string, replied: Promise<number | undefined>} | undefined}
  */
 let outstanding;
 
@@ -50,14 +50,15 @@ export function findCachedAnswer(request) {
 }
 
 /**
- * Send a request, and cache the answer unless it is pending.
+ * Send a request, and cache the answer unless it is pending. Then return its progress, if it has any.
  * @param {ModelRequest} request
  */
 async function sendRequest(request) {
   const response = await runModel({ ...request, client: CLIENT });
-  if (response.pending) return;
+  if (response.pending) return response.progress;
   answers.set(JSON.stringify(request), response);
   if (answers.size > MAX_CACHED_ANSWERS) answers.delete([...answers.keys()][0]);
+  return undefined;
 }
 
 /**
@@ -79,10 +80,12 @@ function advanceRequest(request) {
  * Return the answer to a request, or undefined if it has become obsolete. A prefetch takes precedence.
  * @param {ModelRequest} request
  * @param {() => boolean} isObsolete Checked after each reply of the model.
+ * @param {(share: number) => void} [onProgress]
  */
-export async function fetchAnswer(request, isObsolete) {
+export async function fetchAnswer(request, isObsolete, onProgress) {
   while (!isObsolete() && !findCachedAnswer(request)) {
-    await (currentPrefetch?.ended ?? advanceRequest(request));
+    const progress = await (currentPrefetch?.ended ?? advanceRequest(request));
+    if (typeof progress === "number") onProgress?.(progress);
   }
   return isObsolete() ? undefined : findCachedAnswer(request);
 }

@@ -5,7 +5,7 @@ import { BASELINE, data } from "./data.js";
 import { describeError } from "./engine.js";
 import { describeChanges, describeStamp } from "./export-notes.js";
 import { currentScenario, getOpenFile, seatScenario } from "./live-results.js";
-import { toEnglish } from "./messages.js";
+import { quoteFileName, toEnglish } from "./messages.js";
 import { runModel, showStatus } from "./model.js";
 import { getCustomTitle } from "./scenario.js";
 import { answeredBeliefs, state } from "./state.js";
@@ -129,8 +129,7 @@ function formatCommand(baseline, scenario) {
   const runs = state.seat ? data.worlds : data.fullWorlds;
   const settings = listAssumptions().map(({ path, value }) => ` --set ${formatSetting(toTypedPath(path), value)}`);
   if (runs !== data.controls.defaultRuns) settings.unshift(` --replicates ${runs}`);
-  const argument = /^[\p{L}\p{N}_.-]+$/u.test(scenario) ? scenario : `"${scenario}"`;
-  return `pactsim compare ${baseline} ${argument}${settings.join("")}`;
+  return `pactsim compare ${baseline} ${quoteFileName(scenario)}${settings.join("")}`;
 }
 
 /**

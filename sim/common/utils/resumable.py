@@ -1,12 +1,14 @@
 """Run long computations in short slices, so that a page can abandon one without threads or signals.
 
-A computation is a generator that yields wherever it can be paused, and returns its result.
+A computation is a generator that yields wherever it can be paused, and returns its result. It may yield the share of
+its work that is done.
 """
 
 from __future__ import annotations
 
 import time
-from collections.abc import Generator
+from collections.abc import Generator, Iterable
+from contextlib import closing
 from typing import Generic, TypeVar
 
 SLICE_SECONDS = 0.02
@@ -18,7 +20,7 @@ MAX_CLIENTS = 8
 ResultT = TypeVar("ResultT")
 
 
-def run_to_completion(steps: Generator[None, None, ResultT]) -> ResultT:
+def run_to_completion(steps: Generator[float | None, None, ResultT]) -> ResultT:
     """Run a computation without pauses and return its result."""
     while True:
         try:
@@ -28,13 +30,30 @@ def run_to_completion(steps: Generator[None, None, ResultT]) -> ResultT:
             return result
 
 
+def report_progress(steps: Generator[None, None, ResultT], shares: Iterable[float]) -> Generator[float, None, ResultT]:
+    """Run a computation, and yield the next of some shares at each pause. The last one is repeated if necessary."""
+    remaining = iter(shares)
+    share = 0.0
+    with closing(steps):
+        while True:
+            try:
+                next(steps)
+            except StopIteration as stop:
+                result: ResultT = stop.value
+                return result
+            share = next(remaining, share)
+            yield share
+
+
 class ResumableTasks(Generic[ResultT]):
     """The unfinished computation of each client. Not thread-safe."""
 
     def __init__(self) -> None:
-        self._tasks: dict[str, tuple[str, Generator[None, None, ResultT]]] = {}
+        self._tasks: dict[str, tuple[str, Generator[float | None, None, ResultT]]] = {}
+        self.progress: float | None = None
+        """What the latest slice yielded last."""
 
-    def advance(self, client: str, key: str, steps: Generator[None, None, ResultT]) -> ResultT | None:
+    def advance(self, client: str, key: str, steps: Generator[float | None, None, ResultT]) -> ResultT | None:
         """Run one slice of a client's computation. Return its result, or None if it is unfinished.
 
         Args:
@@ -51,9 +70,9 @@ class ResumableTasks(Generic[ResultT]):
 
         deadline = time.monotonic() + SLICE_SECONDS
         try:
-            next(steps)
+            self.progress = next(steps)
             while time.monotonic() < deadline:
-                next(steps)
+                self.progress = next(steps)
         except StopIteration as stop:
             result: ResultT = stop.value
             return result
