@@ -134,7 +134,7 @@ def collect_split_phrases() -> Iterator[str]:
     for name in (*evidence.definitions, *evidence.hub.parameters, *evidence.flashpoints["taiwan_strait"].parameters):
         yield label_setting(f"countries.JPN.{name}", {}, results.manifest.facts, {"JPN": ""})
     yield from (group.possessive for group in GROUPS.values())
-    yield from ("China's", "pact", "hub exit", "mistrust")
+    yield from ("China's", "pact", "hub exit", "mistrust", "treaties", "veto", "us")
 
 
 def collect_page_phrases() -> Iterator[str]:

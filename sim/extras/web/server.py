@@ -186,12 +186,12 @@ class DashboardServer(LocalHttpServer):
         self._turn_changed = threading.Condition()
 
     def answer_in_turn(self, request: Mapping[str, Any]) -> Mapping[str, Any]:
-        """Answer a request once the model is free. A pending answer is continued until another request waits."""
+        """Answer a request once the model is free. A pending one continues until it has progress or another waits."""
         if not self._wait_for_turn(_Ticket(request.get("client"))):
             return {"pending": True}
         try:
             response = self.answer(request)
-            while response.get("pending") and not self.waiting:
+            while response.get("pending") and "progress" not in response and not self.waiting:
                 response = self.answer(request)
             return response
         finally:
