@@ -76,9 +76,7 @@ def _decode_reason(row: list[int]) -> list[Any] | None:
     posture, alternative, *hundredths = row
     if posture == alternative:
         return None
-    values = [value / 100 for value in hundredths]
-    term_count = len(values) // 2
-    return [posture, alternative, values[:term_count], values[term_count:]]
+    return [posture, alternative, [value / 100 for value in hundredths]]
 
 
 def decode_explorer_page(html: str) -> ExplorerPageData:
