@@ -35,7 +35,7 @@ def list_untranslated(texts):
     return [text for text in worded if normalize_translation_key(text) not in known]
 
 
-@pytest.mark.sample(2)
+@pytest.mark.sample(4)
 @pytest.mark.parametrize(
     ("baseline", "scenario", "subject", "arguments"),
     [
