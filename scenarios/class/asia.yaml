@@ -7,7 +7,7 @@
 #   only_if: partner - The card counts only if the partner also signs. Texts refer to it as {partner}; write {{ for a brace
 #   with: {USA: usa_trade} - The card works only if that team plays that card in the same round
 #   unless: signed - The card works only if nobody signs in that round
-#   opens: [TWN] - Countries that may join the pact from then on
+#   opens - Countries that may join the pact from then on
 #   home - Domestic points for a power; a rule of the game, not of the model
 #   does, fails - The projector's text on success and failure
 title: Asia

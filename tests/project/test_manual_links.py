@@ -43,4 +43,5 @@ def test_every_page_is_at_most_two_links_from_the_readme() -> None:
 
 def test_index_links_to_every_page_of_the_manual() -> None:
     linked = {target for target, _ in list_relative_links("sim/docs/index.md")}
-    assert {page.name for page in (ROOT / "sim" / "docs").resolve().iterdir() if page not in linked} == {"index.md"}
+    unlinked = {page.name for page in (ROOT / "sim" / "docs").resolve().iterdir() if page not in linked}
+    assert unlinked == {"index.md", "api.rst", "commands.rst"}  # the site fills the last two
