@@ -6,9 +6,9 @@ from dataclasses import replace
 
 from sim.common.schema.outcomes import ALL
 from sim.evidence.loader import Evidence
-from sim.output.sections.leading_results import choose_main_differences
-from sim.output.wording.scenario_facts import get_pact_formation_outcome
+from sim.studies.analysis.leading_results import choose_main_differences
 from sim.studies.analysis.results import StudyResults
+from sim.studies.analysis.scenario_facts import get_pact_formation_outcome
 from sim.studies.analysis.uncertainty.assumptions import (
     find_changed_parameters,
     list_sampled_parameters,

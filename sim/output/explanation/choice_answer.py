@@ -18,9 +18,9 @@ from sim.output.explanation import choices
 from sim.output.explanation.choices import ChoiceKey, OfferResponse
 from sim.output.wording.pacts import describe_domestic_obstacles
 from sim.output.wording.phrases import format_country_name, format_run_share
-from sim.output.wording.scenario_facts import find_year_of_offer
 from sim.scenario.wording.description import describe_imposed_decision, describe_missing_invitation
 from sim.studies.analysis.results import StudyResults
+from sim.studies.analysis.scenario_facts import find_year_of_offer
 
 if TYPE_CHECKING:
     import pandas as pd

@@ -24,14 +24,14 @@ from sim.output.summary.votes import (
     needs_hub_consent,
 )
 from sim.output.wording.phrases import format_share_interval, get_great_power_names
-from sim.output.wording.scenario_facts import (
+from sim.studies.analysis.results import Row, StudyResults
+from sim.studies.analysis.scenario_facts import (
     find_offered_alliance,
     find_offered_pact,
     find_pact,
     get_pact_formation_outcome,
     has_conditional_pact,
 )
-from sim.studies.analysis.results import Row, StudyResults
 
 _FIFTHS = 5
 """The ends of an assumption are the fifth of runs with its lowest and with its highest values."""
@@ -64,7 +64,7 @@ def build_pact(results: StudyResults, scenario: str) -> Pact | None:
     chance_text = format_share_of_runs(chance, results.world_count)
     change = None
     if results.is_comparison and _read_terms(results, results.scenarios[0]):
-        change = build_change(results.outcomes[outcome], results.comparison_rows(outcome, scenario)[ALL])
+        change = build_change(results.outcomes[outcome], results.effect_rows(outcome, scenario)[ALL])
 
     votes = list_votes(results, scenario, compares=True)
     offer_year = find_common_year_of_offer(results, scenario)

@@ -86,7 +86,7 @@ class Conclusion:
         """The usual direction of the effect, such as "more crises"."""
         results = self.results
         outcome = self.row["outcome"]
-        is_custom = any(custom["name"] == outcome for custom in results.manifest.facts.outcomes)
+        is_custom = outcome in results.custom_outcomes
         arguments = {**get_great_power_names(results), "outcome": results.outcomes[outcome].label}
         if is_custom:
             templates = _OTHER_DIRECTIONS

@@ -9,8 +9,9 @@ from itertools import groupby
 from sim.common.schema.outcomes.builtin import CONQUERED_AT_END
 from sim.common.schema.tables import CONQUERED
 from sim.output.summary.parts import Alignment, Standing, SummaryRow
-from sim.output.summary.rows import build_builtin_rows, list_cost_outcomes
+from sim.output.summary.rows import build_builtin_rows
 from sim.output.summary.shares import format_share
+from sim.studies.analysis.main_outcomes import list_cost_outcomes
 from sim.studies.analysis.results import StudyResults
 
 ALLY = "ally"

@@ -16,8 +16,8 @@ from sim.output.wording.pacts import (
     read_terms,
 )
 from sim.output.wording.phrases import get_great_power_names
-from sim.output.wording.scenario_facts import find_year_of_offer
 from sim.studies.analysis.results import Row, StudyResults
+from sim.studies.analysis.scenario_facts import find_year_of_offer
 
 
 def list_votes(results: StudyResults, scenario: str, *, compares: bool = False) -> list[Vote]:

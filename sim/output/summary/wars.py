@@ -64,9 +64,7 @@ def _build_conditional_war(results: StudyResults, scenario: str, code: str) -> S
     country = format_country_name(results, code)
     holds = round(1 - read_level(CONQUERED_AT_END.name), 9)
     template, before = _CONDITIONAL_RESULTS["alone"], ""
-    if results.is_comparison and (
-        change := results.comparison_rows(CONQUERED_AT_END.name, scenario, "country").get(code)
-    ):
+    if results.is_comparison and (change := results.effect_rows(CONQUERED_AT_END.name, scenario, "country").get(code)):
         template = _CONDITIONAL_RESULTS["clear" if is_significant_row(change) else "unclear"]
         before = format_share(round(1 - change["level_a"], 9), runs)
     result = Message(

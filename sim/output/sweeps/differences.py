@@ -10,7 +10,7 @@ from sim.common.schema.outcomes import ALL, Outcome
 from sim.common.schema.parameter_names import to_display_path
 from sim.common.utils.formatting import format_axis_value, format_count, format_outcome_difference, join_words
 from sim.output.sweeps.labels import relabel_outcome
-from sim.output.sweeps.outcomes import SweptOutcome, select_shown_outcomes
+from sim.output.sweeps.outcomes import select_shown_outcomes
 from sim.studies.analysis.results import Row, StudyResults, dataframe_to_dicts
 
 PointVerdict = Literal["better", "worse", "unclear"]
@@ -66,7 +66,7 @@ def list_sweep_grid_comparisons(results: StudyResults) -> list[BaselineDifferenc
     for scenario in results.scenarios[1:]:
         for name in names[:MAX_DESCRIBED_OUTCOMES]:
             rows = dataframe_to_dicts(table[(table["scenario"] == scenario) & (table["outcome"] == name)])
-            if rows and not SweptOutcome(results.outcomes[name]).is_void(results, scenario):
+            if rows and results.has_meaning(name, scenario):
                 outcome = relabel_outcome(results.manifest, results.outcomes[name])
                 comparisons.append(BaselineDifferenceGrid(scenario, outcome, rows))
     return comparisons

@@ -7,7 +7,6 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 from sim.common.schema.outcomes import ALL, Outcome
-from sim.common.schema.outcomes.resolver import ScopedOutcome
 from sim.common.utils.formatting import (
     MAX_EXTRA_DECIMALS,
     format_interval,
@@ -17,7 +16,6 @@ from sim.common.utils.formatting import (
 from sim.output.summary.parts import UNCLEAR_MARK
 from sim.output.sweeps.labels import relabel_outcome
 from sim.scenario.wording.setting_labels import label_parameter_with_unit
-from sim.studies.analysis.caveats import is_void
 from sim.studies.analysis.results import Row, StudyResults
 
 MIN_EFFECT_SIZE = 0.02
@@ -93,7 +91,7 @@ def rank_sweep_effects(results: StudyResults) -> dict[tuple[str, str], list[Swee
     return {
         (scenario, name): effects
         for (scenario, name), effects in _rank_all_effects(results).items()
-        if not is_void(results.manifest, ScopedOutcome(results.outcomes[name]), scenario)
+        if results.has_meaning(name, scenario)
     }
 
 

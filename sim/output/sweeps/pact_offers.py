@@ -7,8 +7,8 @@ from collections.abc import Collection
 from sim.common.schema.manifest import find_measured_years
 from sim.common.schema.outcomes import FIRST_YEARS
 from sim.common.schema.stored_policies import is_conditional, read_start_year
-from sim.output.wording.scenario_facts import list_pact_policies
 from sim.studies.analysis.results import Row, StudyResults
+from sim.studies.analysis.scenario_facts import list_pact_policies
 from sim.studies.sweeps.overview import PACT_EVER, PACT_IN_TEN_YEARS
 
 PACT_OUTCOMES = (PACT_IN_TEN_YEARS, PACT_EVER, "pact_in_force.end")

@@ -86,3 +86,11 @@ def format_share_interval(low: float, high: float) -> Message:
 def format_run_share_vs_baseline(share: float, baseline: float) -> str:
     """Format a share of runs and its baseline in English only: `in 7% of runs, instead of 6%`."""
     return f"in {format_run_share(share)}, instead of {format_percent(baseline)}"
+
+
+def format_compared_with_suffix(results: StudyResults) -> str:
+    """Return ", compared with ..." to follow a scenario's name, or an empty string for the status quo."""
+    baseline = results.scenarios[0]
+    if baseline == "status_quo":
+        return ""
+    return f", compared with “{results.scenario_title(baseline)}”"

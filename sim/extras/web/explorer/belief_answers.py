@@ -159,7 +159,7 @@ def choose_belief_table_outcome(results: StudyResults, scenario: str) -> BeliefT
 def build_belief_table_cell(results: StudyResults, scenario: str, measure: BeliefTableMeasure) -> BeliefTableCell:
     """Build one cell of the table of answers from the results on a subset of worlds."""
     kind = ALL if measure.scope == ALL else "country"
-    row = results.comparison_rows(measure.outcome, scenario, kind)[measure.scope]
+    row = results.effect_rows(measure.outcome, scenario, kind)[measure.scope]
     outcome = results.outcomes[measure.outcome]
     levels = (float(row["level_a"]), float(row["level_b"]))
     before, after = (format_outcome_value(outcome, one) if kind == ALL else format_percent(one) for one in levels)

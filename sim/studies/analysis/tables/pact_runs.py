@@ -47,7 +47,7 @@ def compare_runs_with_pact(results: StudyResults) -> Sequence[Row]:
     if not with_pact.world_count:
         return []
 
-    custom = [outcome["name"] for outcome in results.manifest.facts.outcomes]
+    custom = results.custom_outcomes
     series = [(name, ALL) for name in dict.fromkeys((*custom, *_REGIONAL_OUTCOMES))]
     series += [(name, "country") for name in _COUNTRY_OUTCOMES if name not in custom]
     return [

@@ -94,7 +94,7 @@ def has_distinct_networks(results: StudyResults) -> bool:
         return True
     if any(_list_pact_members(panel, results.countries) for panel in panels):
         return True
-    rows = [row for b in results.scenarios[1:] for row in results.comparison_rows("side.end", b, "country").values()]
+    rows = [row for b in results.scenarios[1:] for row in results.effect_rows("side.end", b, "country").values()]
     return any(abs(row["difference"]) >= _MIN_VISIBLE_SHIFT and is_finding(row, len(rows)) for row in rows)
 
 
@@ -174,7 +174,7 @@ def _name_countries(results: StudyResults, codes: Sequence[str]) -> str:
 
 def _describe_conquests(results: StudyResults, panel: NetworkPanel, codes: Sequence[str]) -> dict[str, str]:
     """Return a clause for each country that is conquered clearly more or less often than in the baseline, by code."""
-    rows = results.comparison_rows("conquered.end", panel.scenario, "country")
+    rows = results.effect_rows("conquered.end", panel.scenario, "country")
     clauses = {}
     for code, row in rows.items():
         if code in codes and abs(row["difference"]) >= MIN_HEADLINE_EFFECT and is_finding(row, len(rows)):

@@ -3,10 +3,14 @@
 from __future__ import annotations
 
 from sim.common.schema.outcomes import ALL
-from sim.output.sections.main_outcomes import list_stored_main_outcomes
-from sim.output.summary.rows import ALIGNMENT, list_fixed_outcomes, list_side_outcomes
-from sim.output.wording.scenario_facts import get_pact_formation_outcome, list_scenarios_needing_own_answer
+from sim.studies.analysis.main_outcomes import (
+    ALIGNMENT,
+    choose_stored_outcomes,
+    list_fixed_outcomes,
+    list_side_outcomes,
+)
 from sim.studies.analysis.results import OutcomeAndScope, StudyResults
+from sim.studies.analysis.scenario_facts import get_pact_formation_outcome, list_scenarios_needing_own_answer
 from sim.studies.analysis.uncertainty.assumptions import ScenarioHeadlineQuantity
 
 
@@ -20,7 +24,7 @@ def choose_main_differences(results: StudyResults) -> dict[str, list[OutcomeAndS
     """Return the differences whose sign is tested in each scenario: its headline result and the main outcomes."""
     if not results.is_comparison:
         return {}
-    in_details = [(row.outcome.name, row.scope) for row in list_stored_main_outcomes(results)]
+    in_details = choose_stored_outcomes(results)
     chosen = {}
     for scenario in results.scenarios[1:]:
         names = (ALIGNMENT, *list_side_outcomes(results, scenario), *list_fixed_outcomes(results))

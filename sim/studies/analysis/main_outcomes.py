@@ -1,0 +1,98 @@
+"""The main outcomes of a study: those of its summary, and those that the tables `ranking` and `reversals` hold."""
+
+from __future__ import annotations
+
+from sim.common.schema.outcomes import ALL
+from sim.studies.analysis.caveats import list_imposed_conquests
+from sim.studies.analysis.results import OutcomeAndScope, StudyResults
+from sim.studies.analysis.scenario_facts import (
+    get_pact_formation_outcome,
+    has_conditional_war,
+    has_pact,
+    imposes_war,
+    offers_pact,
+)
+
+ALIGNMENT = "alignment.end"
+ECONOMIC_LOSS = "economic_loss.sum"
+MEMBERS = "members.end"
+TRADE_LOSS = "trade_loss.mean"
+
+SIDES = ("hub_countries.end", "challenger_countries.end")
+
+
+def list_side_outcomes(results: StudyResults, scenario: str) -> tuple[str, ...]:
+    """List the counts of countries. Two pacts with the same chance can differ in size, so their members count too."""
+    if results.is_comparison and has_pact(results, results.scenarios[0]) and has_pact(results, scenario):
+        return (*SIDES, MEMBERS)
+    return SIDES
+
+
+def list_fixed_outcomes(results: StudyResults) -> list[str]:
+    """List the outcomes of the region that every summary has. An older study has the nearest that it measured."""
+    spending, loss = list_cost_outcomes(results)
+    return ["flashpoint_deterrence.mean", "crises.sum", results.war_outcome, spending, "nuclear.end", loss]
+
+
+def list_cost_outcomes(results: StudyResults) -> tuple[str, str]:
+    """List the outcomes that a summary has for each country too: its defence spending and its economic loss."""
+    return "effort.mean", ECONOMIC_LOSS if results.level_rows(results.scenarios[0], ECONOMIC_LOSS) else TRADE_LOSS
+
+
+def choose_stored_outcomes(results: StudyResults) -> list[OutcomeAndScope]:
+    """List the user's own outcomes, the pact, and then the region's outcomes, as far as the study has them."""
+    scenarios = results.scenarios
+    names = [
+        *_choose_pact_outcome(results),
+        "flashpoint_deterrence.mean",
+        "crises.sum",
+        "wars.sum",
+        "expected_wars.sum",
+    ]
+    if any(imposes_war(results, scenario) for scenario in scenarios):  # otherwise the losses are too noisy
+        names.append("war_loss.sum")
+    builtin = [(name, ALL) for name in (*names, "effort.mean")]
+    # The yearly risk of attack does not include a war that a scenario starts, so it would mislead beside one.
+    is_misleading = results.rows("wars") or any(has_conditional_war(results, name) for name in scenarios)
+    target = None if is_misleading else _find_most_threatened_country(results)
+    if target is not None and not _has_imposed_conquest(results, target):
+        builtin.append(("attack_risk.mean", target))
+    builtin += [(name, ALL) for name in ("trust.mean", TRADE_LOSS, "nuclear.end")]
+
+    own = results.custom_outcomes
+    chosen = [(name, ALL) for name in own if all(results.level_rows(scenario, name) for scenario in scenarios)]
+    return chosen + [
+        (name, scope) for name, scope in builtin if name not in own and results.level_rows(scenarios[0], name)
+    ]
+
+
+def find_first_pact_chance(results: StudyResults) -> tuple[str, str] | None:
+    """Return the outcome and the deadline of the first scenario whose pact ever forms."""
+    for scenario in results.scenarios:
+        name, deadline = get_pact_formation_outcome(results, scenario)
+        if any(row["mean"] for row in results.level_rows(scenario, name).values()):
+            return name, deadline
+    return None
+
+
+def _choose_pact_outcome(results: StudyResults) -> list[str]:
+    """Choose the chance of a pact, unless none ever forms or it is the subject of the whole study."""
+    if len(results.scenarios) <= 2 and offers_pact(results, results.scenarios[-1]):
+        return []
+    chance = find_first_pact_chance(results)
+    return [chance[0]] if chance else []
+
+
+def _has_imposed_conquest(results: StudyResults, code: str) -> bool:
+    """Return whether a scenario imposes a country's conquest. A ranking omits the risk for each such scenario."""
+    scenarios = results.manifest.scenarios.values()
+    return results.manifest.kind != "ranking" and any(code in list_imposed_conquests(item) for item in scenarios)
+
+
+def _find_most_threatened_country(results: StudyResults) -> str | None:
+    """Return the country with the highest yearly risk of attack in any scenario, if any country has a risk."""
+    rows = [
+        row for name in results.scenarios for row in results.level_rows(name, "attack_risk.mean", "country").values()
+    ]
+    highest = max(rows, key=lambda row: float(row["mean"]), default=None)
+    return str(highest["scope"]) if highest and highest["mean"] > 0 else None
