@@ -141,8 +141,9 @@ pactsim explain asian_nato JPN --year 2030 --until 2031 --against status_quo --w
       rows: 48
       columns: [scenario, replicate, year, administration, pact_offered, pact_in_force, signatories, members, hub_side_share,
         challenger_side_share, unaligned_share, polarisation, mean_trust, hub_capability, challenger_capability,
-        assertiveness, mean_tie, hub_fights, hub_blocks, tie_strength, hub_wars, allied_forces, usable_bases]
-      content: '15760148'
+        assertiveness, mean_tie, hub_fights, hub_blocks, tie_strength, hub_wars, allied_forces, usable_bases, hub_gdp,
+        challenger_gdp]
+      content: b00cdb73
 pactsim explain asian_nato all --until 2028 --worlds 2 --no-figures --json:
   exit: 0
   json:
@@ -250,8 +251,9 @@ pactsim explain asian_nato all --until 2028 --worlds 2 --no-figures --json:
       rows: 6
       columns: [scenario, replicate, year, administration, pact_offered, pact_in_force, signatories, members, hub_side_share,
         challenger_side_share, unaligned_share, polarisation, mean_trust, hub_capability, challenger_capability,
-        assertiveness, mean_tie, hub_fights, hub_blocks, tie_strength, hub_wars, allied_forces, usable_bases]
-      content: f495d543
+        assertiveness, mean_tie, hub_fights, hub_blocks, tie_strength, hub_wars, allied_forces, usable_bases, hub_gdp,
+        challenger_gdp]
+      content: '80513921'
 pactsim explain asian_nato JPN --year 2030 --until 2031 --against status_quo --worlds 4 --no-figures --results plain:
   exit: 0
   text:

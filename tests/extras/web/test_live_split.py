@@ -59,7 +59,10 @@ def test_split_equals_explain_and_has_translations(ask, baseline, scenario, subj
 def test_headline_is_about_the_largest_mover_or_the_pact(ask):
     doubting = {"extends": "status_quo", "countries": {"KOR": {"hub_trust": 0.1}}, **SHORT}
     assert ask(scenario=doubting, split="headline")["split"]["subject"] == "KOR"
-    assert ask(scenario={"extends": "asian_nato", **SHORT}, split="headline")["split"]["subject"] == "pact"
+    offer = ask(scenario={"extends": "asian_nato", **SHORT}, split="headline")["split"]
+    assert offer["subject"] == "pact"
+    assert re.search(r"Australia \d+% \(trade with China\)", offer["levels"][-1])
+    assert list_untranslated(iter_translatable_texts(offer)) == []
 
 
 def test_value_of_both_scenarios_is_no_change(ask):
