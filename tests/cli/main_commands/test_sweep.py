@@ -173,6 +173,7 @@ def test_full_disk_is_reported(place: Path, resumed: Callable[[Path], None]) -> 
 
 
 @pytest.mark.slow
+@pytest.mark.release
 def test_figures_are_drawn_and_drawn_again(tmp_path: Path, run_cli: RunCli) -> None:
     """A two-dimensional grid gets a heatmap too; other designs get a chart of each dimension's effect."""
     (tmp_path / "map.yaml").write_text((FILE % 4).replace("parameters.tariff_trust: evidence, ", ""), encoding="utf-8")
