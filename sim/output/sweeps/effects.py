@@ -68,7 +68,8 @@ class SweepDimensionEffect:
             ):
                 break
             extra_decimals += 1
-        mark = "" if self.row["clear"] else UNCLEAR_MARK
+        is_zero = self.row["ci_low"] == self.row["ci_high"] == 0
+        mark = "" if self.row["clear"] or is_zero else UNCLEAR_MARK
         unit = unit if outcome.display == "percent" else ""
         interval = format_interval(outcome, float(self.row["ci_low"]), float(self.row["ci_high"]), extra_decimals)
         return f"{format_outcome_difference(outcome, difference, extra_decimals)}{mark}{unit} ({interval})"

@@ -28,6 +28,14 @@ def choose_pact_chance(results: StudyResults, measured: Collection[str]) -> str 
     return next((name for name in candidates if name in measured), None)
 
 
+def choose_first_pact_column(results: StudyResults) -> str:
+    """Return the measured outcome of the pact that leads a workbook, whatever the date of the offer."""
+    names = [PACT_IN_TEN_YEARS, "pact_in_force.end", PACT_EVER]
+    if any(map(is_conditional, _list_pacts(results))):
+        names.reverse()
+    return next(name for name in names if name in results.manifest.options["outcomes"])
+
+
 def describe_late_offers(results: StudyResults) -> list[str]:
     """Return a sentence if the date of an offer is varied, unless all offers stay open for equally long."""
     numbers = _list_varied_terms(results, *_TIMING_FIELDS)
