@@ -20,7 +20,7 @@ class StudyNeed(NamedTuple):
     Attributes:
         name: Completes the sentence "The study has no ...".
         is_met: Returns whether a study has it.
-        kinds: The kinds of earlier study to consider. By default, all.
+        kinds: The kinds of earlier study to consider, even if unfinished. By default, all finished ones.
     """
 
     name: str
@@ -48,17 +48,17 @@ def choose_study(name: Path, results: Path, need: StudyNeed | None, warn: Callab
             )
         return latest
 
-    if not _lacks(latest, need):
+    if _meets(latest, need, if_unreadable=True):  # the command then reports that it is unfinished or damaged
         return latest
     for folder in list_latest_study_folders(results, need.kinds):
-        if not _lacks(folder, need):
+        if _meets(folder, need, if_unreadable=bool(need.kinds)):
             warn([f"{latest.name} has no {need.name}, so {folder.name} is used"])
             return folder
     return latest
 
 
-def _lacks(folder: Path, need: StudyNeed) -> bool:
+def _meets(folder: Path, need: StudyNeed, *, if_unreadable: bool) -> bool:
     try:
-        return not need.is_met(read_manifest(folder))
-    except InputError:  # it is unfinished or damaged, which the command reports
-        return False
+        return need.is_met(read_manifest(folder))
+    except InputError:
+        return if_unreadable

@@ -16,6 +16,8 @@ from functools import cache
 from string import Formatter
 from typing import Any, TypeVar
 
+from sim.common.utils.formatting import attach_unit
+
 T = TypeVar("T")
 
 
@@ -112,6 +114,13 @@ def capitalize_first(text: str) -> str:
     if isinstance(text, Message):
         return _build_message(text.template, text.arguments, True, text._highlight)
     return text[:1].upper() + text[1:]
+
+
+def join_number_and_unit(number: str, unit: str) -> str:
+    """Append a unit as `attach_unit` does, as a message. A user's unit with braces is no template, and stays text."""
+    if "{" in unit or "}" in unit:
+        return attach_unit(number, unit)
+    return Message(attach_unit("{number}", unit), number=number)
 
 
 def make_sentence(clause: str) -> str:

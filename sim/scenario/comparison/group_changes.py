@@ -33,6 +33,12 @@ def mark_group_changes(entries: Sequence[ScenarioEdit], baseline: Scenario, scen
     return [replace(entry, shared=shared.get(entry)) for entry in entries]
 
 
+def find_shared_change(edits: Sequence[ScenarioEdit]) -> GroupChange | None:
+    """Return the change of a group to which several edits all belong, if there is one."""
+    changes = {edit.shared for edit in edits}
+    return changes.pop() if len(changes) == 1 and len(edits) > 1 else None
+
+
 def _rank_group_changes(
     by_country: Mapping[str, ScenarioEdit], baseline: Scenario, scenario: Scenario
 ) -> list[tuple[GroupChange, list[ScenarioEdit]]]:

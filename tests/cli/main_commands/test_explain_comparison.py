@@ -218,3 +218,42 @@ def test_a_chance_is_split_unless_a_custom_policy_would_run_again(run_cli, tmp_p
     result = run_cli("explain", "latest", "--outcome", "pact", "--levers", "levy.py", "--json", "--no-figures")
     assert ("pact_parts" in json.loads(result.out)) == is_split
     assert ("only by change" in " ".join(result.err.split())) != is_split
+
+
+def test_a_year_outranks_the_chance_of_the_pact(run_cli):
+    run_cli("compare", "asian_nato", "--set", "pact.in_force=true", *QUICK, "--runs", "30")
+    assert read_screen(run_cli("explain", "latest", "--no-figures")).startswith("The pact's chance by 2029")
+    assert "2028" in read_screen(run_cli("explain", "latest", "--year", "2028", "--no-figures")).splitlines()[0]
+
+
+def test_braces_in_the_unit_of_a_custom_policy_stay_text(run_cli, tmp_path):
+    code = PLUGIN.format(points="self.size").replace("import Policy", "import Policy, unit")
+    field = '    size: float = Field(1, description="Size", json_schema_extra=unit("points of {x}"))\n'
+    code = "from pydantic import Field" + code.replace("    def apply", field + "    def apply")
+    (tmp_path / "levy.py").write_text(code, encoding="utf-8")
+    (tmp_path / "mine.yaml").write_text("extends: status_quo\npolicies: [{type: levy, start: 2027}]", encoding="utf-8")
+    hint = read_hint(run_cli("compare", "mine.yaml", "--set", "levy.size=30", "--levers", "levy.py", *QUICK))
+    assert "30 points of {x}" in run_cli(*hint, "--json", "--no-figures").out
+
+
+def test_a_group_is_one_change_on_the_screen_and_keeps_the_rows_of_its_members(run_cli):
+    run_cli("compare", "status_quo", "--set", "allies.trust_in_us=0.2", "--set", "AUS.trust_in_us=0.9", *QUICK)
+    screen = read_screen(run_cli("explain", "latest", "Japan", "--no-figures"))
+    assert "Allies' trust in the US set to 0.20 (3 of 4)" in screen
+    assert "Korea" not in screen
+    tables = json.loads(run_cli("results", "latest", "--json").out)
+    parts = {row["part"]: row["difference"] for row in tables["effect_parts"] if row["split"] == "change"}
+    assert set(parts) == {f"countries.{code}.hub_trust" for code in ("AUS", "JPN", "KOR", "PHL")}
+    assert len(tables["group_parts"]) == 2
+    for row in tables["group_parts"]:
+        assert row["difference"] == pytest.approx(sum(parts[path] for path in row["part"].split()))
+
+
+def test_latest_passes_over_an_unfinished_sweep_and_a_plain_explanation(run_cli, tmp_path):
+    run_cli("compare", "status_quo", "tariffs_rise", *QUICK)
+    run_cli("explain", "latest", "Japan", "--no-figures")
+    (tmp_path / "results/sweep-killed-00000000").mkdir()
+    (tmp_path / "results/sweep-killed-00000000/unfinished.json").write_text("{}", encoding="utf-8")
+    run_cli("explain", "status_quo", "Japan", *QUICK)
+    assert "comparison.csv" in run_cli("export", "--table", "comparison").out
+    assert "why.svg" in run_cli("plot", "--figure", "why", "--format", "svg").out

@@ -15,6 +15,7 @@ QUESTION = "What if the United States sets its tariffs on the region at 25%"
     ("scenario", "sets", "question", "subject"),
     [
         ({**TARIFF, "countries": {"JPN": {"hub_trust": 0.3}}}, [], f"{QUESTION}, with 1 other change?", "scenario"),
+        (TARIFF, ["B:Japan.trust_in_us=0.3", "B:ASEAN.median_age=40"], f"{QUESTION}, with other changes?", "scenario"),
         (TARIFF, ["Japan.trust_in_us=0.3"], f"{QUESTION}?", "study"),
         (
             "us_retreat",
