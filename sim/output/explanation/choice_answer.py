@@ -91,7 +91,7 @@ def _answer_offer(results: StudyResults, choice: ChoiceKey, offer: OfferResponse
     name = capitalize_first(format_country_name(results, country))
     is_open = offer.fallback != offer.posture  # a country that has joined has nothing to compare
     means = offer.gains[is_open].mean()
-    willing = _format_share_of_offers(offer, is_open & ~offer.refused)
+    willing = _format_share_of_offers(offer, ~offer.refused)  # as in a comparison, members count as willing
     if offer.refused[is_open].mean() >= 0.5:
         term = str(means.idxmin())
         obstacle = describe_domestic_obstacles(results, scenario, country, 1) if term == "home" else ""
@@ -104,7 +104,7 @@ def _answer_offer(results: StudyResults, choice: ChoiceKey, offer: OfferResponse
         gain = results.term_label(str(means.idxmax()))
         sentences = [f"{name} is willing to sign the {offer.agreement} in {willing}. Its largest gain is {gain}."]
     if not is_open.all():
-        sentences.append(f"It has already joined in {_format_share_of_offers(offer, ~is_open)}.")
+        sentences.append(f"That share includes {_format_share_of_offers(offer, ~is_open)} in which it has joined.")
 
     held = choices.get_modal_posture_row(results, choice)["posture"]
     sentences += offer.describe_availability()
