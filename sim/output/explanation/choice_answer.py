@@ -104,7 +104,9 @@ def _answer_offer(results: StudyResults, choice: ChoiceKey, offer: OfferResponse
         gain = results.term_label(str(means.idxmax()))
         sentences = [f"{name} is willing to sign the {offer.agreement} in {willing}. Its largest gain is {gain}."]
     if not is_open.all():
-        sentences.append(f"That share includes {_format_share_of_offers(offer, ~is_open)} in which it has joined.")
+        sentences.append(
+            f"It has already joined in {_format_share_of_offers(offer, ~is_open)}, which count as willing."
+        )
 
     held = choices.get_modal_posture_row(results, choice)["posture"]
     sentences += offer.describe_availability()
