@@ -57,6 +57,7 @@ def test_page_runs_the_present_model() -> None:
     assert [name for name in present if embedded.get(name) != present[name]] == []
 
 
+@pytest.mark.release
 def test_check_reports_only_the_edited_line_of_a_new_gallery(
     tmp_path: Path, run_cli: RunCli, monkeypatch: pytest.MonkeyPatch
 ) -> None:
