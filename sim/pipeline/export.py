@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from pathlib import Path
 
 from sim.common.schema.manifest import Manifest
+from sim.common.schema.repeating import describe_skipped_tables
 from sim.common.storage.export import (
     KINDS_WITH_MAIN_TABLES,
     MAIN_TABLES,
@@ -27,7 +28,7 @@ def asks_for_main_tables(study: StoredStudy, tables: Sequence[str]) -> bool:
 
 def can_export_tables(manifest: Manifest, names: Sequence[str]) -> bool:
     """Return whether a study has stored some tables, or is of a kind that derives them."""
-    available = set(manifest.tables)
+    available = {*manifest.tables, *manifest.skipped_tables}  # the error then says how to compute a skipped one
     if manifest.kind in KINDS_WITH_MAIN_TABLES:
         available.add(MAIN_TABLES)
     if {"points", "worlds"} <= available or {"countries", "draws"} <= available:
@@ -39,6 +40,8 @@ def export_tables(
     study: StoredStudy, folder: Path, file_format: ExportFormat, tables: Sequence[str], progress: Progress | None = None
 ) -> list[Path]:
     """Export tables as `export_study` does. Their names may include `main`."""
+    if study.manifest.skipped_tables and not tables:
+        log_warning(describe_skipped_tables(study.manifest))
     if not asks_for_main_tables(study, tables):
         return export_study(study, folder, file_format, tables, progress)
     if file_format not in ("excel", "csv"):

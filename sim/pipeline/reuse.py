@@ -17,7 +17,15 @@ from sim.studies.analysis.loader import load_stored_study_results
 from sim.studies.analysis.results import SELECTION_OPTION
 from sim.studies.simulation.request import RunRequest
 
-_FIELDS_THAT_MAY_DIFFER = {"created", "wall_seconds", "command", "tables", "generated_files", "warnings"}
+_FIELDS_THAT_MAY_DIFFER = {
+    "created",
+    "wall_seconds",
+    "command",
+    "tables",
+    "skipped_tables",
+    "generated_files",
+    "warnings",
+}
 
 
 def fingerprint_program(*, with_figures: bool) -> str:

@@ -11,6 +11,7 @@ from sim.api.lookup import resolve_outcome_argument
 from sim.api.studies.base import Study, build_table_metadata
 from sim.common.schema.outcomes import ALL
 from sim.common.schema.outcomes.resolver import ScopedOutcome
+from sim.common.schema.repeating import describe_skipped_tables
 from sim.common.schema.tables import TOTAL, UTILITY_COLUMNS
 from sim.errors import InputError, log_warning, suggest_similar_name
 from sim.output.sections.result_tables import (
@@ -264,6 +265,8 @@ class Comparison(Study):
         """
         from sim.output.sections.reversal_tables import build_conclusions_frame
 
+        if "pact_reversals" in self.manifest.skipped_tables:
+            log_warning(describe_skipped_tables(self.manifest))
         return build_conclusions_frame(self.material, self._resolve_alternative(scenario))
 
     def _resolve_alternative(self, scenario: str | None, argument: str = "scenario") -> str:

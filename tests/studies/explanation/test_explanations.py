@@ -23,7 +23,7 @@ from sim.studies.explanation.counterfactuals import (
     tabulate_pact_politics,
 )
 from sim.studies.explanation.interventions import ChoiceExplanationContext, iter_interventions_for_country
-from sim.studies.explanation.pact_terms import tabulate_pact_votes
+from sim.studies.explanation.pact_terms import simulate_offers, tabulate_pact_votes
 from sim.studies.explanation.utility_breakdown import (
     ALL_COUNTRIES,
     iter_utility_breakdowns,
@@ -183,9 +183,11 @@ def test_existing_policies_are_changed_rather_than_duplicated(factory: MakeFacto
 def test_comparison_has_interventions_for_countries_that_refuse(factory: MakeFactory) -> None:
     comparison = factory("status_quo", "asian_nato")
     ids = np.arange(60)
-    builders = {"pact_votes": tabulate_pact_votes, "politics": tabulate_pact_politics, "flips": tabulate_pact_flips}
+    builders = {"politics": tabulate_pact_politics, "flips": tabulate_pact_flips}
     tables = {name: pd.DataFrame(build(comparison, ids)) for name, build in builders.items()}
-    signs = tables["pact_votes"].set_index("country")["signs"]
+    signs = pd.DataFrame(tabulate_pact_votes(comparison, simulate_offers(comparison, ids))).set_index("country")[
+        "signs"
+    ]
     flips = tables["flips"].set_index("country")
     assert set(flips.index) == set(signs.index[signs < REFUSAL_THRESHOLD])
     assert (flips["level_a"] == signs[flips.index]).all()

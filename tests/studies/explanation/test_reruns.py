@@ -11,7 +11,7 @@ import pytest
 import sim
 from sim.pipeline.pact_reruns import PactReruns
 from sim.scenario.models import Scenario
-from sim.studies.explanation.pact_terms import tabulate_pact_votes
+from sim.studies.explanation.pact_terms import simulate_offers, tabulate_pact_votes
 from sim.studies.explanation.reruns import RecordedWorlds, make_rerun_factory
 from sim.studies.explanation.utility_breakdown import ALL_COUNTRIES, iter_utility_breakdowns
 from sim.studies.simulation.batches import simulate_world_batch
@@ -50,13 +50,14 @@ def test_pact_tables_are_the_same_with_recorded_worlds(
     offer = read_scenario("asian_nato", SHORT, "policies.pact.quorum=2", "policies.pact.duty=consult")
     study = replace(factory(read_scenario("status_quo", SHORT), offer), agent=rule)
     recorded = record(study)
-    reused, simulated = PactReruns(make_rerun_factory(study), IDS), PactReruns(study, IDS)
+    reused = PactReruns(make_rerun_factory(study), IDS, simulate_offers(study, IDS, recorded))
+    simulated = PactReruns(study, IDS, simulate_offers(study, IDS))
     assert reused.tabulate_effects(recorded) == simulated.tabulate_effects()
     changes = reused.tabulate_slow_tables()["pact_changes"]
     assert changes
     assert changes == simulated.tabulate_slow_tables()["pact_changes"]
-    votes = tabulate_pact_votes(make_rerun_factory(study), IDS, recorded)
-    assert votes == tabulate_pact_votes(study, IDS)
+    votes = tabulate_pact_votes(study, reused.offers)
+    assert votes == tabulate_pact_votes(study, simulated.offers)
     assert any(0 < row["joins"] < 1 for row in votes)
 
 

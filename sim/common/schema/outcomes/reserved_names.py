@@ -42,6 +42,9 @@ RESERVED_POLICY_TYPES = frozenset({
 REPLACEABLE_COLUMNS = frozenset(column.name for column in RUN_TABLES["countries"].columns) - RESERVED_COLUMNS
 """Columns of the table `countries` that hold a rule's values instead of the model's if the rule records them."""
 
+LATER_THEATRE_COLUMNS = ("hub_gdp", "challenger_gdp")
+"""Columns that `Study.table` leaves out of `theatre` if a rule records its own of the same name."""
+
 REPLACEABLE_OUTCOMES = frozenset(outcome.name for outcome in BUILTIN_OUTCOMES) - RESERVED_OUTCOMES
 """Outcomes that a custom outcome of the same name replaces."""
 
