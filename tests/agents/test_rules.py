@@ -174,11 +174,10 @@ def test_a_rule_that_fails_names_line_country_and_year(answer: Any, message: str
 
 
 @pytest.mark.slow
-def test_changed_meaning_is_reported_once(caplog: Any) -> None:
+def test_rule_that_reads_trust_gets_no_warning(caplog: Any) -> None:
     rule = type("Doubter", (sim.Country,), {"choose": lambda self: np.where(self.trust < 0.3, 1, self.declared)})
-    for _ in range(2):
-        sim.run("status_quo", country=rule, replicates=2, sets=SHORT)
-    assert caplog.text.count("self.trust is a probability") == 1
+    sim.run("status_quo", country=rule, replicates=2, sets=SHORT)
+    assert not caplog.text
 
 
 @pytest.mark.slow

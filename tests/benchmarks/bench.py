@@ -23,6 +23,7 @@ from commands import ResourceUsage, format_table, measure_command, take_least
 from follow_ups import measure_follow_ups
 from page import measure_page
 from policies import measure_policies
+from quick import measure_quick
 from reactions import measure_reactions
 
 import sim
@@ -134,6 +135,7 @@ def main() -> None:
         "# Benchmarks\n",
         f"Measured by `python tests/benchmarks/bench.py --write` with {describe_machine()}.\n",
         measure_commands_section(is_trial=options.trial),
+        measure_quick(is_trial=options.trial),
         measure_follow_ups(is_trial=options.trial),
         measure_reactions(is_trial=options.trial),
         measure_policies(is_trial=options.trial),

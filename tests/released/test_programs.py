@@ -31,6 +31,7 @@ RELEASES = (
     "d241ccd",
     "5191af7",
     "e57a91f",
+    "b692c30",
 )
 Program = Callable[..., str]
 

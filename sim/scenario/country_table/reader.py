@@ -22,6 +22,7 @@ from sim.evidence.records import CountryRecord
 from sim.evidence.retired import VALUELESS_PARAMETERS, describe_deprecated_parameter
 from sim.scenario.country_table.cells import (
     EMPTY_CELLS,
+    PowerRowError,
     find_country_code,
     parse_numbers,
     parse_status,
@@ -216,7 +217,8 @@ class CountryTableReader:
         note = f"{self.table.name}: skipped {len(rows) - len(self.table.rows)} rows of other countries and regions"
         if without_value:
             note += f"; it has no value for {join_words(list(without_value.values()))}"
-        self.table.notes.append(note)
+        powers = [found.note for found in self._codes_by_text.values() if isinstance(found, PowerRowError)]
+        self.table.notes.append(". ".join([note, *dict.fromkeys(powers)]))
 
     def _list_named_countries(self, row: TableRow) -> set[str]:
         """Return the codes of the known countries that a row names, without reporting any error."""

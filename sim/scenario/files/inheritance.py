@@ -23,6 +23,7 @@ from sim.policy.base import list_displaced_fields
 from sim.policy.builtin import find_policy_class, list_replaced_types
 from sim.scenario.files.lost_entries import MergeStep, describe_lost_entries
 from sim.scenario.files.search import is_built_in_scenario_file, locate_scenario_file
+from sim.scenario.files.shortened_horizon import mark_policies_within_horizon
 from sim.scenario.files.table_references import link_country_files
 from sim.scenario.models import DESCRIPTIVE_KEYS, MEMBERSHIP_KEYS
 
@@ -52,6 +53,8 @@ def merge_scenario_with_ancestors(
     for file, layer in layers.items():
         if layer.child("extends") is not None:
             is_complete = False
+        if layer.child("horizon") and not layer.child("edition"):
+            merged = mark_policies_within_horizon(merged)
         # With an ancestor missing, errors about inherited policies would be spurious.
         merged = merge_child_into_parent_scenario(
             merged.without_keys(*DESCRIPTIVE_KEYS), layer, problems if is_complete else []

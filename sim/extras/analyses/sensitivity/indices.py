@@ -148,17 +148,31 @@ def compute_sobol_indices(
     )
 
 
-def compute_morris_indices(sample: SweepInputSample, inputs: Floats, outputs: Floats) -> SensitivityIndicesOfOneMethod:
+def compute_morris_indices(
+    sample: SweepInputSample, inputs: Floats, outputs: Floats, widths: Floats
+) -> SensitivityIndicesOfOneMethod:
     """Compute the mean absolute value (mu*), mean (mu) and standard deviation (sigma) of the elementary effects.
 
-    Effects are in the unit of the outcome and refer to the whole range of a dimension.
+    Effects are in the unit of the outcome and refer to the whole range of a dimension. A change of name counts as
+    the whole range.
 
     Args:
         sample: The sweep's sample.
         inputs: Input values, shape (trajectories, group size, dimensions).
         outputs: Outcome values, shape (trajectories, group size).
+        widths: The width of each dimension's range. NaN where a step always covers the same share of it.
     """
     from SALib.analyze import morris
+
+    # SALib divides every difference by the grid's step, but lists and whole numbers take other steps.
+    levels = sample.design.get("levels", DEFAULT_MORRIS_LEVELS)
+    grid_step = levels / (2 * (levels - 1))
+    moves = np.abs(np.diff(inputs, axis=1))
+    fixed_shares = np.where(np.isin(sample.paths, list(sample.categories)), 1.0, grid_step)
+    shares = np.divide(moves, widths, out=(moves > 0) * fixed_shares, where=widths > 0)
+    step_shares = shares.max(axis=2)  # a step moves one dimension
+    differences = np.diff(outputs, axis=1) * grid_step / np.where(step_shares > 0, step_shares, 1.0)
+    outputs = np.pad(differences.cumsum(axis=1), [(0, 0), (1, 0)])
 
     with np.errstate(all="ignore"):
         result = morris.analyze(
@@ -166,7 +180,7 @@ def compute_morris_indices(sample: SweepInputSample, inputs: Floats, outputs: Fl
             inputs.reshape(-1, sample.n_dimensions),
             outputs.ravel(),
             conf_level=CONFIDENCE_LEVEL,
-            num_levels=sample.design.get("levels", DEFAULT_MORRIS_LEVELS),
+            num_levels=levels,
             seed=_make_salib_seed(sample),
         )
     mu_star = _make_symmetric_estimate(result["mu_star"], result["mu_star_conf"])

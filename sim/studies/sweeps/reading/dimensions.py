@@ -25,6 +25,7 @@ from sim.scenario.names.setting_paths import ResolvedSetting, resolve_setting, s
 from sim.scenario.names.short_paths import build_implied_policy
 from sim.scenario.validation.error_messages import validate_yaml_node
 from sim.scenario.validation.file_schema import list_settable_parameters
+from sim.scenario.validation.late_policies import explain_unreachable_policy
 from sim.studies.simulation.parameter_table import get_parameter_unit_and_meaning
 from sim.studies.sweeps.design import SAMPLE_SIZE_FIELDS, DimensionValue, SweepDimension
 from sim.studies.sweeps.reading.default_values import find_default_values
@@ -224,6 +225,10 @@ class SweepDimensionReader:
         if entry.operator and entry.role == "uncertainty":
             raise entry.make_error(f"{entry.operator}= is a what-if, like --set; list it under 'levers'")
         section = path.split(".")[0]
+        policy_name = entry.name.removeprefix("policies.").partition(".")[0]
+        for base in self.bases:
+            if entry.scenario in ("", base.name) and (reason := explain_unreachable_policy(policy_name, base)):
+                raise entry.make_error(reason)
         if section in FIXED_KEYS:
             raise entry.make_error("applies to the whole sweep and cannot be varied")
         if section == "parameters" and path not in self.units:

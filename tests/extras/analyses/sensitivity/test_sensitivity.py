@@ -28,6 +28,8 @@ from sim.extras.analyses.sensitivity.indices import PawnSensitivityEstimator, es
 from sim.extras.analyses.sensitivity.report import format_sensitivity_markdown
 from sim.studies.analysis.results import StudyResults
 from sim.studies.sweeps.design import SweepDesign, SweepDimension, generate_design_points
+from sim.studies.sweeps.plan import SweepPlan
+from sim.studies.sweeps.results.tables import build_sweep_dimensions_table
 
 OUTCOME = "hazard.mean"
 
@@ -68,6 +70,7 @@ def made(tmp_path: Path) -> Callable[..., StoredStudy]:
             OUTCOME: pa.array(cells.ravel(), from_pandas=True),
         }
         tables = {"points": sampled.to_table(dimensions), "worlds": pa.table(worlds)}
+        tables["dimensions"] = build_sweep_dimensions_table(SweepPlan.model_construct(dimensions=dimensions))
         return open_study(write_study(tmp_path, manifest.study, manifest, tables))
 
     return make
@@ -137,13 +140,48 @@ def test_elementary_effects_of_a_plane_are_its_slopes(made: Callable[..., Stored
     material = analysed(study)
     size, mean, spread = (index(material, "morris", name) for name in ("mu_star", "mu", "sigma"))
     assert 6 < size["slope"][0] == mean["slope"][0] < 8
-    assert size["kind"][0] == -mean["kind"][0] == pytest.approx(1.5)  # a step is two thirds of a range, a word a whole
+    assert size["kind"][0] == -mean["kind"][0] == pytest.approx(1)
     assert spread["kind"][0] == pytest.approx(0, abs=1e-12)
     assert spread["bent"][0] > 0.3
     assert find_non_influential_dimensions(collect_outcome_sensitivities(material)) == ["nothing"]
     text = format_sensitivity_markdown(material, read_sweep_design_and_inputs(study).categories)
     assert "No outcome depends on `nothing`." in text
     assert "`kind`: no, yes" in text
+
+
+@pytest.mark.parametrize("levels", [4, 6])
+@pytest.mark.parametrize(
+    ("fields", "effect"),
+    [
+        ({"distribution": "listed", "values": (0.25, 0.75)}, 1),
+        ({"distribution": "listed", "values": (0, 1, 10)}, 20),
+        ({"distribution": "listed", "values": (5, 1, 9, 2, 4, 3, 8)}, 16),
+        ({"distribution": "uniform", "low": 2, "high": 3, "whole": True}, 2),
+        ({"distribution": "uniform", "low": 2, "high": 6, "whole": True}, 8),
+        ({"distribution": "even", "low": 1, "mode": 2, "high": 3}, 4),
+    ],
+)
+def test_elementary_effect_of_a_line_is_its_slope_times_the_range(made, fields, effect, levels):
+    dimensions = [SweepDimension(path="x", role="lever", **fields), uniform("y", 0.2, 0.8)]
+    study = made(SweepDesign(type="morris", trajectories=8, levels=levels), dimensions, lambda x, y: 2 * x - 2 * y)
+    material = analysed(study)
+    assert index(material, "morris", "mu_star")["x"] == pytest.approx([effect] * 3)
+    assert index(material, "morris", "mu")["x"][0] == pytest.approx(effect)
+    assert index(material, "morris", "mu")["y"][0] == pytest.approx(-1.2)
+
+
+def test_change_of_name_counts_as_the_whole_range(made):
+    """With four levels, every step leads from one of the first two names to the third, or back."""
+    dimensions = [words("kind", "a", "b", "c"), uniform("y", 0, 1)]
+    study = made(SweepDesign(type="morris", trajectories=8), dimensions, lambda kind, y: 5.0 * (kind == "c") + y)
+    assert index(analysed(study), "morris", "mu_star")["kind"] == pytest.approx([5] * 3)
+
+
+def test_outcome_at_only_one_mixed_point_has_no_sobol_indices(made):
+    study = made(SweepDesign(type="sobol", points=16), ISHIGAMI, lambda x1, *_: np.arange(len(x1)) == 2)
+    material = analysed(study)
+    assert index(material, "sobol", "total") == {}
+    assert not sufficiency(material)["enough"]
 
 
 @pytest.mark.slow
