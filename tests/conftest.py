@@ -56,16 +56,33 @@ def pytest_configure(config: pytest.Config) -> None:
     config.addinivalue_line("filterwarnings", f"error:::({'|'.join(helpers)})$")
 
 
+ANALYSES = ROOT / "tests" / "extras" / "analyses"
+SAMPLED_ANALYSES = {
+    "test_setting_paths_everywhere.py",
+    "advice/test_advise.py",
+    "claims/test_figures.py",
+    "coalitions/test_analysis.py",
+    "discovery/test_discover.py",
+    "networks/test_war_stability.py",
+    "sensitivity/test_sensitivity.py",
+    "tipping/test_tipping.py",
+    "validation/test_historical_pacts.py",
+}
+"""One module of each extra analysis runs its slow tests for every change. Whole modules share their fixtures."""
+
 Read = Callable[..., Scenario]
 Make = Callable[..., ModelFactory]
 
 
 @pytest.hookimpl(tryfirst=True)  # before `-m` selects tests
 def pytest_collection_modifyitems(items: list[pytest.Function]) -> None:
-    """Mark as `release` the browser tests without `smoke`, and all but one in `step` cases of a `sample(step)`."""
+    """Mark as `release` the tests that are not sampled: by `smoke`, by `SAMPLED_ANALYSES` or by `sample(step)`."""
     case_counts: Counter[object] = Counter()
     for item in items:
         if item.get_closest_marker("browser") and not item.get_closest_marker("smoke"):
+            item.add_marker("release")
+        is_slow_analysis = item.get_closest_marker("slow") and item.path.is_relative_to(ANALYSES)
+        if is_slow_analysis and item.path.relative_to(ANALYSES).as_posix() not in SAMPLED_ANALYSES:
             item.add_marker("release")
         sample = item.get_closest_marker("sample")
         if sample and not item.get_closest_marker("release"):

@@ -14,7 +14,7 @@ from sim.errors import InputError
 from sim.pipeline.question import Answer, AnswerBasis, QuestionSession
 from sim.pipeline.simulate import build_simulation_manifest, count_requested_worlds
 from sim.studies.analysis.loader import load_stored_study_results
-from sim.studies.analysis.results import SELECTION_OPTION
+from sim.studies.analysis.results import FOCUS_OPTION, SELECTION_OPTION
 from sim.studies.simulation.request import RunRequest
 
 _FIELDS_THAT_MAY_DIFFER = {
@@ -78,7 +78,8 @@ def show_saved_study(session: QuestionSession, study: StoredStudy) -> Answer:
 
 def _describe(manifest: Manifest) -> dict[str, object]:
     fields = manifest.model_dump(mode="json", exclude=_FIELDS_THAT_MAY_DIFFER)
-    fields["options"].pop(SELECTION_OPTION, None)
+    for option in (SELECTION_OPTION, FOCUS_OPTION):
+        fields["options"].pop(option, None)
     return fields
 
 

@@ -27,9 +27,7 @@ def test_one_note_names_the_countries_without_a_value(tmp_path) -> None:
     rows = [(name, code, "Spending", ". ." if code == "VNM" else 2.27) for code, name in names.items()]
     scenario = load(tmp_path, rows, header=("Entity", "Code", "Indicator Name", "defence_effort"))
     (note,) = describe_input_warnings([scenario], scenario.evidence)
-    assert note.endswith(
-        f"{len(rows) - 11} rows of other countries and regions; it has no value for Taiwan and Vietnam"
-    )
+    assert f"{len(rows) - 11} rows of other countries and regions; it has no value for Taiwan and Vietnam. " in note
     # 2.27 is also a former default of India.
     assert scenario.countries["JPN"] == scenario.countries["IND"] == {"defence_effort": 2.27}
 

@@ -51,6 +51,9 @@ class Sweep(Study):
     def effects(self, outcome: str, of: str | None = None) -> pd.DataFrame:
         """Return the effect of each of the sweep's dimensions on an outcome.
 
+        It is measured from the dimension's first value. The screen of a grid measures from the baseline instead, and
+        the table `overview_baseline` has those effects.
+
         Args:
             outcome: An outcome, such as `crises` or `alignment.Japan`.
             of: A country, group or flashpoint that the sweep measures separately. By default, the whole region.

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 import textwrap
 from collections.abc import Sequence
 from dataclasses import asdict
@@ -85,9 +86,10 @@ def _search(entries: Sequence[ScenarioCatalogueEntry], word: str) -> list[Scenar
 
 
 def _mentions(entry: ScenarioCatalogueEntry, word: str) -> bool:
-    """Return whether a word occurs in an entry's name, title, summary, group, parents or description, ignoring case."""
+    """Return whether a word begins any in an entry's name, title, summary, group, parents or description."""
     texts = (entry.name, entry.title, entry.summary, entry.group, entry.extends, entry.description)
-    return any(word.casefold() in text.casefold() for text in texts)
+    pattern = re.compile(rf"(?<![a-z]){re.escape(word.casefold())}")
+    return any(pattern.search(text.casefold()) for text in texts)
 
 
 def _print_overview(

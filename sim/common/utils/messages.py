@@ -205,3 +205,8 @@ def _encode_message(message: Message) -> dict[str, Any]:
     if message.capitalized:
         encoded["capital"] = True
     return encoded
+
+
+def make_possessive(name: str) -> str:
+    """Return a name's possessive form, such as `Japan's`, as a message."""
+    return Message("{power}'" if name.endswith("s") else "{power}'s", power=name)

@@ -9,7 +9,7 @@ from sim.common.schema.outcomes.builtin import CONQUERED_AT_END
 from sim.common.schema.outcomes.labels import FORMER_POWER_LABELS
 from sim.common.schema.outcomes.on_request import find_power_role
 from sim.common.schema.outcomes.resolver import ScopedOutcome
-from sim.output.shown_outcomes import abbreviate_unit
+from sim.output.summary.shown_outcomes import abbreviate_unit
 from sim.studies.analysis.results import StudyResults
 
 _UNCHANGED = (

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from sim.common.storage.sheets import Sheet, SheetCell
 from sim.errors import SourceLocation
-from sim.output.outcome_headings import label_places
 from sim.output.sheets.cells import EFFECT_HEADINGS, convert_change, convert_level
-from sim.output.shown_outcomes import show_outcome
 from sim.output.summary.rows import build_change
+from sim.output.summary.shown_outcomes import show_outcome
+from sim.output.wording.outcome_headings import label_places
 from sim.studies.analysis.results import SELECTION_OPTION
 from sim.studies.analysis.stored_outcomes import StoredOutcomeLookup
 

@@ -5,7 +5,10 @@ from __future__ import annotations
 import math
 from collections.abc import Sequence
 
+from sim.common.schema.tables import PACT_TERMS
+from sim.common.utils.formatting import NEGLIGIBLE_UTILITY, format_signed
 from sim.common.utils.messages import Message, join_commas
+from sim.common.utils.text_table import TextTable
 from sim.output.summary.parts import Vote
 from sim.output.summary.shares import format_share
 from sim.output.wording.pacts import (
@@ -102,3 +105,26 @@ def name_largest_cost(results: StudyResults, vote: Row) -> str:
     term = min(terms, key=terms.__getitem__)
     obstacle = describe_domestic_obstacles(results, vote["scenario"], vote["country"], 1) if term == "home" else ""
     return obstacle or results.term_label(term)
+
+
+def list_relevant_pact_vote_terms(votes: Sequence[Row]) -> list[str]:
+    """List the utility terms that are not negligible for at least one row of the `pact_votes` table."""
+
+    def is_relevant(term: str) -> bool:
+        return any(abs(read_terms(vote)[term]) >= NEGLIGIBLE_UTILITY for vote in votes)
+
+    return [term for term in PACT_TERMS if is_relevant(term)]
+
+
+def build_pact_utility_table(results: StudyResults, scenario: str) -> TextTable:
+    """Tabulate what each utility term adds to signing, for each invited country."""
+    votes = results.scenario_rows("pact_votes", scenario)
+    terms = list_relevant_pact_vote_terms(votes)
+    rows = []
+    for vote in votes:
+        utilities = [format_signed(vote[column]) for column in (*terms, "worth")]
+        rows.append((results.manifest.country(vote["country"]), *utilities))
+
+    headers = ("Country", *map(results.term_label, terms), "Net")
+    note = "Utility is relative to the country's current posture, if all who are still willing sign too."
+    return TextTable(headers, rows, "Utility of signing the pact, % of GDP a year", note)

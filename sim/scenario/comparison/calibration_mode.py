@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
@@ -84,9 +84,11 @@ def group_changes_by_calibration_mode(
     return paths_by_mode
 
 
-def describe_calibration_modes(changes: Mapping[ChangeMode, Sequence[str]]) -> list[str]:
+def describe_calibration_modes(
+    changes: Mapping[ChangeMode, Sequence[str]], label: Callable[[str], str] = to_display_path
+) -> list[str]:
     """Return a sentence for each mode in which a study changes something."""
-    return [f"{MODE_HEADINGS[mode]}: {_list_paths(paths)}." for mode, paths in changes.items() if paths]
+    return [f"{MODE_HEADINGS[mode]}: {_list_paths(paths, label)}." for mode, paths in changes.items() if paths]
 
 
 def summarise_calibration_modes(changes: Mapping[ChangeMode, Sequence[str]]) -> list[str]:
@@ -123,13 +125,13 @@ def list_replaced_ranges(scenarios: Iterable[Scenario]) -> list[str]:
     return list(dict.fromkeys(replaced))
 
 
-def describe_replaced_ranges(paths: Sequence[str]) -> list[str]:
+def describe_replaced_ranges(paths: Sequence[str], label: Callable[[str], str] = to_display_path) -> list[str]:
     """Return a sentence about the parameters that a study fixes instead of drawing them, if there are any."""
     if not paths:
         return []
-    return [f"The same in every run, instead of drawn from the evidence's range: {_list_paths(paths)}."]
+    return [f"The same in every run, instead of drawn from the evidence's range: {_list_paths(paths, label)}."]
 
 
-def _list_paths(paths: Sequence[str]) -> str:
+def _list_paths(paths: Sequence[str], label: Callable[[str], str]) -> str:
     more = f" and {len(paths) - MAX_LISTED_PATHS} more" if len(paths) > MAX_LISTED_PATHS else ""
-    return ", ".join(map(to_display_path, paths[:MAX_LISTED_PATHS])) + more
+    return ", ".join(map(label, paths[:MAX_LISTED_PATHS])) + more

@@ -217,8 +217,9 @@ class CountryTableReader:
         note = f"{self.table.name}: skipped {len(rows) - len(self.table.rows)} rows of other countries and regions"
         if without_value:
             note += f"; it has no value for {join_words(list(without_value.values()))}"
-        powers = [found.note for found in self._codes_by_text.values() if isinstance(found, PowerRowError)]
-        self.table.notes.append(". ".join([note, *dict.fromkeys(powers)]))
+        powers = {found.code: found.note for found in self._codes_by_text.values() if isinstance(found, PowerRowError)}
+        rivals = (self._evidence.challenger.iso3, self._evidence.hub.iso3)
+        self.table.notes.append(". ".join([note, *(powers[code] for code in rivals if code in powers)]))
 
     def _list_named_countries(self, row: TableRow) -> set[str]:
         """Return the codes of the known countries that a row names, without reporting any error."""

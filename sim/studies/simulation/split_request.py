@@ -25,6 +25,9 @@ class SplitRequest:
         is_dated: Whether the split is for the explained year, instead of the last.
         explains_choices: Whether the study has the other tables of an explanation too.
         ranked_outcomes: The outcomes that the comparison stored for all worlds, because it was ranked by them.
+        subject: The full name of the outcome that the comparison was about, unless the user named another.
+        point: For a sweep or a threshold, the explained values in words.
+        shared: What that point shares with its baseline, if the scenario's name does not say it.
     """
 
     worlds: int
@@ -36,6 +39,9 @@ class SplitRequest:
     is_dated: bool = False
     explains_choices: bool = True
     ranked_outcomes: Sequence[str] = ()
+    subject: str = ""
+    point: str = ""
+    shared: str = ""
 
     @classmethod
     def for_comparison(cls, compared: Sequence[Scenario], worlds: int, options: RunOptions) -> SplitRequest:

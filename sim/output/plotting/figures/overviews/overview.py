@@ -50,7 +50,7 @@ from sim.output.summary.build import build_summary, has_summary
 from sim.output.summary.futures import find_futures, measure_future
 from sim.output.summary.moves import is_move
 from sim.output.summary.parts import Change, ScenarioSummary
-from sim.output.summary.title import PACT_MOVES_NOTE, find_conquests
+from sim.output.summary.title import PACT_MOVES_NOTE, compose_figure_title, find_conquests
 from sim.studies.analysis.results import StudyResults
 
 _FUTURE_LABELS = {"falls": "falls", "holds": "holds out"}
@@ -130,7 +130,7 @@ def _draw_overview(results: StudyResults, summary: ScenarioSummary, marks: Marks
     rows_top = rule_top + _HEADING_HEIGHT
     note_top = rows_top + _ROW_HEIGHT * len(rows) + _AXIS_HEIGHT
     layout = FigureLayout(
-        title="\n".join(summary.headline.sentences).removesuffix("."),
+        title=compose_figure_title(results, summary),
         subtitle=describe_simulation(results, summary, inner_width, details),
         source=results.format_source_note(),
         height=note_top + 0.15 * count_wrapped_text_lines(note) - 0.05,

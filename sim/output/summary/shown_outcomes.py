@@ -16,8 +16,8 @@ from sim.common.schema.outcomes.labels import (
 from sim.common.schema.outcomes.resolver import ScopedOutcome
 from sim.common.utils.formatting import format_unit
 from sim.errors import SourceLocation
-from sim.output.outcome_headings import find_outcome_years, name_outcome
 from sim.output.summary.rows import MEAN_ALIGNMENT_DECIMALS, SUMMARY_DECIMALS
+from sim.output.wording.outcome_headings import find_outcome_years, name_outcome
 from sim.studies.analysis.main_outcomes import ALIGNMENT
 from sim.studies.analysis.results import StudyResults
 
