@@ -15,7 +15,7 @@ OPTION_GROUPS: Mapping[str, tuple[str, ...]] = {
     "Main options": ("--set", "--outcome", "--until", "--vary", "--country", "--replicates"),
     "Ranking": ("--all", "--rank", "--baseline"),
     "Input": ("--countries", "--levers", "--evidence", "--seed", "--points", "--from", "--resume"),
-    "Output": ("--details", "--json", "--no-figures", "--results", "--format", "--keep"),
+    "Output": ("--details", "--json", "--no-figures", "--quick", "--results", "--format", "--keep"),
     "Computing": ("--workers", "--executor", "--scheduler"),
 }
 """The options of the `GROUPED_COMMANDS` by their first name, in the order of the help. Any others follow."""

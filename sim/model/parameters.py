@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 
 import numpy as np
@@ -34,6 +34,19 @@ def sample_scenario_overrides(
     for name, sampled in _sample_by_name(draws, {name: one.quantiles for name, one in ranges.items()}).items():
         values[name] = sampled.clip(ranges[name].low, ranges[name].high) if ranges[name].unclipped else sampled
     return values
+
+
+def centre_drawn_coefficients(
+    values: ParameterValues, inputs: ScenarioArrays, draws: RandomDraws, names: Iterable[str]
+) -> ParameterValues:
+    """Replace some coefficients by the centres of their ranges. A value that a scenario or a sweep sets is kept."""
+    ranges = {f"law.{name}": inputs.evidence.coefficient_ranges[name] for name in names}
+    drawn = {**_sample_by_name(draws, ranges), **sample_scenario_overrides(inputs, draws, tuple(ranges))}
+    centred = {}
+    for name, (_, centre, _) in ranges.items():
+        value = getattr(values.coefficients, name.removeprefix("law."))
+        centred[name] = np.where(np.abs(value - drawn[name]) < 1e-12, inputs.overrides.get(name, centre), value)
+    return values.replace(inputs.evidence, centred)
 
 
 def _sample_by_name(draws: RandomDraws, ranges: Mapping[str, ValueRange]) -> dict[str, Floats]:

@@ -65,6 +65,7 @@ LATER_SCENARIOS = [
     "network_alone",
     "nuclear_threats",
     "pact_us_command",
+    "pact_with_foresight",
     "pact_with_veto",
     "secrets_doubted",
     "technology_controls_hold",

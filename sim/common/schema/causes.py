@@ -16,17 +16,20 @@ CAUSE_LABELS: Mapping[str, str] = {
     **EFFECT_CAUSES,
     # What is left of a change of posture
     "membership": "membership of the pact",
+    "treaty": "a treaty with {hub}",
     "script": "a decision that the scenario sets",
     # The further causes of a change in a pact's chance
     "duties": "the pact's duties",
     "planning": "joint planning",
     "members": "fellow members",
     "pact_wars": "wars to fight for the pact",
+    "foreseen_crises": "foreseen crises",
     "outside_option": "ties to {hub} outside the pact",
     "ratification": "ratification",
     "consent": "consent by {hub}",
     "quorum": "the quorum",
     "invitees": "the invitees",
+    "needed": "the invitees",
     "timing": "the years on offer",
     TERMS_PART: "the pact's terms",
 }
@@ -48,15 +51,16 @@ DIRECTED_PHRASES: Mapping[str, tuple[str, str]] = {
     OTHER_CAUSE: ("a smaller threat from other powers", "a greater threat from other powers"),
     CONQUEST_CAUSE: ("less frequent conquest", "more frequent conquest"),
     "membership": ("less frequent membership of the pact", "more frequent membership of the pact"),
+    "treaty": ("the loss of a treaty with {hub}", "a treaty with {hub}"),
     "duties": ("lighter duties in the pact", "heavier duties in the pact"),
     "planning": ("less joint planning", "more joint planning"),
     "members": ("less valued fellow members", "more valued fellow members"),
     "pact_wars": ("fewer wars to fight for the pact", "more wars to fight for the pact"),
+    "foreseen_crises": ("fewer foreseen crises", "more foreseen crises"),
     "outside_option": ("weaker ties to {hub} after a refusal", "closer ties to {hub} after a refusal"),
     "ratification": ("slower ratification", "faster ratification"),
     "consent": ("less frequent consent by {hub}", "more frequent consent by {hub}"),
     "quorum": ("a lower quorum", "a higher quorum"),
-    "invitees": ("dropped invitees", "added invitees"),
     "timing": ("fewer years on offer", "more years on offer"),
 }
 """The phrases for a cause that has fallen and one that has risen, whichever way countries answer it."""

@@ -6,7 +6,7 @@ import re
 from collections.abc import Iterable, Mapping
 from typing import TYPE_CHECKING
 
-from sim.common.utils.formatting import THREAT, TOO_NEW, UNEXPLAINED, add_article_to_country_name
+from sim.common.utils.formatting import FORESEEN_CRISES, THREAT, TOO_NEW, UNEXPLAINED, add_article_to_country_name
 from sim.common.utils.messages import Message, capitalize_first, translatable
 
 if TYPE_CHECKING:
@@ -31,6 +31,7 @@ _TERM_LABELS = {
     "home": "domestic politics",
     UNEXPLAINED: "not explained by the model",
     THREAT: "announced threats",
+    FORESEEN_CRISES: "foreseen crises",
     TOO_NEW: "gains too new to count",
 }
 

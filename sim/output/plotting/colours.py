@@ -28,6 +28,7 @@ TERM_COLOURS: Mapping[str, str] = {
     "home": "#edc02e",
     "unexplained": "#cc79a7",
     "threat": "#7b3294",
+    "foreseen_crises": "#009e73",
 }
 
 MOVE_LIMITS = (SMALLEST_MOVE, 0.05, 0.1, 0.2)

@@ -78,7 +78,7 @@ def tabulate_region(summary: ScenarioSummary) -> TextTable:
     if summary.baseline:
         headers.append(summary.scenario_heading)
     rows = []
-    for row in (*filter(None, [summary.alignment.mean]), *summary.sides, *summary.outcomes, *summary.conquests):
+    for row in summary.regional_rows:
         levels = [row.level_text, row.scenario_text] if summary.baseline else [row.level_text]
         rows.append([row.full_label, *levels, *_format_after_scenario(summary, row, _read_text)])
     return TextTable([*headers, *list_headings_after_scenario(summary)], rows)

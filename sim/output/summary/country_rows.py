@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import NamedTuple
 
+from sim.common.schema.outcomes.builtin import EXPECTED_CONQUESTS
 from sim.common.schema.outcomes.resolver import ScopedOutcome
 from sim.common.schema.tables import CONQUERED
 from sim.common.utils.formatting import MINUS, SMALLEST_MOVE
@@ -28,7 +29,6 @@ REST_NOTE = f"No other country moves clearly by {SMALLEST_MOVE}, and no other ro
 OWN_REST_NOTE = "Measures that do not clearly change are left out; --outcome shows any."
 
 _MEASURES = {
-    "conquest_risk.mean": ("Risk of conquest, % a year", 2),
     "effort.mean": ("Defence spending, % of GDP", 2),
     CAPABILITY: ("Capability, baseline = 100", 0),
     "nuclear.end": ("Nuclear-armed, % of runs", 0),
@@ -44,20 +44,23 @@ class CountryRow(NamedTuple):
     posture: str = ""
 
 
-def list_country_rows(results: StudyResults, code: str, *, has_members: bool) -> list[CountryRow]:
-    """List a country's alignment, its postures from the hub's side to conquest, and its other measures."""
+def list_country_rows(results: StudyResults, code: str, conquests: str, *, has_members: bool) -> list[CountryRow]:
+    """List a country's alignment, its postures from the hub's side down, its `conquests`, and its other measures."""
 
     def build(name: str, label: str, decimals: int, posture: str = "") -> CountryRow:
         selected = scope_outcome(results, name, code)
         return CountryRow(replace(selected, outcome=replace(selected.outcome, decimals=decimals)), label, posture)
 
     rows = [build(ALIGNMENT, label_alignment(results, code), 2)]
-    for posture in [*(name for name in reversed(results.postures) if name != CONQUERED), CONQUERED]:
-        name = "conquered.end" if posture == CONQUERED else f"posture.{posture}.end"
+    for posture in [name for name in reversed(results.postures) if name != CONQUERED]:
         label = results.posture_label(posture)
         if has_members and posture == ALLY:
             label += ", no pact"
-        rows.append(build(name, f"  {label}, % of runs", 0, posture))
+        rows.append(build(f"posture.{posture}.end", f"  {label}, % of runs", 0, posture))
+    if conquests == EXPECTED_CONQUESTS.name:
+        rows.append(build(conquests, "  Expected conquest, % of runs", 1, CONQUERED))
+    else:
+        rows.append(build(conquests, f"  {results.posture_label(CONQUERED)}, % of runs", 0, CONQUERED))
     for name, (label, decimals) in _MEASURES.items():
         if name in results.outcomes:  # a user's outcome may have displaced it
             rows.append(build(name, f"  {label}", decimals))
@@ -72,5 +75,5 @@ def label_alignment(results: StudyResults, code: str) -> str:
 def write_legend(results: StudyResults) -> list[str]:
     """Explain the table."""
     scale = f"Alignment runs from {MINUS}1 ({{challenger}}, or conquered) to +1 ({{hub}})."
-    periods = "Spending and risk are means of all years, GDP lost is their total."
+    periods = "Spending is the mean of all years, GDP lost is their total."
     return [results.insert_power_names(scale), periods, f"Means of all runs, not a forecast.   {MARKS_LEGEND}"]

@@ -16,6 +16,7 @@ from typing import Any, Literal, NamedTuple
 from sim.common.schema.manifest import Manifest
 from sim.common.schema.outcomes import ALL, define_for_scope
 from sim.common.schema.outcomes.resolver import ScopedOutcome
+from sim.common.schema.risk_causes import has_yearly_causes
 from sim.output.summary.shown_outcomes import PACT_CHANCES
 from sim.output.wording.changed_countries import count_changes, list_changed_countries, list_unsimulated_changes
 from sim.studies.analysis.main_outcomes import ALIGNMENT
@@ -48,7 +49,7 @@ class Focus(NamedTuple):
         """Return the `--outcome` with which `explain COUNTRY` opens with this subject."""
         if self.country == ALL:
             return (self.selected.key,)
-        return () if self.selected.outcome.name == ALIGNMENT else (self.selected.outcome.name, "alignment")
+        return () if self.selected.outcome.name == ALIGNMENT else (self.selected.outcome.name,)
 
     def to_dict(self) -> dict[str, Any]:
         """Return the keys that name the subject in `--json`."""
@@ -116,7 +117,8 @@ def find_selected_country(manifest: Manifest) -> str | None:
 def has_causes(results: StudyResults, selected: ScopedOutcome) -> bool:
     """Return whether `explain` can split the effect on an outcome by cause."""
     name = results.get_builtin_name(selected.outcome.name)
-    return name in PACT_CHANCES or (name == ALIGNMENT and selected.members == (selected.scope,))
+    is_alignment = name == ALIGNMENT and selected.members == (selected.scope,)
+    return is_alignment or name in PACT_CHANCES or has_yearly_causes(selected.outcome)
 
 
 def is_worth_explaining(results: StudyResults, focus: Focus) -> bool:

@@ -5,9 +5,8 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 
 from sim.common.schema.outcomes import ALL, Outcome
-from sim.common.schema.outcomes.builtin import CONQUERED_AT_END
 from sim.common.schema.outcomes.labels import (
-    CONQUEST_LABEL,
+    CONQUEST_LABELS,
     MATRIX_LABELS,
     PACT_CHANCE_LABEL,
     SUMMARY_LABELS,
@@ -89,8 +88,8 @@ def show_outcome(results: StudyResults, selected: ScopedOutcome, *, with_place: 
         if builtin in _MEAN_POSITIONS:
             unit = ""
             name += " of unconquered countries" if outcome.omits_conquered else ""
-    elif builtin == CONQUERED_AT_END.name and not selected.is_group:
-        name = remove_year(CONQUEST_LABEL).format(country=selected.scope_name)
+    elif builtin in CONQUEST_LABELS and not selected.is_group:
+        name = remove_year(CONQUEST_LABELS[builtin]).format(country=selected.scope_name)
         outcome = replace(outcome, decimals=1)
         preposition = "by"
     elif with_place:

@@ -6,6 +6,7 @@ from dataclasses import replace
 
 import numpy as np
 
+from sim.common.schema.outcomes.builtin import CONQUERED_AT_END, EXPECTED_CONQUESTS
 from sim.output.summary.country_rows import (
     CAPABILITY,
     MIN_POSTURE_SHARE,
@@ -32,11 +33,21 @@ def read_country_rows(reader: SweepRowReader, code: str) -> list[tuple[SweepRow,
     member = SweptOutcome.from_scoped(scope_outcome(reader.results, f"posture.{MEMBER}.end", code))
     has_members = bool((reader.read(member, "").means > 0).any())
     rows = []
-    for selected, label, posture in list_country_rows(reader.results, code, has_members=has_members):
+    conquests = _find_conquest_outcome(reader, code)
+    for selected, label, posture in list_country_rows(reader.results, code, conquests, has_members=has_members):
         rows.append((reader.read(SweptOutcome.from_scoped(selected), label), posture))
     willing = replace(member, outcome=replace(member.outcome, name=WILLING, decimals=0))
     rows.append((reader.read(willing, WILLING_LABEL), ""))
     return [(row, posture) for row, posture in rows if not np.isnan(row.means).all()]
+
+
+def _find_conquest_outcome(reader: SweepRowReader, code: str) -> str:
+    """Return the expected conquests, or the counted ones if the sweep is older or a conquest is certain."""
+    for outcome in (CONQUERED_AT_END, EXPECTED_CONQUESTS):
+        means = reader.read(SweptOutcome.from_scoped(scope_outcome(reader.results, outcome.name, code)), "").means
+        if np.isnan(means).all() or (means >= 1).any():
+            return CONQUERED_AT_END.name
+    return EXPECTED_CONQUESTS.name
 
 
 def narrow_to_country(results: StudyResults, summary: SweepSummary, code: str, *, with_others: bool) -> SweepSummary:

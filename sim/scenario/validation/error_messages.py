@@ -422,7 +422,7 @@ def _map_misplaced_keys_to_paths(model: type[BaseModel]) -> dict[str, str]:
     def collect(section: type[BaseModel], prefix: str) -> None:
         # Visit `all` first, so that a country parameter is suggested for all countries.
         for name in sorted(section.model_fields, key=lambda name: name != ALL_COUNTRIES):
-            if name == WHAT_IF:
+            if name in (WHAT_IF, "late_policies"):  # only a saved study has the latter
                 continue
             field = section.model_fields[name]
             if prefix and not field.deprecated:

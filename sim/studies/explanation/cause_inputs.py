@@ -39,6 +39,7 @@ _PACT_INPUTS: Mapping[str, Mapping[str, int]] = {
     "planning": {"preparedness": 1},
     "members": {"added_member_forces": 1, "member_mistrust": -1},
     "pact_wars": {"members_wars_cost": 1, "member_vetoed_wars_cost": -1},
+    "foreseen_crises": {"foreseen_pressure": 1},
     "hub_forces": {**INPUTS_BY_CAUSE["hub_forces"], "outside_promise": 1},
 }
 

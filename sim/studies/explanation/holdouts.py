@@ -26,6 +26,7 @@ PACT_CAUSES: Mapping[str, int] = {
     "consent": 1,
     "quorum": -1,
     "invitees": 1,
+    "needed": -1,
     "timing": 1,
     TERMS_PART: 0,
 }
@@ -42,17 +43,24 @@ class Holdouts(NamedTuple):
         shares: Each actor's weight; shape (actors, worlds).
         causes: That weight by each of `PACT_CAUSES`; shape (causes, actors, worlds).
         input_weights: The weights for `SIGNING.find_direction`; shape (inputs, actors, worlds).
+        left_out: 1 for the signatories that the other scenario does not invite; shape (actors, worlds).
     """
 
     shares: Floats
     causes: Floats
     input_weights: Floats
+    left_out: Floats
 
     @classmethod
     def create_empty(cls, n_countries: int, n_worlds: int) -> Holdouts:
         """Return worlds in which nobody has held out."""
         shape = (n_countries + 2, n_worlds)
-        return cls(np.zeros(shape), np.zeros((len(PACT_CAUSES), *shape)), np.zeros((len(SIGNING.inputs), *shape)))
+        return cls(
+            np.zeros(shape),
+            np.zeros((len(PACT_CAUSES), *shape)),
+            np.zeros((len(SIGNING.inputs), *shape)),
+            np.zeros(shape),
+        )
 
     @property
     def is_found(self) -> Flags:
@@ -106,9 +114,14 @@ class PactDecisions:
 
 
 def find_holdouts(behind: PactDecisions, ahead: PactDecisions, worlds: Flags) -> Holdouts:
-    """Return the countries that sign in this step in one scenario, and hold out in the other, in some worlds."""
+    """Return the countries that hold out in this step in one scenario, while the other has enough signatures."""
     holdouts = Holdouts.create_empty(*ahead.signs.shape)
-    signs = ahead.signs & ahead.negotiation.candidates & worlds
+    stays_out = (behind.gain < INDIFFERENCE_TOLERANCE) | behind.negotiation.must_refuse
+    needed, left_out = _find_needed_invitees(behind.batch, ahead.batch, ahead.signs)
+    holdouts.blame(slice(_HUB), needed & stays_out & worlds, "needed")
+    holdouts.left_out[:_HUB] = left_out & holdouts.is_found
+
+    signs = ahead.signs & ahead.negotiation.candidates & worlds & ~holdouts.is_found
     refuses = signs & (behind.gain < INDIFFERENCE_TOLERANCE)
     by_choice = refuses & ahead.negotiation.is_free
     for row in np.flatnonzero(by_choice.any(1)).tolist():
@@ -124,6 +137,21 @@ def find_holdouts(behind: PactDecisions, ahead: PactDecisions, worlds: Flags) ->
     holdouts.blame(countries, signs & (refuses | behind.negotiation.must_refuse | lacks_cosigner), "script")
     holdouts.blame(countries, signs & behind.batch.state.fallen, CONQUEST_CAUSE)
     return holdouts
+
+
+def _find_needed_invitees(behind: WorldBatch, ahead: WorldBatch, signatories: Flags) -> tuple[Flags, Flags]:
+    """Compare the invitees of `behind` with the signatories of `ahead`.
+
+    Returns:
+        The invitees whom the quorum needs only because the lists differ, and the signatories that are not invited.
+    """
+    assert behind.pact is not None
+    assert ahead.pact is not None
+    invited = behind.pact.invited.any(0)
+    left_out = signatories & ~invited
+    is_short = signatories.any(0) & ((signatories & invited).sum(0) < behind.pact_terms.quorum)
+    needed = invited & ~signatories & is_short & (left_out.any(0) | ~ahead.pact.invited.any(0))
+    return needed, left_out
 
 
 def _split_refusal(behind: PactDecisions, ahead: PactDecisions, row: int) -> tuple[Floats, Floats]:
@@ -157,19 +185,21 @@ def find_other_obstacles(behind: WorldBatch, ahead: WorldBatch) -> Holdouts:
     rate_behind, rate_ahead = (batch.parameters.countries["ratification_rate"] for batch in (behind, ahead))
     is_slower = ahead.is_member & behind.state.signed & ~behind.state.ratified & (rate_behind < rate_ahead)
     has_fewer_years = invited_behind.any(1).sum(0) < invited_ahead.any(1).sum(0)
-    is_uninvited = ahead.is_member & ~invited_behind.any(0)
+    needed, left_out = _find_needed_invitees(behind, ahead, ahead.is_member)
     hub_has_left: Flags = ~np.asarray(is_pact_still_possible(behind), np.bool_)
     obstacles: list[tuple[int | slice, Flags, str]] = [
         (_TERMS, np.asarray(ahead.pact.in_force and not behind.pact.in_force), "script"),
         (_HUB, behind.state.hub_blocks & ahead.pact.led, "consent"),
         (_HUB, hub_has_left & ahead.pact.led, "consent"),
         (slice(_HUB), is_slower, "ratification"),
+        (slice(_HUB), needed & ~behind.state.ratified & ~has_fewer_years, "needed"),
         (_TERMS, ahead.is_member.sum(0) < behind.pact_terms.quorum, "quorum"),
         (_TERMS, has_fewer_years, "timing"),
-        (_TERMS, np.asarray(is_uninvited.any(0)), "invitees"),
+        (_TERMS, np.asarray(left_out.any(0)), "invitees"),
         (_TERMS, np.asarray(True), TERMS_PART),
     ]
     holdouts = Holdouts.create_empty(*ahead.state.posture.shape)
     for actors, where, cause in obstacles:
         holdouts.blame(actors, where & ~holdouts.is_found, cause)
+    holdouts.left_out[:_HUB] = left_out
     return holdouts

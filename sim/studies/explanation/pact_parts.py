@@ -16,7 +16,8 @@ import numpy as np
 from sim.common.schema.causes import TERMS_PART, describe_cause
 from sim.common.schema.labels import build_power_name_placeholders
 from sim.common.schema.metadata import StudyReferenceData
-from sim.common.utils.messages import Message, capitalize_first
+from sim.common.utils.formatting import add_article_to_country_name
+from sim.common.utils.messages import Message, capitalize_first, join_list, translatable
 from sim.common.utils.resumable import run_to_completion
 from sim.common.utils.statistics import mean_with_confidence_interval
 from sim.model.mechanisms.offers import negotiate_pact
@@ -28,6 +29,20 @@ from sim.studies.simulation.batches import split_into_batches
 from sim.studies.simulation.factory import ModelFactory, WorldIds
 from sim.studies.simulation.runner import ProgressCallback
 from sim.studies.simulation.workers import map_jobs_across_workers
+
+_INVITEE_PHRASES = translatable(
+    {
+        (True, True): (
+            "relying on {needed} instead of {left_out}, which would have signed",
+            "relying on {left_out} instead of {needed}, which held out",
+        ),
+        (True, False): ("leaving out {left_out}, which would have signed", "the signature of {left_out}"),
+        (False, True): ("relying on {needed}, which held out", "doing without {needed}, which held out"),
+    }
+)
+"""By whether a signatory is left out and whether another country is needed: for a lower and for a higher chance."""
+
+_MIN_SHARE = 0.25  # of the most frequent country's weight
 
 
 class _HoldoutJob(NamedTuple):
@@ -92,7 +107,9 @@ def _run_holdout_job(factory: ModelFactory, job: _HoldoutJob) -> Holdouts:
 def _iter_holdout_job(factory: ModelFactory, job: _HoldoutJob) -> Generator[None, None, Holdouts]:
     scenario = factory.scenarios[0]
     n_steps = round((job.year + 1 - scenario.start) / scenario.step)
-    behind, ahead = list(factory.build_models(job.ids))[:: job.sign]  # the pact forms in `ahead`
+    behind, ahead = factory.build_models(job.ids)
+    if job.sign < 0:  # the pact forms in `ahead`
+        behind, ahead = ahead, behind
     latest = Holdouts.create_empty(len(ahead.state.posture), ahead.worlds)
     is_open = np.ones(ahead.worlds, np.bool_)
 
@@ -130,9 +147,24 @@ def iter_pact_parts(
             if row["ci_low"] > 0 or row["ci_high"] < 0:  # noise has no cause
                 cause, direction = _find_main_cause(holdouts, actor)
                 row |= {"cause": cause, "phrase": describe_cause(cause, direction, facts)}
+                if cause in ("needed", "invitees"):
+                    row["phrase"] = _describe_invitees(holdouts, np.sign(row["difference"]), countries, facts)
             rows.append(row)
     yield _summarise_part("total", "Total", holdouts.shares.sum(0).round(), n_runs)
     yield from sorted(rows, key=lambda row: -abs(row["difference"]))
+
+
+def _describe_invitees(holdouts: Holdouts, sign: float, countries: Sequence[str], facts: StudyReferenceData) -> str:
+    """Name who signs in one scenario but is not invited in the other, and who has to sign there instead."""
+
+    def name_main(weights: Floats) -> str:
+        totals = np.maximum(sign * weights[: len(countries)], 0).sum(-1)
+        main = [code for code, total in zip(countries, totals, strict=True) if total > _MIN_SHARE * totals.max()]
+        return join_list([add_article_to_country_name(facts.countries[code].name) for code in main]) if main else ""
+
+    left_out = name_main(holdouts.left_out)
+    needed = name_main(holdouts.causes[list(PACT_CAUSES).index("needed")])
+    return Message(_INVITEE_PHRASES[bool(left_out), bool(needed)][int(sign > 0)], left_out=left_out, needed=needed)
 
 
 def _summarise_part(part: str, label: str, shares: Floats, n_runs: int) -> dict[str, Any]:

@@ -8,7 +8,8 @@ from typing import TYPE_CHECKING
 
 import numpy as np
 
-from sim.common.utils.formatting import THREAT, TOO_NEW, UNEXPLAINED
+from sim.common.schema.tables import PACT_TERMS
+from sim.common.utils.formatting import FORESEEN_CRISES, THREAT, TOO_NEW, UNEXPLAINED
 from sim.errors import InputError, InputProblem, SourceLocation, suggest_similar_name
 from sim.evidence.loader import Evidence
 from sim.model.choice import choose_postures, mask_postures_open_without_offer
@@ -62,6 +63,7 @@ class UtilityBreakdown:
         refusal_posture: its posture if it refuses the treaty or pact on offer; shape (worlds,).
         home_parts: the gain from signing that is due to each of `BREAKDOWN_HOME_PARTS`; shape (parts, worlds).
         is_fixed: whether a policy fixes its posture or its signature; shape (worlds,).
+        foreseen_crises: the part of the term `security` that is due to `crisis_foresight`; shape (postures, worlds).
     """
 
     scenario: str
@@ -74,6 +76,7 @@ class UtilityBreakdown:
     refusal_posture: Ints
     home_parts: Floats
     is_fixed: Flags
+    foreseen_crises: Floats
 
     @property
     def utility(self) -> Floats:
@@ -235,6 +238,11 @@ class PostureOptionsBeforeChoice:
         conditions = model.conditions.select_countries([row], len(model.inputs.evidence.countries))
         terms = dict(zip(SEPARATED_TERMS, self._compute_terms(row, conditions), strict=True))
         terms |= self._compute_deductions(row)
+        foreseen = np.zeros_like(terms["security"])
+        if model.signing_terms is not None:
+            member = model.inputs.evidence.member
+            foreseen[member] = model.signing_terms[PACT_TERMS.index(FORESEEN_CRISES), row] * self.offered[member, row]
+            terms["security"] += foreseen
 
         held = model.state.posture[row]
         postures = np.arange(len(model.posture_names))[:, None]
@@ -253,6 +261,7 @@ class PostureOptionsBeforeChoice:
             refusal_posture=np.where(offered.any(0), self.refusal_posture[row], held),
             home_parts=self._split_home_term(row, conditions, terms["home"]),
             is_fixed=np.broadcast_to(is_fixed, held.shape),
+            foreseen_crises=foreseen,
         )
 
     def _compute_terms(self, row: int, conditions: Conditions) -> Floats:

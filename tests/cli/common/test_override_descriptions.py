@@ -68,8 +68,8 @@ def test_summary_and_manifest_have_the_rate_paid(run_cli, tmp_path) -> None:
 def test_run_and_sweep_report_the_mode_and_the_replaced_range(run_cli, tmp_path) -> None:
     (tmp_path / "mine.yaml").write_text("extends: asian_nato\ncountries: {Japan: {trust_in_us: 0.4}}\n", "utf-8")
     for command in (("run", "mine.yaml"), ("sweep", "asian_nato", "--vary", "Japan.trust_in_us=0.2,0.5")):
-        text = read_text(run_cli(*command, *QUICK))
-        assert "Treated as a what-if" in read_text(run_cli("results", "latest", "--details"))
+        text = read_text(run_cli(*command, *QUICK, "--details"))
+        assert "Treated as a what-if" in text
         assert "instead of drawn from the evidence's range: countries.JPN.trust_in_us" in text
 
 
@@ -79,7 +79,7 @@ def test_repeat_with_another_value_keeps_before_and_after_apart(run_cli) -> None
     output = run_cli("run", "--from", "latest", "--set", "Japan.trust_in_us=0.1", "--no-figures")
     assert "changes only the second scenario" in output.err
     assert "before and after: 12 countries" in read_text(output)
-    assert "Japan trust_in_us: 0.48 -> 0.10" in read_text(output)
+    assert "Japan's trust in the US, 0.48 -> 0.10" in read_text(output)
 
 
 def test_countries_shows_todays_tariff(run_cli) -> None:

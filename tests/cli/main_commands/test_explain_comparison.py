@@ -65,16 +65,16 @@ def test_the_hint_and_against_give_the_same_screen(run_cli, tmp_path):
     [
         (
             "{type: government, start: 2028, end: 2034, countries: [PHL], orientation: -0.7}",
-            ["Philippines", "--year", "2034"],
+            ["Philippines"],
         ),
         (
             "{type: conquest, start: 2028, countries: [TWN]}, "
             "{type: treaty_offer, start: 2028, countries: [KOR], ended: true}",
-            ["South Korea"],
+            ["Taiwan", "--outcome", "conquered.end"],
         ),
     ],
 )
-def test_the_hint_names_the_peak_and_no_conquered_country(run_cli, tmp_path, policy, expected):
+def test_the_hint_follows_the_headline_on_a_fading_effect_or_a_conquest(run_cli, tmp_path, policy, expected):
     (tmp_path / "mine.yaml").write_text(f"extends: status_quo\npolicies: [{policy}]", encoding="utf-8")
     assert read_hint(run_cli("compare", "status_quo", "mine.yaml", "--runs", "40", "--no-figures"))[2:] == expected
 
@@ -172,10 +172,11 @@ def test_the_hint_explains_a_changed_chance(run_cli):
     assert (total["part"], first["part"]) == ("total", "terms")
 
 
-def test_the_hint_explains_a_headline_on_costs(run_cli):
+def test_a_headline_on_spending_gets_no_hint_that_would_repeat_it(run_cli):
     result = run_cli("compare", "status_quo", "--set", "burden_demand.target=6", *QUICK, "--runs", "40")
     country, size = re.search(r"\n\nMean defence spending .* most in (.*), by (\S+)%", result.out).groups()
-    finding = read_screen(run_cli(*read_hint(result), "--no-figures")).partition("\n")[0]
+    assert "Why:" not in result.out
+    finding = read_screen(run_cli("explain", "latest", "--no-figures")).partition("\n")[0]
     assert f"{country}: {size} higher" in finding
 
 
@@ -184,9 +185,7 @@ def test_the_hint_of_a_refusal_repeats_the_comparisons_runs(run_cli, tmp_path):
     result = run_cli("compare", "base.yaml", "asian_nato", "--runs", "70", "--until", "2027", "--no-figures")
     share, cost = re.search(r"Australia +(\d+%) +(.*)", result.out).groups()
     lines = run_cli(*read_hint(result), "--no-figures").out.splitlines()
-    assert lines[0].startswith("Australia refuses")
-    assert cost in lines[0]
-    assert f"willing to sign in {share}" in lines[1]
+    assert f"Australia is the least willing invitee, in {share} of runs. Its largest cost is {cost}" in " ".join(lines)
     assert len(lines) <= 30
 
 
@@ -221,7 +220,7 @@ def test_a_chance_is_split_unless_a_custom_policy_would_run_again(run_cli, tmp_p
 
 
 def test_a_year_outranks_the_chance_of_the_pact(run_cli):
-    run_cli("compare", "asian_nato", "--set", "pact.in_force=true", *QUICK, "--runs", "30")
+    run_cli("compare", "asian_nato", "--set", "pact.quorum=2", *QUICK, "--runs", "100")
     assert read_screen(run_cli("explain", "latest", "--no-figures")).startswith("The pact's chance by 2029")
     assert "2028" in read_screen(run_cli("explain", "latest", "--year", "2028", "--no-figures")).splitlines()[0]
 

@@ -44,7 +44,8 @@ def test_footer_names_the_lead_figure(run_cli: RunCli, compared: CommandStudy, t
     (folder / "figures").mkdir()
     for name in ("votes", "alignment", "network"):
         (folder / "figures" / f"{name}.png").touch()
-    assert read_footer(run_cli("results", "latest").out)["Figures"] == "figures/alignment.png; also votes, network"
+    assert read_footer(run_cli("results", "latest").out)["Saved"].endswith("(figures/alignment.png)")
+    assert "Figures: figures/alignment.png; also votes, network\n" in run_cli("results", "latest", "--details").out
 
 
 @pytest.mark.slow

@@ -82,9 +82,9 @@ def resumed(run_cli: RunCli) -> Callable[[Path], None]:
     """Resume the sweep in a folder and check that it equals the uninterrupted one."""
 
     def resume(home: Path) -> None:
-        result = run_cli("sweep", "--resume", f"results/{unfinished(home).name}", "--no-figures", cwd=home)
+        result = run_cli("sweep", "--resume", f"results/{unfinished(home).name}", "--no-figures", "--details", cwd=home)
         assert (result.code, result.err) == (0, "")
-        assert result.out.endswith("\nAgain: pactsim sweep duties.yaml\n")  # and not the command that continued it
+        assert result.out.endswith("\nAgain:   pactsim sweep duties.yaml\n")  # and not the command that continued it
         same(home)
 
     return resume

@@ -41,7 +41,7 @@ def test_study_is_reproduced_exactly(run_cli: RunCli, compared: CommandStudy, tm
     again = only(tmp_path / "again")
     assert again.name == compared.folder.name
     assert digests(again) == digests(compared.folder)
-    assert f"Figures: pactsim plot again/{again.name}\n" in with_slashes(result.out)
+    assert f"Details: pactsim results again/{again.name} --details\n" in with_slashes(result.out)
 
 
 @pytest.mark.slow

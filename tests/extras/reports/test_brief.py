@@ -43,7 +43,7 @@ def test_brief_shows_the_summary_in_order(before_after: sim.Comparison) -> None:
     for text, chart in ((brief.html(), "<figure>"), (brief.markdown("a.png"), "(<a.png>)")):
         positions = [text.index(part) for part in (*opening, chart, "Expected wars by 2045", "Limitations")]
         assert positions == sorted(positions)
-        assert text.index("is fixed") > text.index(chart)
+        assert text.index("Nobody knows") > text.index(chart)
         assert "Assumed" not in text
     assert brief.markdown().count("The pact forms by") == 1
     assert brief.shown == "overview"

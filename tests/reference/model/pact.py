@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
+from .foresight import foresee_pressure
 from .inputs import PactTerms
 from .offers import find_willing
 from .postures import Posture, further_from_hub
@@ -107,7 +108,10 @@ class Pact:
         """Return the gain from signing with a group, for those in it who are free to refuse."""
         gains = {}
         for country in filter(self.is_free_to_refuse, group):
-            if_signed = weigh(country, self.model.postures.member, group).utility
+            membership = weigh(country, self.model.postures.member, group)
+            others = self.keep_viable([other for other in group if other is not country])
+            foreseen_threat = country.conditions.stake * foresee_pressure(country, group, others)
+            if_signed = membership.utility - foreseen_threat * membership.protection.vulnerability
             outside_option = self.find_outside_option(country, group)
             gains[country] = if_signed - country.utility_of(outside_option)
             if self.terms.includes_hub:

@@ -181,6 +181,8 @@ def define_for_scope(outcome: Outcome) -> Outcome:
     """Return an outcome as it is shown for one country or the mean of several. A count of countries is then a share."""
     if outcome.unit == CAPABILITY_SHARE_UNIT:  # one country is on a side or not, whatever its capability
         return replace(outcome, unit="share of runs" if outcome.when == "end" else "share of runs and years")
+    if outcome.column == "expected_conquests" and outcome.formula is None:
+        return replace(outcome, unit="share of runs", display="percent", decimals=1)
     if outcome.unit == MEAN_COUNT_UNIT:
         unit = "share of runs and years"
     elif outcome.unit == "countries" and outcome.across == "sum" and outcome.when in ("end", "any"):

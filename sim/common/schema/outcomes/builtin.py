@@ -16,6 +16,19 @@ CONQUERED_AT_END = Outcome(
     better="lower",
 )
 
+EXPECTED_CONQUESTS = Outcome(
+    name="expected_conquests.sum",
+    label="Expected conquests",
+    unit="countries",
+    table="countries",
+    column="expected_conquests",
+    when="sum",
+    across="sum",
+    better="lower",
+    decimals=3,
+)
+"""Has the mean of the conquered countries with far less noise."""
+
 COUNTED_WARS = "wars.sum"
 EXPECTED_WARS = "expected_wars.sum"
 """Has the same mean as the counted wars with far less noise, so conclusions rest on it if a study has it."""
@@ -660,6 +673,7 @@ BUILTIN_OUTCOMES = (
         when="mean",
         across="only",
     ),
+    EXPECTED_CONQUESTS,
 )
 
 

@@ -85,7 +85,7 @@ def test_flat_response_and_undecided_point_are_reported(
     make_experiment: Callable[..., TippingConditionEvaluator],
 ) -> None:
     experiment = make_experiment("MEAN(trust.mean.JPN) > 0.1", "policies.pact.end=2040:2045", worlds=6)
-    assert "policies.pact.end has no effect" in describe_tipping_results(experiment, experiment.compute_curves(5, 1))[0]
+    assert "pact.end has no effect" in describe_tipping_results(experiment, experiment.compute_curves(5, 1))[0]
     single_world = make_experiment(TRUST_CONDITION, TRUST_RANGE, worlds=1).evaluate(0.9)  # has a mean but no interval
     assert single_world.holds
     assert not single_world.decided

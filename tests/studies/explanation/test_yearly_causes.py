@@ -1,0 +1,191 @@
+"""Effects on crises, wars, conquest, economic loss and capability are split by cause."""
+
+import random
+import re
+import shlex
+
+import numpy as np
+import pytest
+
+import sim
+from sim.cli import main
+from sim.model.recorder import RecordedColumns
+from sim.studies.simulation.factory import ModelFactory
+
+pytestmark = pytest.mark.slow
+
+PACT = {"type": "formal_pact", "start": 2027, "invited": ["AUS", "JPN", "PHL"], "in_force": True}
+WAR = {"type": "war", "start": 2028, "flashpoints": ["taiwan_strait"]}
+TARIFF = {"type": "tariff", "start": 2027, "rate": 60}
+DIALOGUE = {"type": "dialogue", "start": 2027, "strength": 0.5}
+PRESSURE = {"type": "assertiveness", "start": 2027, "strength": 2}
+CONQUEST = {"type": "conquest", "start": 2028, "countries": ["TWN"]}
+CONTROLS = {"type": "export_controls", "start": 2027, "share": 0.5}
+ARMS = {"type": "arms_and_technology", "start": 2027, "change": 0.5, "countries": ["TWN"]}
+TROOPS = {"type": "commitment", "start": 2027, "change": 0.5}
+GUARANTEE = {"type": "security_guarantee", "start": 2027, "change": 0.4, "countries": ["TWN"]}
+SPENDING = {"type": "decision", "start": 2027, "country": "JPN", "effort": 4}
+NO_RESPONSE = {"provocation": 0, "deterrence": 0}
+
+
+def write(*policies, **sections):
+    return {"extends": "status_quo", "policies": list(policies), **sections}
+
+
+def compare(baseline, scenario, runs=8, until=2029):
+    named = {**baseline, "name": "a"}, {**scenario, "name": "b"}
+    return sim.compare(*named, replicates=runs, until=until, workers=1, quick=True)
+
+
+def split(outcome, scenario, baseline=None, until=2029, **parameters):
+    """Return the parts that are not zero. The `parameters` hold in both scenarios."""
+    both = [{**one, "parameters": parameters | one.get("parameters", {})} for one in (baseline or write(), scenario)]
+    rows = sim.explain(compare(*both, until=until), outcome=outcome).table("effect_parts")
+    causes = rows[(rows["scope"] == rows["scope"].iloc[-1]) & (rows["split"] == "cause")]
+    assert len(causes)
+    return {row.part: row.difference for row in causes.itertuples() if abs(row.difference) > 1e-7}
+
+
+@pytest.mark.sample(3)
+@pytest.mark.parametrize("seed", range(12))
+def test_causes_add_up_to_the_difference_without_a_rest(seed):
+    rng = random.Random(seed)
+    policies = [PACT, WAR, TARIFF, DIALOGUE, PRESSURE, CONTROLS, ARMS, TROOPS, GUARANTEE, SPENDING]
+    shared = {"step": rng.choice([1, 0.5]), "flashpoints": {"taiwan_strait": {"war_share": 0.3}}}
+    study = compare(write(*rng.sample(policies, 2), **shared), write(*rng.sample(policies, 3), **shared), until=2031)
+    outcomes = ["crises", "expected_wars", "conquest_risk", "attack_risk", "defenders_prevail", "expected_conquests"]
+    outcomes += ["conquered", "economic_loss", "capability", "expected_wars.sum@2029", "capability.ASEAN"]
+    groups = sim.explain(study, outcome=outcomes).table("effect_parts").groupby(["outcome", "scope"], observed=True)
+    assert len(groups) > 50
+    for (outcome, scope), rows in groups:
+        causes = rows.query("split == 'cause'").set_index("part")["difference"]
+        expected = study.difference(outcome, of=None if scope == "all" else scope).value
+        assert causes.sum() == pytest.approx(expected, abs=1e-4), (outcome, scope)
+        assert causes.get("other", 0) == pytest.approx(0, abs=1e-4), (outcome, scope)
+
+
+def japan(**values):
+    return write(countries={"JPN": values})
+
+
+SINGLE_CAUSES = [
+    ("expected_wars", write(PACT), {"deterrence": 0}, "provocation", 1, {"provocation": 0}),
+    ("expected_wars", write(PACT), {**NO_RESPONSE, "pact_probing": 1}, "probing", 1, {"pact_probing": 0}),
+    ("expected_wars", write(PRESSURE), NO_RESPONSE, "pressure", 1, None),
+    ("expected_wars", write(DIALOGUE), NO_RESPONSE, "dialogue", -1, None),
+    ("expected_wars", write(CONQUEST), NO_RESPONSE, "conquest", -1, None),
+    ("expected_wars", write(WAR | {"start": 2029}), {}, "script", 1, None),
+    ("expected_wars", write(flashpoints={"taiwan_strait": {"hazard": 0.01}}), NO_RESPONSE, "base_rates", -1, None),
+    ("expected_wars", write(parameters={"resolve": 0.9}), {}, "deterrence.other", 1, {"deterrence": 0}),
+    ("conquered.Taiwan", write(CONQUEST | {"start": 2029}), {}, "script", 1, None),
+    ("economic_loss.Japan", write(TARIFF | {"start": 2029}), {}, "tariffs", 1, {"lost_exports": 0.01}),
+    ("economic_loss.Japan", write(CONTROLS | {"start": 2029}), {}, "sanctions", 1, None),
+    ("economic_loss.Japan", write(WAR | {"start": 2029}), {}, "wars", 1, None),
+    ("economic_loss.Japan", write(WAR | {"start": 2029, "severity": "blockade"}), {}, "blockades", 1, {"rupture": 0}),
+    ("capability.Japan", japan(working_age_change=-40), {"arming": 0}, "workforce", -1, None),
+    ("capability.Japan", japan(growth_per_worker=3), {}, "productivity", 1, None),
+    ("capability.Japan", japan(gdp=8000), {}, "gdp", 1, None),
+    ("capability.Japan", japan(median_age=65), {}, "ageing", -1, {"ageing": 0}),
+    ("capability.Japan", write(SPENDING), {}, "effort", 1, None),
+    ("capability.Taiwan", write(ARMS), {}, "arms", 1, None),
+]
+
+
+@pytest.mark.parametrize(("outcome", "scenario", "held", "cause", "sign", "knock_out"), SINGLE_CAUSES)
+def test_one_cause_is_named_and_no_other_is_blamed(outcome, scenario, held, cause, sign, knock_out):
+    parts = split(outcome, scenario, **held)
+    size = sign * parts.pop(cause)
+    parts.pop("chance", None)
+    assert sum(map(abs, parts.values())) < 0.03 * size
+    if knock_out:
+        assert sum(map(abs, split(outcome, scenario, **held | knock_out).values())) < 0.03 * size
+
+
+FIXED_CONDUCT = {"provocation": 0, "cooperation_response": 0, "appetite": 0}
+DEFENCES = [
+    ("credibility", write(GUARANTEE), write()),
+    (
+        "hub_forces",
+        write({"type": "base_veto", "start": 2027, "countries": ["JPN"], "share": 0.1}),
+        write({"type": "base_veto", "start": 2027, "countries": ["JPN"], "share": 0.9}),
+    ),
+    ("planning", write(PACT | {"preparedness": 1}), write(PACT | {"preparedness": 0})),
+    ("partners", write(ARMS | {"countries": ["JPN"]}), write()),
+    ("own_forces", write(ARMS), write()),
+    ("challenger_forces", write({"type": "growth", "start": 2027, "power": "challenger", "change": -4}), write()),
+]
+
+
+@pytest.mark.parametrize(("name", "stronger", "weaker"), DEFENCES)
+def test_each_input_deters_and_wins_wars_by_itself(name, stronger, weaker):
+    parts = split("expected_conquests.Taiwan", stronger, weaker, 2028, **FIXED_CONDUCT)
+    deterred, won = parts.pop(f"deterrence.{name}"), parts.pop(f"odds.{name}")
+    assert max(deterred, won) < 0
+    assert "chance" not in parts
+    assert sum(map(abs, parts.values())) < 0.2 * -(deterred + won)
+    undeterred = split("expected_conquests.Taiwan", stronger, weaker, 2028, **FIXED_CONDUCT, deterrence=0)
+    assert {part.partition(".")[0] for part in undeterred} == {"odds"}
+
+
+@pytest.mark.parametrize("outcome", ["conquest_risk", "crises", "expected_conquests", "defenders_prevail"])
+def test_scripted_war_never_reads_as_deterrence(outcome):
+    causes = {part.partition(".")[0] for part in split(outcome, write(WAR), until=2032)}
+    assert causes - {"conquest", "chance"} == {"script"}
+
+
+def test_scripted_war_leaves_the_causes_of_a_pact_as_they_are():
+    alone, with_war = (split("expected_wars", scenario) for scenario in (write(PACT), write(PACT, WAR)))
+    assert {name: with_war[name] for name in alone} == pytest.approx(alone)
+    assert 0.9 < with_war["script"] < 1
+
+
+def test_war_that_the_us_stays_out_of_is_lost_without_it():
+    parts = split("conquered.Taiwan", write(WAR | {"start": 2029, "us_response": "stays_out"}))
+    assert parts.pop("script.alone") > 0.5
+    assert set(parts) <= {"chance"}
+
+
+def test_finding_names_inputs_that_offset_each_other():
+    study = compare(write(), write(PACT | {"command": "veto"}), runs=40, until=2035)
+    (finding,) = sim.explain(study, outcome="conquest_risk.Taiwan").answer()
+    assert "(mainly more joint planning) removes" in finding
+    assert "(mainly fewer US forces or bases) adds" in finding
+
+
+@pytest.mark.parametrize("policies", [[PACT | {"command": "veto"}], [WAR]])
+def test_expected_conquests_have_the_mean_of_the_counted_ones(evidence, policies):
+    wars = {"taiwan_strait": {"hazard": 2, "war_share": 0.5, "serious_share": 0.1}}
+    scenario = sim.load_scenario(write(*policies, flashpoints=wars, horizon={"end": 2029}))
+    columns = RecordedColumns(countries=("expected_conquests",))
+    (model,) = ModelFactory(evidence, (scenario,), columns=columns).build_models(range(10_000))
+    model.run()
+    expected, counted = model.record.countries.sum((0, 1, 2)), model.state.fallen.sum(0)
+    assert counted.mean() > 0.3
+    assert abs(np.mean(expected - counted)) < 3 * np.std(expected - counted) / 100
+
+
+def test_screen_shows_that_clarity_lowers_the_risk_of_conquest():
+    study = sim.compare("status_quo", "taiwan_clarity", replicates=60, workers=1)
+    assert re.search(r"Expected conquest, % of runs +\S+ +\S+ +\N{MINUS SIGN}0\.\d\n", str(study))
+
+
+def test_second_hint_explains_the_column_all_join(tmp_path, monkeypatch, capsys):
+    monkeypatch.chdir(tmp_path)
+    assert main(shlex.split("compare status_quo asian_nato --runs 30 --until 2032 --seed 4 --quick --no-figures")) == 0
+    all_join = sim.open_study("latest").table("pact_effects").query("outcome == 'crises.sum' and scope == 'all'")
+    assert main([*shlex.split(re.search("Crises: +pactsim (.*)", capsys.readouterr().out)[1]), "--no-figures"]) == 0
+    assert "provocation adds" in " ".join(capsys.readouterr().out.split())
+    causes = sim.open_study("latest").table("effect_parts").query("scope == 'all' and split == 'cause'")
+    assert causes["difference"].sum() == pytest.approx(all_join["difference"].item(), abs=1e-6)
+
+
+def test_sweep_page_and_workers_give_the_same_causes():
+    scenario = write(TARIFF, horizon={"end": 2028})
+    study = compare(write(), scenario, runs=300, until=2028)
+    sweep = sim.sweep("status_quo", vary={"tariff": [20, 60]}, replicates=300, until=2028, workers=1)
+    explanation = sim.explain(study, outcome="crises", workers=1)
+    expected = explanation.table("effect_parts").query("split == 'cause'")
+    for other in (sim.explain(study, outcome="crises", workers=2), sim.explain(sweep, outcome="crises")):
+        assert other.table("effect_parts").query("split == 'cause'").equals(expected)
+    page = sim.answer({"scenario": scenario, "against": write(horizon={"end": 2028}), "worlds": 300, "split": "crises"})
+    assert page["split"]["finding"].removesuffix(".") == explanation.answer()[0].removesuffix(".")
