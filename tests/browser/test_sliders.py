@@ -82,3 +82,22 @@ def test_range_in_an_earlier_link_stays_out_of_the_baseline(address, page):
 
     explorer = load_explorer(page(), address + evaluate(explorer, "formatFragment()"))
     assert explorer.locator("#change-list small").text_content() == "Scenario only"
+
+
+@pytest.mark.smoke
+def test_tariff_on_china_has_its_own_slider(address, page):
+    def read_tariffs():
+        policies = evaluate(explorer, "currentScenario().policies")
+        return [
+            (one.get("countries"), one.get("rate"), one.get("change")) for one in policies if one["type"] == "tariff"
+        ]
+
+    explorer = load_explorer(page(), address)
+    open_tab(explorer, "The US")
+    explorer.get_by_label("US tariff on China", exact=True).fill("60")
+    explorer.locator("#slider-tariff").fill("10")
+    wait_until_refined(explorer)
+    assert read_tariffs() == [(["CHN"], 60, None), (None, None, 10)]
+    assert "winners probably gain more" in explorer.locator("body").text_content()
+    explorer.locator("#slider-challenger-tariff").fill("23")
+    assert read_tariffs() == [(None, None, 10)]

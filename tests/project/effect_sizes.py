@@ -9,6 +9,7 @@ from __future__ import annotations
 import re
 import sys
 from collections.abc import Callable, Sequence
+from functools import cache
 from itertools import product
 from typing import Any, NamedTuple
 
@@ -16,7 +17,7 @@ import numpy as np
 from odd import ROOT, format_table
 
 from sim.engine.ensemble.simulate import simulate
-from sim.model.numerics import logit
+from sim.model.numerics import expit, logit
 from sim.scenario.loader import load_scenario
 from sim.scenario.models import Scenario
 from sim.studies.simulation.factory import ModelFactory
@@ -208,6 +209,45 @@ def measure_alignment_after_trade() -> str:
     return f"Alignment: {np.mean(effects) / spread:+.3f} after ten years".replace("-", "\N{MINUS SIGN}")
 
 
+@cache
+def measure_responses_to_trust() -> tuple[float, float]:
+    """Return the effects of one unit of log odds after four years: on alignment, and on the allies' log spending.
+
+    One country's trust is changed at a time. Alignment is in standard deviations between the countries' means.
+    """
+    status_quo = Runs(load_scenario("status_quo"))
+    spread = status_quo.read_all("countries", "alignment").mean((0, 1)).std(ddof=1)
+    alignment, spending = [], []
+    for code in status_quo.scenario.include:
+        centre = logit(status_quo.scenario.evidence.countries[code].parameters["hub_trust"].value)
+        ends = []
+        for shift in (-0.5, 0.5):
+            policy = set_parameter(f"countries.{code}.hub_trust", float(expit(centre + shift)), 2027)
+            runs = Runs(load_scenario({"extends": "status_quo", "policies": [policy]}, ["horizon.end=2030"]))
+            trust = np.mean([logit(runs.read("countries", "trust", code, year)) for year in range(2027, 2031)])
+            effort = np.log(runs.read("countries", "effort", code, 2030).mean())
+            ends.append([trust, runs.read("countries", "alignment", code, 2030).mean(), effort])
+        more_trust, closer, more_effort = np.diff(ends, axis=0)[0]
+        alignment.append(closer / more_trust / spread)
+        if code in ("AUS", "JPN", "KOR", "PHL"):
+            spending.append(more_effort / more_trust)
+    return float(np.mean(alignment)), float(np.mean(spending))
+
+
+def measure_alignment_after_trust() -> str:
+    """The lower figure holds if trust moves half as far as a favourable view, as in Australia."""
+    effect, _ = measure_responses_to_trust()
+    return f"Alignment: {effect / 2:+.2f} to {effect:+.2f}"
+
+
+def measure_spending_after_trust() -> str:
+    return f"{measure_responses_to_trust()[1]:+.2f}".replace("-", "\N{MINUS SIGN}")
+
+
+def read_tariff_elasticity() -> str:
+    return f"{load_scenario('status_quo').evidence.law['tariff_elasticity'].value:g}"
+
+
 # --- The table ---
 
 
@@ -247,6 +287,19 @@ COMPARISONS = (
         "The same, if a policy lowers their `nonalignment` from 0.55 to 0.15",
         "Finnish opposition fell from 52% to 12% (Yle's polls of 2014 and May 2022)",
         measure_nordic_entry_after_change_of_mind,
+    ),
+    # The polls are by Pew Research Center, which bears no responsibility for this analysis.
+    Comparison(
+        "US troops, in standard deviations, per unit of log odds of a favourable view, 2003-24",
+        "+0.06 (\N{MINUS SIGN}0.04 to +0.16; Pew Research Center, Allen, Flynn and Machain)",
+        measure_alignment_after_trust,
+    ),
+    # 22 allies of the US.
+    Comparison("Allies' log spending, for the same", "+0.15 (+0.09 to +0.22; SIPRI)", measure_spending_after_trust),
+    Comparison(
+        "Elasticity of US imports to the tariffs of 2025-26, without AI goods",
+        "2.5 (0.6 to 4.4; US Census Bureau, Waugh)",
+        read_tariff_elasticity,
     ),
     # The change in 22 countries, regressed on the rise in the average US tariff from 2024 to the six months from August
     # 2025, with HC3 errors. The polls are by Pew Research Center, which bears no responsibility for this analysis; that

@@ -67,6 +67,8 @@ LATER_SCENARIOS = [
     "pact_us_command",
     "pact_with_foresight",
     "pact_with_veto",
+    "trade_truce",
+    "trade_war",
     "secrets_doubted",
     "technology_controls_hold",
 ]

@@ -158,10 +158,13 @@ def check_screen_region(study: sim.Study, text: str) -> None:
     for start, outcome, factor in SCREEN_ROWS:
         check_regional_row(study, read_screen_row(text, f"{start}.*?"), outcome, "all", factor)
         text = text.partition(start)[2]  # two labels start alike
-    for row in select(study, "levels", outcome="conquered.end", kind="country"):
+    outcome, label = "expected_conquests.sum", "Expected conquest of {}, %"
+    if any(row["mean"] == 1 for row in select(study, "levels", outcome="conquered.end", kind="country")):
+        outcome, label = "conquered.end", "{} conquered, %"
+    for row in select(study, "levels", outcome=outcome, kind="country"):
         if row["mean"] > 0:
-            cells = read_screen_row(text, rf"{re.escape(study.manifest.country(row['scope']))} conquered, %")
-            check_regional_row(study, cells, "conquered.end", row["scope"], 100)
+            cells = read_screen_row(text, re.escape(label.format(study.manifest.country(row["scope"]))))
+            check_regional_row(study, cells, outcome, row["scope"], 100)
 
 
 def check_regional_table(study: sim.Study) -> None:
@@ -170,7 +173,11 @@ def check_regional_table(study: sim.Study) -> None:
     expected = REGIONAL_ROWS
     if sum(has_pact(study, name) for name in study.scenarios) < 2:
         expected = [row for row in expected if row[1] != "members.end"]
-    rows = [list(map(normalise, row)) for row in table.rows if " conquered by " not in row[0]]
+    rows = [
+        list(map(normalise, row))
+        for row in table.rows
+        if not re.search(" conquered by |^Expected conquest|^GDP of", row[0])
+    ]
     for (label, *cells), (start, outcome, factor) in zip(rows, expected, strict=True):
         assert label.startswith(start)
         check_regional_row(study, cells, outcome, "all", factor)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from typing import Any
 
 from yaml.representer import Representer, SafeRepresenter
@@ -22,6 +22,9 @@ class CustomPolicyEntry(dict[str, Any]):
 # It is plain data to users who write a resolved scenario as YAML.
 for _representer in (SafeRepresenter, Representer):
     _representer.add_representer(CustomPolicyEntry, SafeRepresenter.represent_dict)
+
+TAXED_POWER = "CHN"
+"""The challenger for which the evidence has a tariff of the hub, so that a tariff can name it."""
 
 
 def get_builtin_type(policy: Settings) -> str | None:
@@ -79,3 +82,11 @@ def describe_stored_period(policy: Mapping[str, Any]) -> str:
     if years := policy.get("duration"):
         period += " for 1 year" if years == 1 else f" for {years:g} years"
     return period
+
+
+def taxes_challenger(scenarios: Iterable[Settings], varied_paths: Iterable[str] = ()) -> bool:
+    """Return whether a tariff of some scenarios, or one that a sweep adds, names the challenger."""
+    for scenario in scenarios:
+        if any(TAXED_POWER in (tariff.get("countries") or ()) for tariff in list_builtin_policies(scenario, "tariff")):
+            return True
+    return any(f"policies.tariff_{TAXED_POWER}." in path for path in varied_paths)

@@ -17,9 +17,8 @@ from sim.common.schema.manifest import Manifest
 from sim.common.schema.outcomes import ALL, define_for_scope
 from sim.common.schema.outcomes.resolver import ScopedOutcome
 from sim.common.schema.risk_causes import has_yearly_causes
-from sim.output.summary.shown_outcomes import PACT_CHANCES
 from sim.output.wording.changed_countries import count_changes, list_changed_countries, list_unsimulated_changes
-from sim.studies.analysis.main_outcomes import ALIGNMENT
+from sim.studies.analysis.main_outcomes import ALIGNMENT, PACT_CHANCES
 from sim.studies.analysis.results import FOCUS_OPTION, Row, StudyResults
 
 

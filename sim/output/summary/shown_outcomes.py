@@ -17,10 +17,8 @@ from sim.common.utils.formatting import format_unit
 from sim.errors import SourceLocation
 from sim.output.summary.rows import MEAN_ALIGNMENT_DECIMALS, SUMMARY_DECIMALS
 from sim.output.wording.outcome_headings import find_outcome_years, name_outcome
-from sim.studies.analysis.main_outcomes import ALIGNMENT
+from sim.studies.analysis.main_outcomes import ALIGNMENT, PACT_CHANCES
 from sim.studies.analysis.results import StudyResults
-
-PACT_CHANCES = ("pact_in_force.ten_years", "pact_in_force.ever")
 
 _MEAN_POSITIONS = (ALIGNMENT, "side.end")
 _REGIONAL_NAMES = SUMMARY_LABELS | MATRIX_LABELS | dict.fromkeys(PACT_CHANCES, PACT_CHANCE_LABEL)

@@ -8,12 +8,12 @@ from sim.common.schema.outcomes import ALL
 from sim.common.schema.outcomes.resolver import ScopedOutcome
 from sim.common.utils.formatting import format_outcome_value, format_percent
 from sim.common.utils.messages import Message, make_possessive, make_sentence, translatable
-from sim.output.summary.shown_outcomes import PACT_CHANCES, show_outcome
+from sim.output.summary.shown_outcomes import show_outcome
 from sim.output.summary.standings import ALLY, MEMBER, count_allies_and_members, find_likeliest_posture
 from sim.output.wording.changed_countries import list_unsimulated_changes
 from sim.output.wording.outcome_headings import find_outcome_years
 from sim.output.wording.phrases import format_country_name, is_significant_row
-from sim.studies.analysis.main_outcomes import ALIGNMENT
+from sim.studies.analysis.main_outcomes import ALIGNMENT, PACT_CHANCES
 from sim.studies.analysis.results import Row, StudyResults
 
 _LEVELS = translatable(

@@ -17,13 +17,12 @@ from sim.output.summary.country_rows import (
 )
 from sim.output.summary.focus import scope_outcome
 from sim.output.summary.rows import rounds_to_zero
-from sim.output.summary.shown_outcomes import PACT_CHANCES
 from sim.output.summary.standings import MEMBER
 from sim.output.sweeps.leading_effects import EffectFinder
 from sim.output.sweeps.outcomes import SweptOutcome
 from sim.output.sweeps.row_reader import SweepRowReader
 from sim.output.sweeps.summary_parts import SweepRow, SweepSummary
-from sim.studies.analysis.main_outcomes import ECONOMIC_LOSS
+from sim.studies.analysis.main_outcomes import ECONOMIC_LOSS, PACT_CHANCES
 from sim.studies.analysis.results import StudyResults
 from sim.studies.sweeps.overview import WILLING
 

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
 from sim.common.schema.manifest import Manifest
-from sim.common.schema.stored_policies import get_builtin_type
+from sim.common.schema.stored_policies import TAXED_POWER, get_builtin_type
 from sim.evidence.records import COUNTRY_GROUPS
 from sim.evidence.what_if import WHAT_IF
 from sim.scenario.models import OVERRIDE_SECTIONS
@@ -19,7 +19,7 @@ def list_changed_countries(manifest: Manifest, scenario: str) -> list[str]:
     """Return the codes of the countries that the changes name. Empty if any change concerns a group or the region."""
     owners = list(_iter_owners(manifest, scenario))
     codes = sorted(set().union(*owners))
-    return codes if all(owners) and not set(codes) & set(COUNTRY_GROUPS) else []
+    return codes if all(owners) and not set(codes) & {*COUNTRY_GROUPS, TAXED_POWER} else []
 
 
 def list_unsimulated_changes(manifest: Manifest, scenario: str) -> list[str]:

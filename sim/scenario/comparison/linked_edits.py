@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+from sim.common.schema.stored_policies import TAXED_POWER
 from sim.policy.builtin import FormalPact, Tariff
 from sim.scenario.comparison.edits import ScenarioEdit
 
@@ -21,7 +22,10 @@ def find_exchanged_tariffs(edits: Sequence[ScenarioEdit]) -> list[ScenarioEdit]:
 
 
 def _covers(tariff: Tariff, other: Tariff) -> bool:
-    return not tariff.countries or (bool(other.countries) and set(other.countries or ()) <= set(tariff.countries))
+    payers = set(other.countries or ())
+    if not tariff.countries:
+        return TAXED_POWER not in payers
+    return bool(payers) and payers <= set(tariff.countries)
 
 
 def find_resized_pact(edits: Sequence[ScenarioEdit]) -> list[ScenarioEdit]:

@@ -16,6 +16,7 @@ from sim.studies.analysis.scenario_facts import (
 ALIGNMENT = "alignment.end"
 ECONOMIC_LOSS = "economic_loss.sum"
 MEMBERS = "members.end"
+PACT_CHANCES = ("pact_in_force.ten_years", "pact_in_force.ever")
 TRADE_LOSS = "trade_loss.mean"
 
 SIDES = ("hub_countries.end", "challenger_countries.end")

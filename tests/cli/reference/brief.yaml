@@ -28,6 +28,7 @@ pactsim brief results/compare-*:
   - '| Nuclear-armed countries in # | # | # | # | # |'
   - '| Economic loss by #, % of a year''s GDP | | | | # |'
   - '| Taiwan conquered by #, % | # | # | # | # |'
+  - '| Expected conquest of Taiwan by #, % | # | # | # | #? |'
   - 'All join: the level if every invitee joined. Effect: scenario minus baseline. Only # runs: too few to trust
     these results; use at least #. Means of all runs; ? marks a change that may be noise. This is not a forecast.'
   - '## What would change the answer'

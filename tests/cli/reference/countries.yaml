@@ -78,6 +78,7 @@ pactsim countries Korea:
   - 'nuclear_armed # fixed #-# published'
   - 'ratification_rate # # to # per year estimated'
   - 'import_dependence # # to # % of GDP derived'
+  - 'export_overlap # fixed ratio derived'
   - 'tariff # fixed % derived'
   - Each run draws its value from the range. Estimates and built-in ranges are
   - model-labelled and not reviewed by a subject expert.
@@ -135,6 +136,9 @@ pactsim countries --all:
   - '[per year]'
   - import_dependence goods imported from China; only export controls use it
   - '[% of GDP]'
+  - export_overlap China's sales to the US per dollar of all other
+  - suppliers', in the goods that the country sells there;
+  - only a tariff on China uses it [ratio]
   - 'posture at the start: accommodate (Accommodating China), hedge'
   - (Hedging), network (US partner), ally (US ally), pact
   - (Pact member)
@@ -146,13 +150,14 @@ pactsim countries Japan --scenario asian_nato --set Japan.trust_in_us=0.3 --json
     answer: [countries, parameters, scenario str, year int]
     answer.countries[]: [country str, name str, parameters, posture str, tariff float, treaty str]
     answer.countries[].parameters: [challenger_unfavourable, defence_effort, dispute, distance_challenger, duty_ceiling,
+      export_overlap, exports_gdp, gdp, gdp_ppp, government_orientation, government_spread, government_turnover,
+      growth_per_worker, guarantee, hub_troops, import_dependence, median_age, nonalignment, nuclear_armed, nuclear_latency,
+      nuclear_support, other_threat, ratification_rate, regime, trade_dependence, trade_dependence_us, trust_in_us,
+      working_age_change]
+    answer.countries[].parameters.*: [high float, low float, provenance str, value float]
+    answer.parameters: [challenger_unfavourable, defence_effort, dispute, distance_challenger, duty_ceiling, export_overlap,
       exports_gdp, gdp, gdp_ppp, government_orientation, government_spread, government_turnover, growth_per_worker,
       guarantee, hub_troops, import_dependence, median_age, nonalignment, nuclear_armed, nuclear_latency, nuclear_support,
-      other_threat, ratification_rate, regime, trade_dependence, trade_dependence_us, trust_in_us, working_age_change]
-    answer.countries[].parameters.*: [high float, low float, provenance str, value float]
-    answer.parameters: [challenger_unfavourable, defence_effort, dispute, distance_challenger, duty_ceiling, exports_gdp,
-      gdp, gdp_ppp, government_orientation, government_spread, government_turnover, growth_per_worker, guarantee,
-      hub_troops, import_dependence, median_age, nonalignment, nuclear_armed, nuclear_latency, nuclear_support,
       other_threat, ratification_rate, regime, trade_dependence, trade_dependence_us, trust_in_us, working_age_change]
     answer.parameters.*: [meaning str, stored_name str, unit str]
 pactsim countries -o mine.csv:

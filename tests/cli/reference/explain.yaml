@@ -84,8 +84,8 @@ pactsim explain asian_nato JPN --year 2030 --until 2031 --against status_quo --w
         deterrence, coercion_loss, tariff_loss, trade_loss, government, nuclear, changed, minilaterals, margin,
         fallen, attack_risk, conquest_risk, war, war_loss, alignment, cooperation, reputation, reliability, sanction,
         export_share, median_age, accepts_ties, utility, utility_security, utility_yielding, utility_trade, utility_market,
-        utility_demands, utility_home, utility_unexplained, economic_loss, blockade]
-      content: 27b55f57
+        utility_demands, utility_home, utility_unexplained, economic_loss, blockade, expected_conquests]
+      content: e37c1835
     draws:
       rows: 1580
       columns: [replicate, parameter, value]
@@ -126,9 +126,9 @@ pactsim explain asian_nato JPN --year 2030 --until 2031 --against status_quo --w
       columns: [scenario, year, hub_blocks]
       content: 86501d6d
     numbers:
-      rows: 792
+      rows: 798
       columns: [scenario, path, low, value, high, first, set_for, set_to, unit, meaning]
-      content: bfb4ac34
+      content: 2d41b341
     politics:
       rows: 0
       columns: [scenario, country, part, meaning, value, worlds, year]
@@ -199,8 +199,8 @@ pactsim explain asian_nato all --until 2028 --worlds 2 --no-figures --json:
         deterrence, coercion_loss, tariff_loss, trade_loss, government, nuclear, changed, minilaterals, margin,
         fallen, attack_risk, conquest_risk, war, war_loss, alignment, cooperation, reputation, reliability, sanction,
         export_share, median_age, accepts_ties, utility, utility_security, utility_yielding, utility_trade, utility_market,
-        utility_demands, utility_home, utility_unexplained, economic_loss, blockade]
-      content: 5da4648a
+        utility_demands, utility_home, utility_unexplained, economic_loss, blockade, expected_conquests]
+      content: 644761e3
     draws:
       rows: 790
       columns: [replicate, parameter, value]
@@ -236,9 +236,9 @@ pactsim explain asian_nato all --until 2028 --worlds 2 --no-figures --json:
       columns: [scenario, year, hub_blocks]
       content: b01f57cc
     numbers:
-      rows: 396
+      rows: 399
       columns: [scenario, path, low, value, high, first, set_for, set_to, unit, meaning]
-      content: 22e65f49
+      content: 5dc6e95f
     politics:
       rows: 4
       columns: [scenario, country, part, meaning, value, worlds, year]

@@ -18,21 +18,21 @@ pactsim export results/run-* --table countries --table levels --json:
   files: [run-us_retreat-*-csv/codebook.md]
   tables:
     codebook:
-      rows: 52
+      rows: 53
       columns: [table, variable, name, label, unit, definition, type, low, high, missing, key]
-      content: 7453c78b
+      content: 3c90a757
     countries:
       rows: 240
       columns: [scenario, replicate, year, country, posture, signed, member, side, trust, effort, capability, gdp,
         deterrence, coercion_loss, tariff_loss, trade_loss, government, nuclear, changed, minilaterals, margin,
         fallen, attack_risk, conquest_risk, war, war_loss, alignment, cooperation, reputation, reliability, sanction,
         export_share, median_age, accepts_ties, utility, utility_security, utility_yielding, utility_trade, utility_market,
-        utility_demands, utility_home, utility_unexplained, economic_loss, blockade]
-      content: 71511a47
+        utility_demands, utility_home, utility_unexplained, economic_loss, blockade, expected_conquests]
+      content: 1199a16f
     levels:
-      rows: 701
+      rows: 714
       columns: [scenario, outcome, kind, scope, mean, low, high, worlds]
-      content: e43088bb
+      content: b1813d17
 pactsim export results/run-* --format stata --table levels -o stata --json:
   exit: 0
   json: as in a call above

@@ -26,8 +26,9 @@ takes:
 pactsim tipping asian_nato --until "MEAN(trust.mean.JPN) >= 0.4" --set horizon.end=2030 --points 3 --replicates 4 --workers 1 --vary countries.JPN.hub_trust=0.05:0.95 --no-figures --json:
   exit: 0
   json:
-    answer: [condition, lines int, now, path str, points int, response, said, thresholds, until str, vary]
+    answer: [condition, focus, lines int, now, path str, points int, response, said, thresholds, until str, vary]
     answer.condition: [above bool, bound float, limit str, measured str, shares bool, unit str, words str]
+    answer.focus: [outcome str, rule str, scope str, year null]
     answer.now: [ci_high float, ci_low float, decided bool, estimate float, holds bool, value float, worlds int]
     answer.response[]: [ci_high float, ci_low float, decided bool, estimate float, holds bool, line int, second
         null, value float, worlds int]
@@ -50,23 +51,18 @@ pactsim tipping asian_nato --until "MEAN(trust.mean.JPN) >= 0.4" --set horizon.e
   exit: 0
   text:
   - 'Asian NATO, #-#: MEAN(trust.mean.JPN) >= #, # runs'
-  - 'Mean of trust in the US (Japan) at least #: where countries.JPN.trust_in_us is'
-  - 'at least # (#% CI # to #).'
-  - 'In the unchanged scenario (countries.JPN.trust_in_us drawn from # to #):'
-  - '# (# to #); the condition holds, but this is not statistically'
-  - significant.
-  - 'At #: # (# to #); at #: # (# to #).'
-  - 'countries.JPN.trust_in_us mean #% CI holds'
-  - '# # # to # no'
-  - '# # # to # yes'
-  - '# # # to # yes'
+  - 'Mean of trust in the US (Japan) is at least # with Japan''s trust in the US at'
+  - '# or more.'
+  - 'It is # at # and # at #.'
+  - 'The baseline, drawn from # to #, is #. There the condition holds, but'
+  - that may be noise.
+  - '#% CI of the threshold: # to #.'
+  - 'Japan''s trust in the US Baseline # # #'
+  - 'Mean of trust in the US (Japan) # # # #'
   - 'Changed: horizon.end: # -> #'
-  - 'Study: plain/tipping-asian_nato-*'
-  - summary.md summary of the results
-  - tables/thresholds.parquet every threshold, with its interval
+  - 'Saved: plain/tipping-asian_nato-* (summary.md, tables)'
   - 'Figures: pactsim plot plain/tipping-asian_nato-*'
-  - 'Again: pactsim tipping asian_nato --until ''MEAN(trust.mean.JPN) >= #'' --set horizon.end=# --points # --replicates
-    # --workers # --vary countries.JPN.hub_trust=#:# --no-figures --results plain'
+  - 'Details: pactsim results plain/tipping-asian_nato-* --details'
   files: [plain/tipping-asian_nato-*/manifest.json, plain/tipping-asian_nato-*/summary.md]
   tables: as in a call above
 pactsim tipping asian_nato --until "MEAN(trust.mean.JPN) >= 0.4" --set horizon.end=2030 --points 3 --replicates 4 --workers 1 --vary policies.pact.commitment:

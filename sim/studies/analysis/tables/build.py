@@ -9,6 +9,7 @@ from typing import NamedTuple
 
 import pandas as pd
 
+from sim.common.schema.stored_policies import taxes_challenger
 from sim.common.storage.studies import StoredStudy
 from sim.common.utils.parallel import map_in_threads
 from sim.studies.analysis.runs.samples import (
@@ -37,6 +38,7 @@ from sim.studies.analysis.tables.gains import build_gains_table
 from sim.studies.analysis.tables.side_changes import build_side_changes_table
 from sim.studies.analysis.tables.ties import build_tie_tables
 from sim.studies.analysis.tables.trajectories import (
+    PATH_COLUMNS,
     build_alliance_links_table,
     build_pact_posture_shares_table,
     build_pact_runs_table,
@@ -79,7 +81,10 @@ def build_study_analysis_tables(
         tables["pact_postures"] = build_pact_posture_shares_table(worlds)
         tables["side_changes"] = build_side_changes_table(worlds)
         tables["pact_runs"] = build_pact_runs_table(worlds)
-        tables["paths"] = build_time_series_table(worlds)
+        powers = ("hub_gdp", "challenger_gdp") if taxes_challenger(study.manifest.scenarios.values()) else ()
+        tables["paths"] = build_time_series_table(
+            worlds, {**PATH_COLUMNS, "theatre": (*PATH_COLUMNS["theatre"], *powers)}
+        )
         tables |= build_tie_tables(worlds)
         tables["links"] = build_alliance_links_table(worlds, tables.get("ties"))
         tables["gains"] = build_gains_table(worlds)

@@ -4,7 +4,7 @@
  * The gaps of these sentences hold only names and quantities, never clauses, so that each can be translated as a whole.
  */
 
-import { countryNames, data } from "./data.js";
+import { countryNames, data, payerNames } from "./data.js";
 import { joinWithCommas, message } from "./messages.js";
 import { formatQuantity, formatQuantityPair } from "./quantities.js";
 import { getCentralValue, getStartYear } from "./scenario.js";
@@ -45,7 +45,7 @@ export function labelKeyword(keyword, fieldName) {
   const [[hub], [challenger]] = data.controls.telling;
   const fieldLabels = fieldName === "command" ? COMMAND_LABELS : data.controls.options[fieldName];
   /** @type {Record<string, Phrase | undefined>} */
-  const labels = { hub, challenger, ...KEYWORD_LABELS, ...countryNames(), ...fieldLabels };
+  const labels = { hub, challenger, ...KEYWORD_LABELS, ...payerNames(), ...fieldLabels };
   const label = Object.hasOwn(labels, keyword) ? labels[keyword] : undefined;
   if (fieldName === "parameter") return labelParameter(keyword);
   return label ?? keyword.replaceAll("_", " ");

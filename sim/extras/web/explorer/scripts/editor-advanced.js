@@ -3,7 +3,7 @@
 import { listChangedParameters } from "./assumptions.js";
 import { labelKeyword, labelParameter } from "./change-sentences.js";
 import { focusedCountry } from "./country-panel.js";
-import { countryNames, data } from "./data.js";
+import { countryNames, data, payerNames } from "./data.js";
 import { button, byId, element } from "./dom.js";
 import { parameterSlider } from "./editor-basic.js";
 import { checkboxGroup, menu, menuOptions, replaceControls } from "./form-controls.js";
@@ -187,7 +187,8 @@ function fieldControl(field, policy, policyIndex) {
     });
 
   if (field.kind === "array") {
-    const labels = name === "flashpoints" ? data.controls.options.flashpoints : countryNames();
+    const countries = policy.type === "tariff" ? payerNames() : countryNames();
+    const labels = name === "flashpoints" ? data.controls.options.flashpoints : countries;
     return checkboxGroup(title, labels, policy[name] ?? [], (codes) => setField(codes.length ? codes : undefined));
   }
   const label = unit && !FRACTION_UNITS.includes(unit) ? message("{field} ({unit})", { field: title, unit }) : title;

@@ -1,0 +1,1 @@
+"""Scripts that change a rule of the reference model."""
