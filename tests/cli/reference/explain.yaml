@@ -126,9 +126,9 @@ pactsim explain asian_nato JPN --year 2030 --until 2031 --against status_quo --w
       columns: [scenario, year, hub_blocks]
       content: 86501d6d
     numbers:
-      rows: 798
+      rows: 792
       columns: [scenario, path, low, value, high, first, set_for, set_to, unit, meaning]
-      content: 2d41b341
+      content: bfb4ac34
     politics:
       rows: 0
       columns: [scenario, country, part, meaning, value, worlds, year]
@@ -236,9 +236,9 @@ pactsim explain asian_nato all --until 2028 --worlds 2 --no-figures --json:
       columns: [scenario, year, hub_blocks]
       content: b01f57cc
     numbers:
-      rows: 399
+      rows: 396
       columns: [scenario, path, low, value, high, first, set_for, set_to, unit, meaning]
-      content: 5dc6e95f
+      content: 22e65f49
     politics:
       rows: 4
       columns: [scenario, country, part, meaning, value, worlds, year]

@@ -8,6 +8,7 @@ import sim
 from sim.model.mechanisms import trade_war
 from sim.scenario.tariffs import EffectiveTariffs
 from sim.studies.simulation.factory import load_scenario_as_model_factory
+from sim.studies.simulation.parameter_table import build_parameter_rows
 
 SMALL = {"replicates": 30, "until": 2029, "workers": 1}
 OWN_FILE = {"extends": "status_quo", "policies": [{"type": "tariff", "rate": 60, "countries": ["China"]}]}
@@ -38,8 +39,9 @@ def test_general_tariff_never_reaches_china(source, on_china, setting):
 
 @pytest.mark.parametrize(("source", "count"), [("tariffs_rise", 0), ("trade_war", 3), (ON_CONDITION, 3)])
 def test_coefficients_are_uncertain_only_where_they_act(source, count):
-    names = load_scenario_as_model_factory(source, None, {}).uncertain_parameters
-    assert len([name for name in names if re.search("trade_war|replaced_sales|export_overlap", name)]) == count
+    factory = load_scenario_as_model_factory(source, None, {})
+    for names in (factory.uncertain_parameters, [row["path"] for row in build_parameter_rows(factory)]):
+        assert len([name for name in names if re.search("trade_war|replaced_sales|export_overlap", name)]) == count
 
 
 def test_past_edition_says_what_it_lacks():
