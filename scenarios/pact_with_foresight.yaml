@@ -1,3 +1,4 @@
+# Claims: C043
 title: A pact whose crises are foreseen
 question: What if governments foresaw the crises that an Asian NATO provokes?
 label: A pact with foresight

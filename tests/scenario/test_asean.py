@@ -11,6 +11,7 @@ from sim.scenario.effective import EffectiveValues
 from sim.scenario.loader import load_scenario, scenario_from_resolved_dict
 from sim.scenario.names.country_resolvers import build_scenario_resolver, build_study_resolver
 from sim.scenario.reactions import Spell, build_reaction_schedule
+from sim.scenario.schedule import build_time_grid
 from sim.scenario.tariffs import EffectiveTariffs
 
 MEMBERS = ("IDN", "MYS", "PHL", "SGP", "THA", "VNM")
@@ -110,7 +111,7 @@ def test_rates_of_which_neither_is_an_exception_are_refused(first: list[str], se
 
 def test_one_rate_holds_if_a_reaction_starts_with_a_group_and_its_exception() -> None:
     scenario = load(policies=[rate(46, "VNM"), rate(70, "VNM", "THA", when="year > 2000"), rate(20, "ASEAN")])
-    grid = EffectiveTariffs(scenario).grid
+    grid = build_time_grid(scenario.evidence, scenario)
     levers = build_reaction_schedule(scenario, grid).apply([(Spell(1, 2027, 2040), None)])
     assert (levers.tariff[2] + grid.duties)[grid.rows(["VNM", "THA"])] == pytest.approx([70, 20])
 

@@ -77,7 +77,7 @@ def test_advice_on_defining_a_country_can_be_followed() -> None:
     assert "GBR" in scenario.include
 
 
-@pytest.mark.parametrize("name", ["revisionist", "hub_tarif", "JPN.tariff", "control_sensitivty"])
+@pytest.mark.parametrize("name", ["revisionist", "hub_tarif", "JPN.hub_tarif", "control_sensitivty"])
 def test_evidence_suggests_no_unrelated_or_retired_name(name: str, evidence: Evidence) -> None:
     with pytest.raises(InputError) as caught:
         look_up_evidence(evidence, name)

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
+from sim.common.utils.messages import translatable
+
 
 class CountryGroup(NamedTuple):
     """A group of countries.
@@ -25,7 +27,7 @@ class CountryGroup(NamedTuple):
 GROUPS = {
     "all": CountryGroup("all countries", "every country's", "tariff_all"),
     "asean": CountryGroup("ASEAN", "ASEAN's", "tariff_group_asean", is_institution=True),
-    "allies": CountryGroup("the allies", "allies'", "tariff_allies"),
+    "allies": CountryGroup(translatable("the allies"), "allies'", "tariff_allies"),
 }
 """The groups from the widest to the narrowest. A country in two of them takes the value of the narrower one."""
 

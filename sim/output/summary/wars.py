@@ -6,6 +6,7 @@ import math
 from collections.abc import Iterable, Mapping
 
 from sim.common.schema.outcomes import ALL
+from sim.common.schema.outcomes.builtin import CONQUERED_AT_END
 from sim.common.schema.tables import HUB_COMES, HUB_STAYS_OUT
 from sim.common.utils.formatting import format_percent
 from sim.common.utils.messages import Message, capitalize_first, join_list, make_sentence, translatable
@@ -61,10 +62,9 @@ def _build_conditional_war(results: StudyResults, scenario: str, code: str) -> S
 
     runs = results.world_count
     country = format_country_name(results, code)
-    conquests = results.find_conquest_outcome(scenario)
-    holds = round(1 - read_level(conquests), 9)
+    holds = round(1 - read_level(CONQUERED_AT_END.name), 9)
     template, before = _CONDITIONAL_RESULTS["alone"], ""
-    if results.is_comparison and (change := results.effect_rows(conquests, scenario, "country").get(code)):
+    if results.is_comparison and (change := results.effect_rows(CONQUERED_AT_END.name, scenario, "country").get(code)):
         template = _CONDITIONAL_RESULTS["clear" if is_significant_row(change) else "unclear"]
         before = format_share(round(1 - change["level_a"], 9), runs)
     result = Message(

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import re
 
 import pytest
 
@@ -70,7 +71,7 @@ def test_run_and_sweep_report_the_mode_and_the_replaced_range(run_cli, tmp_path)
     for command in (("run", "mine.yaml"), ("sweep", "asian_nato", "--vary", "Japan.trust_in_us=0.2,0.5")):
         text = read_text(run_cli(*command, *QUICK, "--details"))
         assert "Treated as a what-if" in text
-        assert "instead of drawn from the evidence's range: countries.JPN.trust_in_us" in text
+        assert re.search("instead of drawn from the evidence's range: (countries.JPN.|Japan's )trust", text)
 
 
 @pytest.mark.slow

@@ -19,14 +19,14 @@ QUICK = ("--replicates", "2", "--no-figures")
 def read_footer(output: str) -> dict[str, str]:
     """Return the footer's entries by label, after checking the width of the output."""
     lines = output.splitlines()
-    assert max(len(line) for line in lines if not line.startswith("Saved:")) <= 80
+    assert max(len(line) for line in lines if not line.startswith(("Saved:", "Crises:"))) <= 80
     start = next(index for index, line in enumerate(lines) if line.startswith("Saved:"))
     return {label: text.strip() for label, _, text in (line.partition(":") for line in lines[start:])}
 
 
 def test_saved_study_is_shown_again_with_its_details(run_cli: RunCli, compared: CommandStudy) -> None:
     footer = read_footer(compared.result.out)
-    assert list(footer) == ["Saved", "Why", "Numbers", "Details"]
+    assert list(footer) == ["Saved", "Why", "Crises", "Details"]
     overview = compared.result.out.partition("Saved:")[0]
     assert overview.count("The pact forms by") == 1
 

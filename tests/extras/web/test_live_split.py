@@ -103,3 +103,22 @@ def test_split_reports_progress_and_releases_its_models_when_abandoned(ask, monk
     monkeypatch.setattr(BatchModel, "release", release)
     assert endpoint.answer_explorer_request({"client": "tab"}) == {"pending": True}
     assert release.call_count == 2
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("name", "subject", "outcome"),
+    [
+        ("china_presses", "crises", "crises"),
+        ("taiwan_attacked", "headline", "expected_conquests.Taiwan"),
+        ("supplies_cut", "headline", "economic_loss.KOR"),
+    ],
+)
+def test_risks_and_losses_have_the_causes_of_explain(ask, name, subject, outcome):
+    baseline, scenario = {"extends": "status_quo", **SHORT, "name": "a"}, {"extends": name, **SHORT, "name": "b"}
+    expected = EffectPage(sim.explain(sim.compare(baseline, scenario, replicates=40), outcome=outcome).material)
+    split = ask(against=baseline, scenario=scenario, split=subject)["split"]
+    del split["subject"]
+    assert split["finding"] == f"{expected.state_finding()}."
+    assert split["tables"] == [[table.headers, *table.rows] for table in expected.list_tables()] != []
+    assert list_untranslated(iter_translatable_texts(split)) == []

@@ -45,3 +45,9 @@ def test_swept_coefficient_is_known_like_one_that_is_set():
     chances = sweep.table("worlds").groupby("point")["pact_in_force.ever"].mean()
     assert chances[0] == pytest.approx(formed)
     assert chances[1] < formed
+
+
+@pytest.mark.slow
+def test_foresight_in_an_imposed_pact_gets_a_note(caplog):
+    sim.run("asian_nato", sets=["pact.in_force=true", "crisis_foresight=1"], replicates=1, until=2027)
+    assert "nobody is asked to sign" in caplog.text

@@ -78,7 +78,7 @@ SINGLE_CAUSES = [
     ("expected_wars", write(flashpoints={"taiwan_strait": {"hazard": 0.01}}), NO_RESPONSE, "base_rates", -1, None),
     ("expected_wars", write(parameters={"resolve": 0.9}), {}, "deterrence.other", 1, {"deterrence": 0}),
     ("conquered.Taiwan", write(CONQUEST | {"start": 2029}), {}, "script", 1, None),
-    ("economic_loss.Japan", write(TARIFF | {"start": 2029}), {}, "tariffs", 1, {"lost_exports": 0.01}),
+    ("economic_loss.Japan", write(TARIFF | {"start": 2029}), {}, "tariffs", 1, {"tariff_elasticity": 0}),
     ("economic_loss.Japan", write(CONTROLS | {"start": 2029}), {}, "sanctions", 1, None),
     ("economic_loss.Japan", write(WAR | {"start": 2029}), {}, "wars", 1, None),
     ("economic_loss.Japan", write(WAR | {"start": 2029, "severity": "blockade"}), {}, "blockades", 1, {"rupture": 0}),
@@ -122,7 +122,7 @@ def test_each_input_deters_and_wins_wars_by_itself(name, stronger, weaker):
     deterred, won = parts.pop(f"deterrence.{name}"), parts.pop(f"odds.{name}")
     assert max(deterred, won) < 0
     assert "chance" not in parts
-    assert sum(map(abs, parts.values())) < 0.2 * -(deterred + won)
+    assert sum(map(abs, parts.values())) < 0.25 * -(deterred + won)  # a country that refuses bases also fights less
     undeterred = split("expected_conquests.Taiwan", stronger, weaker, 2028, **FIXED_CONDUCT, deterrence=0)
     assert {part.partition(".")[0] for part in undeterred} == {"odds"}
 
@@ -179,7 +179,7 @@ def test_second_hint_explains_the_column_all_join(tmp_path, monkeypatch, capsys)
     assert causes["difference"].sum() == pytest.approx(all_join["difference"].item(), abs=1e-6)
 
 
-def test_sweep_page_and_workers_give_the_same_causes():
+def test_sweep_and_workers_give_the_same_causes():
     scenario = write(TARIFF, horizon={"end": 2028})
     study = compare(write(), scenario, runs=300, until=2028)
     sweep = sim.sweep("status_quo", vary={"tariff": [20, 60]}, replicates=300, until=2028, workers=1)
@@ -187,5 +187,3 @@ def test_sweep_page_and_workers_give_the_same_causes():
     expected = explanation.table("effect_parts").query("split == 'cause'")
     for other in (sim.explain(study, outcome="crises", workers=2), sim.explain(sweep, outcome="crises")):
         assert other.table("effect_parts").query("split == 'cause'").equals(expected)
-    page = sim.answer({"scenario": scenario, "against": write(horizon={"end": 2028}), "worlds": 300, "split": "crises"})
-    assert page["split"]["finding"].removesuffix(".") == explanation.answer()[0].removesuffix(".")
