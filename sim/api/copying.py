@@ -21,7 +21,7 @@ if TYPE_CHECKING:
 
 def copy_study(study: StoredStudy, results_dir: Path, *, figures: bool, table_format: TableFormat) -> Path:
     """Copy a study's tables and other files, regenerate its summary and figures, and return the new folder."""
-    from sim.pipeline.save import FIGURE_FOLDER, rebuild_figures_and_summary
+    from sim.pipeline.stages.save import FIGURE_FOLDER, rebuild_figures_and_summary
 
     name = study.manifest.study
     create_results_folder(check_output_folder(results_dir, "results"))

@@ -126,7 +126,9 @@ def assert_points_equal_comparisons(worlds: pd.DataFrame | None, sources: list[s
 @pytest.fixture(autouse=True)
 def _work_in_own_folder(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
-    monkeypatch.setattr("sim.pipeline.save.render_figures", lambda names, *_: dict.fromkeys(names, ()))  # for speed
+    monkeypatch.setattr(
+        "sim.pipeline.stages.save.render_figures", lambda names, *_: dict.fromkeys(names, ())
+    )  # for speed
 
 
 @pytest.mark.slow

@@ -5,7 +5,7 @@ from contextlib import contextmanager
 
 import pytest
 
-from sim.pipeline.pact_reruns import PactReruns
+from sim.pipeline.stages.pact_reruns import PactReruns
 from sim.studies.explanation.pact_terms import PACT_EFFECT_TABLES
 
 _LIST_MISSING_TABLES = PactReruns.list_missing_tables

@@ -208,7 +208,7 @@ class Comparison(Study):
         import pandas as pd
 
         from sim.output.sections.ranking_matrix import list_ranking_caveats
-        from sim.pipeline.ranking import read_ranked_values, tabulate_ranking
+        from sim.pipeline.stages.ranking import read_ranked_values, tabulate_ranking
         from sim.studies.analysis.runs.stored_worlds import StoredWorldTrajectories
 
         if self.store.has_table("ranking"):

@@ -91,8 +91,8 @@ def export_study_tables(
     from sim.common.parsing.files import display_path
     from sim.common.storage.export import has_main_tables
     from sim.common.storage.output_files import check_output_folder
-    from sim.pipeline.export import can_export_tables, export_tables
-    from sim.pipeline.latest import StudyNeed, choose_study
+    from sim.pipeline.saved.export import can_export_tables, export_tables
+    from sim.pipeline.saved.latest import StudyNeed, choose_study
     from sim.policy.plugins import load_plugins
     from sim.studies.analysis.tables.tidy import TIDY_TABLE, add_tidy_table
 

@@ -99,9 +99,9 @@ def _find_or_create_study(study: Path, results_dir: Path, *, as_json: bool) -> P
 def _compare_default_scenarios(results_dir: Path, *, as_json: bool) -> Path:
     from sim.cli.terminal import TerminalProgressBar
     from sim.common.storage.output_files import check_output_folder
-    from sim.pipeline.execute import run_question_and_save
     from sim.pipeline.question import QuestionSession, find_registered_question
     from sim.pipeline.reporter import ProgressReporter
+    from sim.pipeline.stages.execute import run_question_and_save
 
     class Reporter(ProgressReporter):
         def progress_bar(self, total: int, description: str) -> TerminalProgressBar:

@@ -36,13 +36,13 @@ class CliCommandSpec(NamedTuple):
 # fmt: off
 COMMAND_GROUPS: Mapping[str, tuple[CliCommandSpec, ...]] = {
     "Main commands": (
-        CliCommandSpec("compare", "sim.pipeline.compare:run_scenario_comparison", "Compare scenarios, or one scenario before and after a change", is_question=True),
-        CliCommandSpec("run", "sim.pipeline.run:run_or_repeat_scenario", "Simulate one scenario, or repeat a study from its manifest", is_question=True),
+        CliCommandSpec("compare", "sim.pipeline.commands.compare:run_scenario_comparison", "Compare scenarios, or one scenario before and after a change", is_question=True),
+        CliCommandSpec("run", "sim.pipeline.commands.run:run_or_repeat_scenario", "Simulate one scenario, or repeat a study from its manifest", is_question=True),
         CliCommandSpec("dashboard", "sim.extras.web.dashboard_command:launch_browser_dashboard", "Compare two scenarios interactively in the browser"),
         CliCommandSpec("countries", "sim.cli.commands.countries:show_country_parameters", "Show the countries' parameters, or export them to a spreadsheet"),
-        CliCommandSpec("sweep", "sim.pipeline.sweep:run_parameter_sweep", "Vary parameters and show how the outcomes respond", is_question=True),
+        CliCommandSpec("sweep", "sim.pipeline.commands.sweep:run_parameter_sweep", "Vary parameters and show how the outcomes respond", is_question=True),
         CliCommandSpec("plot", "sim.cli.commands.plot:replot_study", "Draw the figures of a study, as PNG, SVG or PDF"),
-        CliCommandSpec("explain", "sim.pipeline.explain:explain_country_choice", "Explain a comparison's result, or a country's choice", is_question=True),
+        CliCommandSpec("explain", "sim.pipeline.commands.explain:explain_country_choice", "Explain a comparison's result, or a country's choice", is_question=True),
         CliCommandSpec("story", "sim.cli.commands.story:tell_story_of_run", "Follow one run year by year: who moves, when and why"),
         CliCommandSpec("scenarios", "sim.cli.commands.scenarios:list_scenarios_and_sweeps", "List the available scenarios and sweeps"),
     ),

@@ -12,9 +12,9 @@ from sim.common.storage.studies import date_study_before, read_manifest
 from sim.common.utils.formatting import format_count
 from sim.errors import Interrupted, PactsimError, RunFailed
 from sim.pipeline.question import QuestionSession
-from sim.pipeline.rerun import build_rerun_request
-from sim.pipeline.save import save_answer_as_study
-from sim.pipeline.simulate import build_simulation_manifest, simulate_and_build_answer
+from sim.pipeline.saved.rerun import build_rerun_request
+from sim.pipeline.stages.save import save_answer_as_study
+from sim.pipeline.stages.simulate import build_simulation_manifest, simulate_and_build_answer
 from sim.studies.explanation.utility_breakdown import ALL_COUNTRIES, validate_and_fill_explain_request
 
 _EXPLAINABLE_KINDS = ("run", "compare")

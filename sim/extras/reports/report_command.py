@@ -85,7 +85,7 @@ def write_html_report(
     """
     from sim.common.storage.output_files import check_output_file, write_output_file
     from sim.common.storage.studies import read_manifest
-    from sim.pipeline.latest import choose_study
+    from sim.pipeline.saved.latest import choose_study
 
     folders = [
         choose_study(study, results or DEFAULT_RESULTS_DIR, None, print_warnings)

@@ -17,7 +17,7 @@ from sim.extras.analyses.advice.lever_files import read_lever_file
 from sim.extras.analyses.advice.objectives import parse_goals_and_costs
 from sim.extras.analyses.sensitivity.analysis import resolve_sweep_outcomes
 from sim.output.plotting.quantities import resolve_yearly_quantity
-from sim.pipeline.ranking import resolve_ranked_outcome
+from sim.pipeline.stages.ranking import resolve_ranked_outcome
 from sim.studies.analysis.outcome_resolvers import build_scenario_outcome_resolver
 from sim.studies.analysis.runs.aggregate_conditions import parse_outcome_condition
 from sim.studies.analysis.runs.where import build_run_resolver, parse_run_condition

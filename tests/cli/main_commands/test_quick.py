@@ -67,8 +67,8 @@ def test_later_commands_work_or_name_the_one_that_completes_the_study(run_cli):
 
 
 def test_long_list_in_python_skips_all_reruns(monkeypatch):
-    monkeypatch.setattr("sim.pipeline.dispatch.MAX_ROWS_IN_MEMORY", 1)
-    monkeypatch.setattr("sim.pipeline.dispatch.MAX_OVERVIEW_SCENARIOS", 2)
+    monkeypatch.setattr("sim.pipeline.commands.dispatch.MAX_ROWS_IN_MEMORY", 1)
+    monkeypatch.setattr("sim.pipeline.commands.dispatch.MAX_OVERVIEW_SCENARIOS", 2)
     study = sim.compare("status_quo", "asian_nato", "tariffs_rise", replicates=2, until=2028, quick=True)
     assert not ALL_RERUNS & {*study.tables, *study.manifest.missing_tables}
     with pytest.raises(sim.InputError, match="without quick=True"):

@@ -13,7 +13,7 @@ from cli_results import RunCli
 
 import sim
 from sim.output.sections.ranking_matrix import RankingMatrix
-from sim.pipeline import long_lists
+from sim.pipeline.stages import long_lists
 from sim.studies.sweeps import ranking as sweep_ranking
 from sim.studies.sweeps.execution.checkpoint import SweepCheckpoint
 
@@ -228,7 +228,7 @@ def test_a_ranking_runs_on_dask(run_cli: RunCli, folder: Path) -> None:
 @pytest.mark.parametrize("keep", [1000, 5])
 def test_a_long_list_has_the_same_tables_in_groups(monkeypatch: pytest.MonkeyPatch, keep: int) -> None:
     whole = sim.compare(LONG_LIST, keep=keep, **SMALL)
-    monkeypatch.setattr("sim.pipeline.dispatch._count_scenarios_that_fit_in_memory", lambda _: 4)
+    monkeypatch.setattr("sim.pipeline.commands.dispatch._count_scenarios_that_fit_in_memory", lambda _: 4)
     joined = sim.compare(LONG_LIST, keep=keep, **SMALL)
     assert (joined.name, joined.tables) == (whole.name, whole.tables)
     assert {"ranking", "countries", "pact_effects", "flips"} <= set(joined.tables)
@@ -253,7 +253,7 @@ def test_an_interrupted_long_list_keeps_its_finished_scenarios(
         add(*arguments)
         raise KeyboardInterrupt
 
-    monkeypatch.setattr("sim.pipeline.dispatch._count_scenarios_that_fit_in_memory", lambda _: 3)
+    monkeypatch.setattr("sim.pipeline.commands.dispatch._count_scenarios_that_fit_in_memory", lambda _: 3)
     monkeypatch.setattr(long_lists._JoinedTables, "add", add_and_interrupt)
     output = run_cli("compare", *LONG_LIST, *QUICK)
     assert (output.code, "after 3 of 7 scenarios" in output.err) == (130, True), output.err

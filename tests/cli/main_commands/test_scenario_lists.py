@@ -14,8 +14,8 @@ from cli_results import RunCli
 import sim
 from sim.api.reporter import LoggingProgressReporter
 from sim.errors import InputError
+from sim.pipeline.commands.selection import ScenarioSelection, select_scenarios
 from sim.pipeline.question import QuestionSession
-from sim.pipeline.selection import ScenarioSelection, select_scenarios
 
 QUICK = ("--runs", "2", "--until", "2028", "--no-figures", "--workers", "1", "--json")
 FILES = {

@@ -113,7 +113,7 @@ def test_explanation_is_saved_once_and_does_not_become_latest(run_cli: RunCli, l
 
 @pytest.mark.slow
 def test_report_is_written_if_the_explanation_cannot_be_saved(run_cli: RunCli, little: Path, monkeypatch) -> None:
-    monkeypatch.setattr("sim.pipeline.save.stage_study", Mock(side_effect=OSError("No space left on device")))
+    monkeypatch.setattr("sim.pipeline.stages.save.stage_study", Mock(side_effect=OSError("No space left on device")))
     result = run_cli("report", str(little / "results" / _study(little)), "--worlds", "1")
     assert result.code == 0
     assert "No space left" in result.err

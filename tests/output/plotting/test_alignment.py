@@ -12,7 +12,7 @@ import sim
 from sim.output.plotting.options import FigureOptions
 from sim.output.plotting.renderer import draw_figure_by_name
 from sim.output.plotting.style import use_figure_style
-from sim.pipeline.figure_selection import add_missing_figure_tables
+from sim.pipeline.stages.figure_selection import add_missing_figure_tables
 from sim.studies.analysis.loader import load_and_analyse_study
 
 pytestmark = pytest.mark.slow

@@ -11,7 +11,7 @@ import sim
 from sim.evidence.loader import load_evidence
 from sim.output.explanation.small_effects import explain_small_effect
 from sim.output.wording.changes import describe_changes, is_before_after
-from sim.pipeline.simulate import build_simulation_manifest, simulate_study
+from sim.pipeline.stages.simulate import build_simulation_manifest, simulate_study
 from sim.scenario.comparison.study import load_and_harmonise_scenarios
 from sim.studies.analysis.results import StudyResults
 from sim.studies.simulation.request import RunRequest

@@ -7,7 +7,7 @@ import pytest
 import sim
 from sim.output.summary.simulated import describe_scenarios
 from sim.output.wording.changes import describe_changes
-from sim.pipeline.simulate import build_simulation_manifest
+from sim.pipeline.stages.simulate import build_simulation_manifest
 from sim.scenario.comparison.study import load_and_harmonise_scenarios
 from sim.studies.analysis.results import StudyResults
 from sim.studies.simulation.request import RunRequest

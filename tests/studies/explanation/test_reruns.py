@@ -9,7 +9,7 @@ import numpy as np
 import pytest
 
 import sim
-from sim.pipeline.pact_reruns import PactReruns
+from sim.pipeline.stages.pact_reruns import PactReruns
 from sim.scenario.models import Scenario
 from sim.studies.explanation.pact_terms import simulate_offers, tabulate_pact_votes
 from sim.studies.explanation.reruns import RecordedWorlds, make_rerun_factory

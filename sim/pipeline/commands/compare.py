@@ -10,7 +10,7 @@ import typer
 
 from sim.errors import InputError
 from sim.pipeline import completion, options
-from sim.pipeline.cluster import ExecutorOption, SchedulerOption, SweepExecutorChoice, connect_dask_cluster
+from sim.pipeline.commands.cluster import ExecutorOption, SchedulerOption, SweepExecutorChoice, connect_dask_cluster
 from sim.pipeline.question import Answer, QuestionSession, question
 from sim.studies.simulation.run_options import RunOptions
 
@@ -75,8 +75,8 @@ def run_scenario_comparison(
     yearly tables, unless you give --keep; after Ctrl-C, repeat the command to
     continue.
     """
-    from sim.pipeline.dispatch import answer_request
-    from sim.pipeline.selection import select_scenarios
+    from sim.pipeline.commands.dispatch import answer_request
+    from sim.pipeline.commands.selection import select_scenarios
     from sim.scenario.comparison.collection import is_collection, is_folder
     from sim.studies.analysis.tables.ranking import DEFAULT_RANKING_OUTCOME
     from sim.studies.simulation.request import RunRequest
@@ -102,7 +102,7 @@ def run_scenario_comparison(
         )
     request = RunRequest("compare", loaded, options=RunOptions(**run_options), skipped=skipped)
     if rank is not None:
-        from sim.pipeline.ranking import resolve_ranked_outcome
+        from sim.pipeline.stages.ranking import resolve_ranked_outcome
 
         request = replace(request, rank=resolve_ranked_outcome(rank, loaded[0]), show_ranks=True)
     elif is_ranking:
@@ -117,7 +117,7 @@ def _load_before_and_after(
     session: QuestionSession, source: ScenarioSource, replicates: int | None
 ) -> tuple[Scenario, ...]:
     """Load a scenario twice, the second time with the session's overrides or, if there are none, with its rule."""
-    from sim.pipeline.rule_comparison import pair_with_rule_variant
+    from sim.pipeline.stages.rule_comparison import pair_with_rule_variant
     from sim.scenario.comparison.study import restrict_overrides_to_second_scenario
 
     sets = restrict_overrides_to_second_scenario(session.sets)

@@ -23,11 +23,11 @@ from sim.model.numerics import Floats
 from sim.output.explanation.split_effects import find_last_year, find_pact_chance, is_alignment, is_pact_chance
 from sim.output.explanation.step_labels import StepLabeller
 from sim.output.summary.rows import sort_countries
-from sim.pipeline.outcome_rows import resolve_selection
 from sim.pipeline.outcome_selection import OUTCOME_OPTION, OutcomeSelection
 from sim.pipeline.question import Answer, AnswerBasis, QuestionSession
-from sim.pipeline.saved_comparison import CUSTOM_RULE_REFUSAL, check_stored_effects
-from sim.pipeline.simulate import build_simulation_manifest, simulate_and_build_answer
+from sim.pipeline.saved.saved_comparison import CUSTOM_RULE_REFUSAL, check_stored_effects
+from sim.pipeline.stages.outcome_rows import resolve_selection
+from sim.pipeline.stages.simulate import build_simulation_manifest, simulate_and_build_answer
 from sim.policy.base import get_condition
 from sim.policy.builtin import BUILTIN_TYPES
 from sim.scenario.comparison.comparability import check_same_flashpoints, check_scenarios_comparable

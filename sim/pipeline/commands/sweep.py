@@ -13,7 +13,7 @@ from sim.common.storage.studies import find_study_folder
 from sim.common.utils.formatting import format_count
 from sim.common.utils.quoting import format_shell_command
 from sim.errors import InputError, InputProblem, SourceLocation
-from sim.pipeline.cluster import ExecutorOption, SchedulerOption, SweepExecutorChoice, connect_dask_cluster
+from sim.pipeline.commands.cluster import ExecutorOption, SchedulerOption, SweepExecutorChoice, connect_dask_cluster
 from sim.pipeline.completion import complete_scenario_names, complete_sweep_names
 from sim.pipeline.options import DEFAULT_RESULTS_DIR, make_cli_value_option
 from sim.pipeline.outcome_selection import OutcomeSelection
@@ -116,7 +116,7 @@ def run_parameter_sweep(
     cluster, see sim/docs/cluster.md in the installed package
     (`pip show pactsim` prints its location).
     """  # noqa: D301  the backspace character stops Click from rewrapping the paragraph
-    from sim.pipeline.stored_selection import record_selection
+    from sim.pipeline.stages.stored_selection import record_selection
     from sim.studies.sweeps.baseline import prepare_baseline
     from sim.studies.sweeps.job import create_or_reuse_sweep_job, execute_sweep, resume_sweep
     from sim.studies.sweeps.reading.loader import load_scenario_sweep, load_sweep_file
@@ -139,7 +139,7 @@ def run_parameter_sweep(
         if resume is not None:
             job = resume_sweep(find_study_folder(resume, session.lookup_dir, "sweep", "ranking"), evidence, path)
             if job.sweep.plan.ranking is not None:
-                from sim.pipeline.ranking import run_ranking_job
+                from sim.pipeline.stages.ranking import run_ranking_job
 
                 return run_ranking_job(session, job, cluster)
             # Record the command that started the sweep, because the one that resumes it cannot repeat it.

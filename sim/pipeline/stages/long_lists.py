@@ -30,11 +30,11 @@ from sim.common.storage.tables import IncrementalTableWriter, TableData, build_e
 from sim.common.storage.validation import conform_to_schema
 from sim.common.utils.interrupts import clear_interrupt
 from sim.pipeline.answer import Answer, AnswerBasis, StageCallback
-from sim.pipeline.pact_reruns import PactReruns
 from sim.pipeline.question import QuestionSession
-from sim.pipeline.ranking import read_ranked_values, tabulate_ranking
-from sim.pipeline.save import analyse_new_worlds
-from sim.pipeline.simulate import (
+from sim.pipeline.stages.pact_reruns import PactReruns
+from sim.pipeline.stages.ranking import read_ranked_values, tabulate_ranking
+from sim.pipeline.stages.save import analyse_new_worlds
+from sim.pipeline.stages.simulate import (
     UnsavedStudy,
     build_simulation_manifest,
     collect_simulation_warnings,

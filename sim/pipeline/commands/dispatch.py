@@ -7,12 +7,12 @@ from typing import TYPE_CHECKING
 
 from sim.common.schema.manifest import ParentStudyLink
 from sim.errors import InputError, SourceLocation
-from sim.pipeline.outcome_rows import check_ranking_can_give, resolve_selection
 from sim.pipeline.outcome_selection import OutcomeSelection
 from sim.pipeline.question import Answer, QuestionSession
-from sim.pipeline.reuse import find_saved_study, fingerprint_program, mark_as_reusable, show_saved_study
-from sim.pipeline.simulate import build_simulation_manifest, count_requested_worlds, simulate_and_build_answer
-from sim.pipeline.stored_selection import record_selection, replace_stored_selection
+from sim.pipeline.saved.reuse import find_saved_study, fingerprint_program, mark_as_reusable, show_saved_study
+from sim.pipeline.stages.outcome_rows import check_ranking_can_give, resolve_selection
+from sim.pipeline.stages.simulate import build_simulation_manifest, count_requested_worlds, simulate_and_build_answer
+from sim.pipeline.stages.stored_selection import record_selection, replace_stored_selection
 from sim.scenario.comparison.comparability import check_same_flashpoints, check_scenarios_comparable
 from sim.scenario.comparison.held_values import hold_by_row
 from sim.studies.analysis.outcome_resolvers import build_scenario_outcome_resolver
@@ -66,7 +66,7 @@ def _simulate_or_reuse(
     if request.kind == "ranking":
         return _simulate_ranking(session, request, varies, cluster)
     if request.split is not None:
-        from sim.pipeline.effect_split import answer_with_split
+        from sim.pipeline.saved.effect_split import answer_with_split
 
         return answer_with_split(session, request, varies)
     if not session.may_reuse_study or session.levers:  # a user's code may read anything
@@ -84,7 +84,7 @@ def _simulate_with_yearly_tables(
 ) -> Answer:
     group_size = _count_scenarios_that_fit_in_memory(request)
     if len(request.scenarios) > max(group_size, MAX_OVERVIEW_SCENARIOS):
-        from sim.pipeline.long_lists import simulate_long_list
+        from sim.pipeline.stages.long_lists import simulate_long_list
 
         answer = simulate_long_list(session, request, max(group_size - 1, 1))
         assert answer.manifest is not None
@@ -115,7 +115,7 @@ def _simulate_ranking(
     session: QuestionSession, request: RunRequest, varies: ParentStudyLink | None, cluster: DaskSweepExecutor | None
 ) -> Answer:
     """Start a ranking on the job runner of sweeps, or continue the same one if it was interrupted."""
-    from sim.pipeline.ranking import has_baseline_per_row, run_ranking_job
+    from sim.pipeline.stages.ranking import has_baseline_per_row, run_ranking_job
     from sim.studies.sweeps.job import create_or_reuse_sweep_job
     from sim.studies.sweeps.ranking import prepare_ranking
 

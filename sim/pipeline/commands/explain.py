@@ -15,9 +15,9 @@ from sim.common.storage.studies import StoredStudy, find_study_folder, open_stud
 from sim.common.utils.notes import NoteKind, is_note_about
 from sim.errors import InputError
 from sim.pipeline import completion, options
-from sim.pipeline.latest import OUTCOMES, choose_study
 from sim.pipeline.options import make_cli_value_option
 from sim.pipeline.question import Answer, QuestionSession, question
+from sim.pipeline.saved.latest import OUTCOMES, choose_study
 from sim.scenario.files.search import find_scenario_files, locate_scenario_file, looks_like_file_path
 from sim.scenario.names.country_resolvers import build_evidence_resolver, build_scenario_resolver
 from sim.studies.explanation.utility_breakdown import ALL_COUNTRIES, DEFAULT_EXPLANATION_WORLDS
@@ -106,9 +106,9 @@ def explain_country_choice(
     what would change the choice. --details adds every posture's utility, and the
     drift. With `all`, summary.md has the explanation of each country.
     """
-    from sim.pipeline import saved_comparison
-    from sim.pipeline.effect_split import answer_with_split
-    from sim.pipeline.simulate import simulate_and_build_answer
+    from sim.pipeline.saved import saved_comparison
+    from sim.pipeline.saved.effect_split import answer_with_split
+    from sim.pipeline.stages.simulate import simulate_and_build_answer
     from sim.studies.analysis.results import POINT_OPTION
 
     # Find out what the arguments name.
@@ -120,7 +120,7 @@ def explain_country_choice(
         study, country = found
         has_points = study.has_table(BASELINE_TABLE) or POINT_OPTION in study.manifest.options
         if has_points and (saved_scenario is None or (outcomes and against is None)):
-            from sim.pipeline.saved_sweep import explain_point
+            from sim.pipeline.saved.saved_sweep import explain_point
 
             saved_comparison.reject_changes_to_comparison(session, study, against, worlds)
             return explain_point(session, study, country if has_country else None, outcomes, year, saved_scenario)
@@ -159,7 +159,7 @@ def explain_country_choice(
 
 def _request_split_of_study(session: QuestionSession, study: StoredStudy, scenario: Scenario) -> RunRequest:
     """Return the request that splits the effects of a scenario in the runs of a saved comparison."""
-    from sim.pipeline.saved_comparison import restore_baseline
+    from sim.pipeline.saved.saved_comparison import restore_baseline
     from sim.studies.analysis.tables.ranking import get_ranked_outcome, list_outcomes_for_ranking
 
     manifest = study.manifest
@@ -180,7 +180,7 @@ def _request_explanation(
     has_outcomes: bool,
 ) -> RunRequest:
     """Return the request that explains the choices in a scenario and, if there is a baseline, splits its effects."""
-    from sim.pipeline.saved_comparison import CUSTOM_RULE_REFUSAL
+    from sim.pipeline.saved.saved_comparison import CUSTOM_RULE_REFUSAL
     from sim.policy.builtin import BUILTIN_TYPES
     from sim.scenario.comparison.study import is_common_override, load_and_harmonise_scenarios
 

@@ -20,11 +20,11 @@ from sim.output.sweeps.row_reader import SweepRowReader
 from sim.output.sweeps.summary import build_sweep_summary
 from sim.output.sweeps.summary_parts import BASELINE, Cell
 from sim.output.text.terminal import find_focus
-from sim.pipeline.effect_split import answer_with_split
-from sim.pipeline.outcome_rows import resolve_selection
 from sim.pipeline.outcome_selection import OutcomeSelection
 from sim.pipeline.question import Answer, QuestionSession
-from sim.pipeline.saved_comparison import TOLERANCE, format_rerun_command
+from sim.pipeline.saved.effect_split import answer_with_split
+from sim.pipeline.saved.saved_comparison import TOLERANCE, format_rerun_command
+from sim.pipeline.stages.outcome_rows import resolve_selection
 from sim.scenario.comparison.study import load_and_harmonise_scenarios
 from sim.scenario.loader import scenario_from_resolved_dict
 from sim.scenario.models import Scenario

@@ -19,7 +19,7 @@ from sim.evidence.loader import Evidence
 from sim.model.numerics import Floats
 from sim.output.summary.build import build_summary
 from sim.pipeline.question import QuestionSession
-from sim.pipeline.rerun import build_rerun_command, restore_scenario_from_manifest
+from sim.pipeline.saved.rerun import build_rerun_command, restore_scenario_from_manifest
 from sim.scenario.comparison.held_values import add_holds
 from sim.scenario.models import Scenario
 from sim.scenario.names.setting_paths import select_scenarios

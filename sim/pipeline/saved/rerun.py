@@ -15,8 +15,8 @@ from sim.common.utils.quoting import format_shell_command
 from sim.errors import InputError
 from sim.evidence.loader import Evidence
 from sim.pipeline.question import QuestionSession
-from sim.pipeline.ranking import resolve_ranked_outcome
-from sim.pipeline.simulate import count_requested_worlds, select_options_for_manifest
+from sim.pipeline.stages.ranking import resolve_ranked_outcome
+from sim.pipeline.stages.simulate import count_requested_worlds, select_options_for_manifest
 from sim.scenario.comparison.held_values import (
     describe_one_sided_ranges,
     hold_one_sided_ranges,

@@ -228,7 +228,7 @@ def _analyse_new_study(study: StoredStudy, kept_worlds: InMemoryOutcomes | None)
 
     import pandas as pd
 
-    from sim.pipeline.ranking import read_ranked_values, tabulate_ranking
+    from sim.pipeline.stages.ranking import read_ranked_values, tabulate_ranking
 
     ranking = pd.DataFrame(tabulate_ranking(results, read_ranked_values(worlds)))
     return replace(results, tables={**results.tables, "ranking": ranking})
@@ -291,7 +291,7 @@ def redraw_study_figures(
         variants: Each figure is drawn once with each of these options.
         folder: Where to save the files. By default, the study's own folder of figures.
     """
-    from sim.pipeline.figure_selection import add_missing_figure_tables, prepare_figure_selection
+    from sim.pipeline.stages.figure_selection import add_missing_figure_tables, prepare_figure_selection
 
     study = open_study(study_dir)
     names = names or all_figure_names(study.manifest.kind, study.manifest.tables)

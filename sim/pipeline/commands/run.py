@@ -63,7 +63,7 @@ def run_or_repeat_scenario(
     new study that records the original and the changes. --set changes all of its
     scenarios; B:path=value changes only one.
     """
-    from sim.pipeline.dispatch import answer_request
+    from sim.pipeline.commands.dispatch import answer_request
     from sim.scenario.comparison.collection import is_collection, point_to_compare
     from sim.studies.simulation.request import RunRequest
 
@@ -83,8 +83,8 @@ def _repeat_study_from_manifest(
     session: QuestionSession, source: Path, replicates: int | None, run_options: Mapping[str, Any]
 ) -> Answer:
     """Repeat the study that `source` names, applying any overrides from the options."""
-    from sim.pipeline.dispatch import answer_request
-    from sim.pipeline.rerun import apply_cli_overrides_to_request, build_rerun_request
+    from sim.pipeline.commands.dispatch import answer_request
+    from sim.pipeline.saved.rerun import apply_cli_overrides_to_request, build_rerun_request
 
     study = open_study(_find_study_to_repeat(session, source))
     folder, original = study.path, study.manifest
@@ -108,7 +108,7 @@ def _repeat_study_from_manifest(
 
 def _find_study_to_repeat(session: QuestionSession, source: Path) -> Path:
     """Find a study in the results folder or, because `--results` may name a new one, in the default folder."""
-    from sim.pipeline.rerun import REPEATABLE_KINDS
+    from sim.pipeline.saved.rerun import REPEATABLE_KINDS
 
     try:
         return find_study_folder(source, session.lookup_dir, *REPEATABLE_KINDS)

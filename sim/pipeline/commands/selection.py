@@ -13,7 +13,7 @@ from typing import Literal, NamedTuple
 from sim.common.parsing.files import display_path
 from sim.errors import InputError, InputProblem, collect_input_errors
 from sim.pipeline.question import QuestionSession
-from sim.pipeline.ranking import has_baseline_per_row
+from sim.pipeline.stages.ranking import has_baseline_per_row
 from sim.scenario.comparison import collection
 from sim.scenario.comparison.comparability import check_same_flashpoints, check_scenarios_comparable
 from sim.scenario.comparison.held_values import FixedValue, hold_one_sided_ranges, list_fixed_values

@@ -23,9 +23,9 @@ from sim.common.utils.parallel import count_usable_cores
 from sim.errors import InputError, RunFailed
 from sim.evidence.loader import Evidence
 from sim.pipeline.answer import Answer, AnswerBasis, DeferredTables
-from sim.pipeline.pact_reruns import PactReruns, simulate_slow_runs
 from sim.pipeline.question import QuestionSession
-from sim.pipeline.rule_comparison import is_rule_comparison
+from sim.pipeline.stages.pact_reruns import PactReruns, simulate_slow_runs
+from sim.pipeline.stages.rule_comparison import is_rule_comparison
 from sim.scenario.comparison.calibration_mode import (
     describe_calibration_modes,
     group_changes_by_calibration_mode,

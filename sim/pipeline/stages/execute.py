@@ -17,7 +17,7 @@ from sim.common.storage.staging import temporary_folder
 from sim.common.storage.studies import read_manifest
 from sim.errors import InputError
 from sim.pipeline.question import Answer, QuestionCommand, QuestionSession
-from sim.pipeline.save import FIGURE_FOLDER, save_answer_as_study, select_study_figures
+from sim.pipeline.stages.save import FIGURE_FOLDER, save_answer_as_study, select_study_figures
 
 if TYPE_CHECKING:
     from sim.common.schema.manifest import TableFormat

@@ -16,9 +16,9 @@ from sim.common.utils.retry import replace_file
 from sim.errors import InputError
 from sim.output.plotting.renderer import render_figures
 from sim.output.summary.focus import find_selected_country, pick_selected
-from sim.pipeline.outcome_rows import resolve_selection
 from sim.pipeline.outcome_selection import OutcomeSelection
-from sim.pipeline.save import FIGURE_FOLDER
+from sim.pipeline.stages.outcome_rows import resolve_selection
+from sim.pipeline.stages.save import FIGURE_FOLDER
 from sim.studies.analysis.loader import load_stored_study_results
 from sim.studies.analysis.outcome_resolvers import build_study_outcome_resolver
 from sim.studies.analysis.results import FOCUS_OPTION, SELECTION_OPTION

@@ -12,7 +12,7 @@ from sim.common.storage.studies import StoredStudy, mark_study_as_latest, open_s
 from sim.common.utils.hashing import hash_file_content
 from sim.errors import InputError
 from sim.pipeline.question import Answer, AnswerBasis, QuestionSession
-from sim.pipeline.simulate import build_simulation_manifest, count_requested_worlds
+from sim.pipeline.stages.simulate import build_simulation_manifest, count_requested_worlds
 from sim.studies.analysis.loader import load_stored_study_results
 from sim.studies.analysis.results import FOCUS_OPTION, SELECTION_OPTION
 from sim.studies.simulation.request import RunRequest

@@ -1,0 +1,1 @@
+"""The commands `run`, `compare`, `explain` and `sweep`: read their arguments, and choose how to simulate."""
