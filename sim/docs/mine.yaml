@@ -2,7 +2,6 @@ title: mine
 extends: status_quo
 country_table:
 - [country,     trust_in_us, trade_dependence, working_age_change, median_age]
-- [Australia,          0.56,             34.6,                8.4,       38.5]
 - [Japan,              0.30,             17.6,              -15.9,       50.2]
 policies:
   - {type: tariff, start: 2027, rate: 25%}

@@ -29,6 +29,10 @@ GALLERY_PARTS: Mapping[str, tuple[str, Mapping[str, str]]] = {
         {"summary.md": "example/summary.md", "figures/*.png": "example/"},
     ),
     "why": ("explain {mine} Japan --against status_quo", {"figures/why.png": "why/"}),
+    "crises": (
+        "explain asian_nato --against status_quo --set pact.in_force=true --outcome crises",
+        {"figures/why.png": "crises/"},
+    ),
     "attack": ("compare status_quo taiwan_attacked", {"figures/alignment.png": "attack/"}),
     "ranking": ("compare --all", {"summary.md": "ranking/summary.md", "figures/ranking.png": "ranking/"}),
     "sweep": (
@@ -43,8 +47,8 @@ GALLERY_PARTS: Mapping[str, tuple[str, Mapping[str, str]]] = {
 }
 """For each part: the command that creates its study, and the gallery file or folder for each pattern of study files."""
 
-README_SCENARIO = Path(__file__).parents[1] / "docs" / "mine.yaml"
-"""The README's example, which a command names as `{mine}`."""
+TUTORIAL_SCENARIO = Path(__file__).parents[1] / "docs" / "mine.yaml"
+"""The tutorial's example, which a command names as `{mine}`."""
 
 _RETIRED_PARTS: Mapping[str, str] = {
     "debate": "the scoreboard of the part 'claims' replaces it, and `pactsim discover --debate C049 C033` draws its map"
@@ -73,11 +77,12 @@ def regenerate_example_gallery(
     """Regenerate the project's example results.
 
     The gallery contains the comparison of the status quo with an Asian NATO, the
-    explanation of the README's example, the runs after an attack on Taiwan, the
-    ranking of all scenarios, a sweep of the tariff, an interactive page with three
-    scenarios, the scoreboard of the essays' claims, the validation scorecard and
-    the calibration. Each part is made with an ordinary pactsim command. Existing
-    files that differ from the new ones are kept under other names.
+    explanation of the tutorial's example, the causes of a pact's crises, the runs
+    after an attack on Taiwan, the ranking of all scenarios, a sweep of the tariff,
+    an interactive page with three scenarios, the scoreboard of the essays' claims,
+    the validation scorecard and the calibration. Each part is made with an ordinary
+    pactsim command. Existing files that differ from the new ones are kept under
+    other names.
 
     --check compares the text files with those in the folder instead. The exit code
     is 1 if a file differs and 2 if one is missing. Figures are not compared,
@@ -158,7 +163,7 @@ def _get_gallery_file_path(gallery_dir: Path, destination: str, file: str) -> Pa
 def _generate_gallery_part(name: str, scratch_dir: Path, gallery_dir: Path) -> list[tuple[Path, Path]]:
     """Create a part's study in `scratch_dir`, and return each file to publish with its path in the gallery."""
     command, destinations = GALLERY_PARTS[name]
-    arguments = [word.format(mine=README_SCENARIO) for word in command.split()]
+    arguments = [word.format(mine=TUTORIAL_SCENARIO) for word in command.split()]
     _run_pactsim_subprocess([*arguments, "--results", str(scratch_dir.absolute())], Path.cwd())
     (study_dir,) = scratch_dir.iterdir()
     if name in _PAGE_COMMANDS:

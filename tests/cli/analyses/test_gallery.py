@@ -20,10 +20,11 @@ from sim.version import program_version
 pytestmark = [pytest.mark.end_to_end, pytest.mark.usefixtures("with_other_terms")]
 
 RESULTS = Path(__file__).parents[3] / "results"
+PARTS_WITHOUT_TEXT = ("why", "crises", "attack", "explorer")
 
 
 @pytest.mark.results
-@pytest.mark.parametrize("part", [part for part in GALLERY_PARTS if part not in ("why", "attack", "explorer")])
+@pytest.mark.parametrize("part", [part for part in GALLERY_PARTS if part not in PARTS_WITHOUT_TEXT])
 def test_committed_gallery_is_up_to_date(run_cli: RunCli, part: str) -> None:
     """Run `pactsim gallery` if it is not, and check the README's figures too. Some parts have no text to compare."""
     result = run_cli("gallery", part, "--check", "--results", str(RESULTS))
