@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+from sim.common.schema.risk_causes import is_risk
 from sim.common.utils.formatting import ZERO_MARK, format_outcome_difference
 from sim.common.utils.messages import Message, join_list, translatable
 from sim.output.explanation.split_effects import SplitEffect, find_last_year, is_finding, round_parts
@@ -25,9 +26,10 @@ _MIN_SHARE = 0.15  # of the largest cause
 
 def state_count(results: StudyResults, effect: SplitEffect) -> str:
     """State a clear effect on the number of crises or wars. Empty for any other."""
-    if effect.outcome.column not in _COUNTS or effect.outcome.when != "sum" or not is_finding(effect.total):
-        return ""
-    template = _COUNTS[effect.outcome.column][effect.total.size > 0]
+    outcome = effect.outcome
+    if not is_risk(outcome) or outcome.column not in _COUNTS or outcome.when != "sum" or not is_finding(effect.total):
+        return ""  # such as counted wars, which read the same column as crises
+    template = _COUNTS[outcome.column][effect.total.size > 0]
     finding = Message(
         template, size=_format_size(effect, effect.total.size), year=find_last_year(results, effect.selected)
     )

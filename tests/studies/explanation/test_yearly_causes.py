@@ -187,3 +187,8 @@ def test_sweep_and_workers_give_the_same_causes():
     expected = explanation.table("effect_parts").query("split == 'cause'")
     for other in (sim.explain(study, outcome="crises", workers=2), sim.explain(sweep, outcome="crises")):
         assert other.table("effect_parts").query("split == 'cause'").equals(expected)
+
+
+def test_wars_and_crises_of_one_severity_are_not_called_crises():
+    study = compare(write(), write(WAR), runs=30, until=2028)
+    assert sim.explain(study, outcome="wars.sum").answer()[0].startswith("Wars by 2028: ")
