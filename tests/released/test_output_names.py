@@ -51,3 +51,9 @@ def test_column_of_a_rule_survives_a_join_with_the_theatre():
     joined = study.table("countries").merge(study.table("theatre"), on=["scenario", "replicate", "year"])
     assert set(joined["hub_gdp"]) == {7}
     assert joined["challenger_gdp"].min() > 10_000
+
+
+def test_heat_map_of_a_pacts_chance_keeps_its_file(pactsim):
+    varied = ["--vary=tariff=0,60", "--vary=allies.trust_in_us=0.1,0.6"]
+    pactsim("sweep", "status_quo", "asian_nato", *varied, "--runs=30", "--until=2028", "--no-figures")
+    assert "heatmaps-pact_in_force.svg" in pactsim("plot", "--figure=heatmaps", "--format=svg")
