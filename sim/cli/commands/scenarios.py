@@ -56,8 +56,8 @@ def list_scenarios_and_sweeps(
     sweeps: Sequence[ScenarioCatalogueEntry] = list_sweeps()
     if word is not None:
         names = [entry.name for entry in (*scenarios, *sweeps)]
-        scenarios = _search(scenarios, word)
-        sweeps = _search(sweeps, word)
+        scenarios = _search(scenarios, word, within_words=json)
+        sweeps = _search(sweeps, word, within_words=json)
         if not scenarios and not sweeps:
             message = f"no scenario or sweep mentions '{word}'"
             raise InputError.at("scenarios", message, suggest_similar_name(word, names))
@@ -79,16 +79,21 @@ def list_scenarios_and_sweeps(
     return EXIT_OK
 
 
-def _search(entries: Sequence[ScenarioCatalogueEntry], word: str) -> list[ScenarioCatalogueEntry]:
-    """Return the entries that mention a word, starting with the one of that name."""
-    found = [entry for entry in entries if _mentions(entry, word)]
+def _search(
+    entries: Sequence[ScenarioCatalogueEntry], word: str, *, within_words: bool
+) -> list[ScenarioCatalogueEntry]:
+    """Return the entries that mention a word, starting with the one of that name.
+
+    A reader who asks for "aid" does not want "said", but scripts rely on matches `within_words`.
+    """
+    pattern = re.compile(("" if within_words else "(?<![a-z])") + re.escape(word.casefold()))
+    found = [entry for entry in entries if _mentions(entry, pattern)]
     return sorted(found, key=lambda entry: entry.name.casefold() != word.casefold())
 
 
-def _mentions(entry: ScenarioCatalogueEntry, word: str) -> bool:
-    """Return whether a word begins any in an entry's name, title, summary, group, parents or description."""
+def _mentions(entry: ScenarioCatalogueEntry, pattern: re.Pattern[str]) -> bool:
+    """Return whether a pattern occurs in an entry's name, title, summary, group, parents or description."""
     texts = (entry.name, entry.title, entry.summary, entry.group, entry.extends, entry.description)
-    pattern = re.compile(rf"(?<![a-z]){re.escape(word.casefold())}")
     return any(pattern.search(text.casefold()) for text in texts)
 
 

@@ -24,3 +24,7 @@ def test_command_without_a_file_gives_the_example(run_cli, name):
 def test_search_matches_the_start_of_a_word(run_cli):
     assert "taiwan_clarity" not in run_cli("scenarios", "aid").out  # its description has "said"
     assert "taiwan_clarity" in run_cli("scenarios", "clar").out
+
+
+def test_search_for_scripts_also_matches_within_a_word(run_cli):
+    assert '"taiwan_clarity"' in run_cli("scenarios", "larity", "--json").out
