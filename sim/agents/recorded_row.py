@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any
 import numpy as np
 
 from sim.common.schema.tables import RUN_TABLES
-from sim.model.recorder import COUNTRY_COLUMNS, FLASHPOINT_COLUMNS, THEATRE_COLUMNS
+from sim.model.recorder import FLASHPOINT_COLUMNS, THEATRE_COLUMNS
 from sim.scenario.schedule import get_category_labels
 
 if TYPE_CHECKING:
@@ -22,7 +22,6 @@ _COLUMN_KINDS = {
     for table in ("countries", "theatre", "flashpoints")
     for column in RUN_TABLES[table].columns
 }
-_COUNTRY_POSITIONS = {name: position for position, name in enumerate(COUNTRY_COLUMNS)}
 
 
 class RecordedRow(Mapping[str, Any]):
@@ -40,15 +39,19 @@ class RecordedRow(Mapping[str, Any]):
 
     @property
     def _columns(self) -> tuple[str, ...]:
-        return MODEL_COLUMNS if self._country is None else (*COUNTRY_COLUMNS, *self._record.rule_columns)
+        record = self._record  # one that an earlier version pickled may lack the last built-in columns
+        return MODEL_COLUMNS if self._country is None else (*record.columns.countries, *record.rule_columns)
 
     def __getitem__(self, name: str) -> Any:
         record = self._record
         if self._country is not None:
             if name in record.rule_columns:  # it replaces a built-in column of the same name
-                position = len(COUNTRY_COLUMNS) + record.rule_columns.index(name)
+                position = len(record.columns.countries) + record.rule_columns.index(name)
                 return self._expose(record.countries[self._step, self._country, position])
-            return self._decode(name, record.countries[self._step, self._country, _COUNTRY_POSITIONS[name]])
+            if name not in record.columns.countries:
+                raise KeyError(name)
+            position = record.columns.countries.index(name)
+            return self._decode(name, record.countries[self._step, self._country, position])
         if name not in MODEL_COLUMNS:
             raise KeyError(name)
         if name in THEATRE_COLUMNS:

@@ -35,9 +35,9 @@ def list_unreserved_state() -> set[str]:
     return {*State.__annotations__, "alignment", "cooperation"} - RESERVED_STATE
 
 
-def list_unreserved_parameters(names: Iterable[str]) -> set[str]:
-    """Return the built-in parameters among `names` that are not attributes. Those of a user's own evidence are."""
-    unreserved = set(names) - RESERVED_PARAMETERS
+def list_unreserved_parameters(names: Iterable[str], own: Iterable[str]) -> set[str]:
+    """Return the built-in parameters among `names` that are not attributes. Those of a user's `own` evidence are."""
+    unreserved = set(names).difference(RESERVED_PARAMETERS, own)
     if not unreserved:
         return unreserved  # the built-in evidence need not be loaded
     return unreserved.intersection(get_builtin_evidence().definitions)

@@ -21,6 +21,9 @@ FORMER_VALUES_SECTION = "former_values"
 VALUELESS_PARAMETERS = ("control_sensitivity",)
 """Retired country parameters that are defined, so that files may name them, but for which countries have no value."""
 
+_LATER_COEFFICIENTS = {"crisis_foresight", "replaced_sales", "trade_war_cost_challenger", "trade_war_cost_hub"}
+"""These were added after the last correction of a value, so a copy that lacks only them needs no correction."""
+
 
 @dataclass(frozen=True, slots=True)
 class DeprecatedParameterName:
@@ -138,7 +141,7 @@ def complete_legacy_evidence_coefficients(
     """
     retired_names = load_deprecated_parameters()[COEFFICIENTS_SECTION]
     uses_retired_names = any(name in retired_names and name not in builtin for name in copied)
-    is_incomplete = not builtin.keys() <= copied.keys()
+    is_incomplete = not builtin.keys() - _LATER_COEFFICIENTS <= copied.keys()
     kept: dict[str, SourcedParameter] = {}
     warnings = []
     for name, coefficient in copied.items():

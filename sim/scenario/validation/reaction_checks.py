@@ -12,7 +12,7 @@ import numpy as np
 from sim.common.schema.grammar.condition_notes import ConditionSetting, iter_doubts
 from sim.errors import InputError
 from sim.policy.base import get_condition
-from sim.policy.builtin import Tariff, is_announced
+from sim.policy.builtin import is_announced
 from sim.policy.levers import COUNTRY_LEVERS, PACT_LEVERS, Levers
 from sim.scenario.models import Scenario
 from sim.scenario.reactions import (
@@ -24,7 +24,7 @@ from sim.scenario.reactions import (
     list_policy_countries,
     parse_reaction,
 )
-from sim.scenario.schedule import apply_possible_policies, build_time_grid
+from sim.scenario.schedule import apply_possible_policies, build_time_grid, names_challenger
 
 ReactionProblem = tuple[int, str, str, str | None]
 """The position of a policy, its field `when` or `while`, the error message and a suggestion."""
@@ -122,17 +122,17 @@ def _explain_refusal_by_country(reaction: Reaction, schedule: ReactionSchedule, 
     """Return why a policy cannot start for each country separately, or an empty string."""
     grid = schedule.grid
     codes = list_policy_countries(reaction.policy, grid)
-    names_challenger = isinstance(reaction.policy, Tariff) and grid.challenger in (reaction.policy.countries or ())
+    is_on_challenger = names_challenger(reaction.policy, grid)
     if (
         codes is not None
-        and not names_challenger
+        and not is_on_challenger
         and _acts_on_each_country_alone(reaction, schedule, step, without, codes)
     ):
         return ""
     column = next(value.column.name for value in reaction.values if value.is_for_each_country)
     example = f"{column}.{(codes or grid.countries)[0]}"
     reason = f"{reaction.policy.type} does not act on each country separately"
-    if names_challenger:
+    if is_on_challenger:
         reason = f"{grid.challenger} is a great power and has none"
     return f"{column} needs the name of a country, as in {example}, because {reason}"
 
