@@ -79,6 +79,9 @@ def test_controls_keep_position_and_focus_after_a_change_in_any_language(open_ex
         explorer.locator("#language").select_option(language)
         explorer.evaluate("scrollTo(0, 0)")
         assert explorer.evaluate(LIST_BOXES, CONTROLS) == before, language
+        if width == 1280:
+            ((_, charts_bottom),) = explorer.evaluate(LIST_BOXES, "#charts")
+            assert charts_bottom <= 800, language
         overflowing = "[...document.querySelectorAll('.fit')].filter((box) => box.scrollHeight > box.clientHeight)"
         assert explorer.evaluate(f"{overflowing}.map((box) => box.id)") == [], language
 
