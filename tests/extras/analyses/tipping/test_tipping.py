@@ -14,7 +14,7 @@ from sim.cli import main
 from sim.errors import InputError
 from sim.evidence.loader import Evidence
 from sim.extras.analyses.tipping.experiment import TippingConditionEvaluator, build_tipping_experiment
-from sim.extras.analyses.tipping.report import describe_tipping_results
+from sim.extras.analyses.tipping.report import describe_tipping_results, tabulate_briefly
 from sim.extras.analyses.tipping.search import BISECTION_STEPS
 from sim.scenario.models import Scenario
 from sim.studies.simulation.factory import ModelFactory
@@ -167,3 +167,13 @@ def test_frontier_has_a_threshold_for_each_value_of_the_second_parameter() -> No
     )
     assert study.table("thresholds")["second"].to_list() == [2027.0, 2028.0, 2029.0]
     assert set(study.table("response")["line"]) == {0, 1, 2}
+
+
+@pytest.mark.slow
+def test_unchanged_scenario_is_not_called_the_baseline_of_a_change(
+    make_experiment: Callable[..., TippingConditionEvaluator],
+) -> None:
+    experiment = make_experiment("MEAN(CHANGE(trust.mean)) > 0.5", TRUST_RANGE, against="status_quo", worlds=4)
+    (curve,) = experiment.compute_curves(2, 1)
+    assert "The unchanged scenario, drawn from" in " ".join(describe_tipping_results(experiment, [curve]))
+    assert tabulate_briefly(experiment, curve, 2).headers[1] == "Unchanged"
