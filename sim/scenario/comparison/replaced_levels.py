@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import math
 from collections.abc import Sequence
+from enum import IntEnum
 from itertools import product
 from typing import NamedTuple
 
@@ -21,12 +22,21 @@ from sim.scenario.models import Scenario
 _SCOPE_FIELDS = ("start", "end", "duration", "countries", "country", "exclusive")
 
 
+class _Rank(IntEnum):
+    """The order of levels with the same precedence. A higher one replaces a lower one."""
+
+    GENERAL = 0  # for all countries by default
+    SPECIFIC = 1  # for named countries, or the only one of its kind
+    TARIFF_CHANGE = 2  # only an exclusive rate of higher precedence replaces it
+
+
 class _Level(NamedTuple):
     """What a value or a policy sets.
 
     Attributes:
         targets: Pairs of a quantity and a country.
-        rank: A level replaces those of lower rank, and those of its own rank that started earlier.
+        rank: Among levels of one precedence, it replaces those of lower rank, and earlier ones of its own rank.
+        precedence: It replaces all levels of lower precedence. Exclusive tariffs and `set` policies have more than 0.
         span: The years in which it can hold.
         is_conditional: Whether it can start at any time within them.
         is_added: Whether it adds to others, so that it can be replaced but replaces nothing.
@@ -34,7 +44,8 @@ class _Level(NamedTuple):
     """
 
     targets: frozenset[tuple[str, str]]
-    rank: tuple[int, int]
+    rank: _Rank
+    precedence: int = 0
     span: tuple[float, float] = (-math.inf, math.inf)
     is_conditional: bool = False
     is_added: bool = False
@@ -46,8 +57,8 @@ class _Level(NamedTuple):
 
     def replaces(self, other: _Level) -> bool:
         latest_start = self.span[1] if self.is_conditional else self.span[0]
-        priority = (self.rank, latest_start, -self.n_payers)
-        is_higher = priority > (other.rank, other.span[0], -other.n_payers)
+        priority = (self.precedence, self.rank, latest_start, -self.n_payers)
+        is_higher = priority > (other.precedence, other.rank, other.span[0], -other.n_payers)
         return not self.is_added and is_higher and self.overlaps(other)
 
 
@@ -107,7 +118,7 @@ def _stays(edit: ScenarioEdit) -> bool:
 def _read_level(edit: ScenarioEdit, scenario: Scenario) -> _Level | None:
     policy = edit.policy
     if policy is None:
-        return _read_parameter_level(edit.parts, 0, scenario)
+        return _read_parameter_level(edit.parts, scenario)
     level = _read_policy_level(policy, scenario)
     if level is None:
         return None
@@ -123,25 +134,29 @@ def _read_policy_level(policy: Policy, scenario: Scenario) -> _Level | None:
     if rule is None or isinstance(policy, FormalPact):
         return None
     if isinstance(policy, SetParameter):
-        return _read_parameter_level(canonicalize_setting_path(policy.parameter).split("."), 1, scenario)
+        parts = canonicalize_setting_path(policy.parameter).split(".")
+        return _read_parameter_level(parts, scenario)._replace(precedence=1)
 
+    rank = _Rank.GENERAL if policy.gives_way else _Rank.SPECIFIC
     own_targets = frozenset(product([policy.type], vars(policy).get("countries") or scenario.include))
     if isinstance(policy, Tariff):
         if policy.rate is not None:
-            return _Level(own_targets, (policy.precedence, not policy.gives_way), n_payers=len(own_targets))
-        # Only an exclusive rate of higher precedence replaces a change, and none replaces a sectoral one.
-        return _Level(own_targets, (policy.precedence, 2), is_added=True) if policy.coverage == 1 else None
+            return _Level(own_targets, rank, policy.precedence, n_payers=len(own_targets))
+        if policy.coverage != 1:  # no rate replaces a sectoral change
+            return None
+        return _Level(own_targets, _Rank.TARIFF_CHANGE, policy.precedence, is_added=True)
     if rule.later_holds:
-        return None if get_condition(policy) else _Level(own_targets, (0, 0))
+        return None if get_condition(policy) else _Level(own_targets, _Rank.GENERAL)
 
     targets: set[tuple[str, str]] = set()
     for quantity, codes in policy.fixes().items():
         targets.update(product([quantity], codes or scenario.include))
-    return _Level(frozenset(targets), (0, not policy.gives_way))
+    return _Level(frozenset(targets), rank)
 
 
-def _read_parameter_level(parts: Sequence[str], rank: int, scenario: Scenario) -> _Level:
+def _read_parameter_level(parts: Sequence[str], scenario: Scenario) -> _Level:
     section, owner, *fields = parts
     is_for_all = (section, owner) == ("countries", ALL_COUNTRIES)
     owners = scenario.include if is_for_all else [owner]
-    return _Level(frozenset(product([".".join([section, *fields])], owners)), (rank, not is_for_all))
+    targets = frozenset(product([".".join([section, *fields])], owners))
+    return _Level(targets, _Rank.GENERAL if is_for_all else _Rank.SPECIFIC)
