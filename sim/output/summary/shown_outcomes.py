@@ -106,8 +106,9 @@ def abbreviate_unit(selected: ScopedOutcome) -> str:
         is_mean_of_countries = outcome.table == "countries" and outcome.across == "mean" and len(selected.members) != 1
         share = "% of countries" if is_mean_of_countries else "% of runs"
         unit = {"share of runs": share, "per year": "% per year"}.get(unit, "%")
-    elif unit.startswith("index"):
-        unit = "\N{MINUS SIGN}1 to +1" if "-1" in unit else "0 to 1"
+    elif outcome.is_index:
+        lowest, _ = outcome.bounds
+        unit = "\N{MINUS SIGN}1 to +1" if lowest < 0 else "0 to 1"
     elif unit in _UNITS_IN_LABEL:
         unit = ""
     return format_unit(unit)

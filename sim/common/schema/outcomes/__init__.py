@@ -61,6 +61,7 @@ MEAN_COUNT_UNIT = "countries on average"
 SIDE_COLUMNS = ("side", "alignment", "cooperation")
 """The columns that put a conquered country on the challenger's side, which it has not chosen."""
 
+_INDEX_COLUMNS = (*SIDE_COLUMNS, "government", "mean_tie", "polarisation")
 _END_SUFFIX = ", end"
 
 
@@ -157,6 +158,12 @@ class Outcome:
     def is_fraction(self) -> bool:
         """Whether values are stored as fractions, so that an input of 40% means 0.4."""
         return self.display == "percent" or self.unit == "probability"
+
+    @property
+    def is_index(self) -> bool:
+        """Whether values lie on an abstract scale between the `bounds`, as alignment does."""
+        is_converted = self.equals is not None or self.sign is not None
+        return self.column in _INDEX_COLUMNS and not is_converted and math.isfinite(self.bounds[1])
 
     def by(self, year: int) -> Outcome:
         """Return a copy of this outcome that is measured only up to a calendar year.
