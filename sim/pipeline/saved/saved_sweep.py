@@ -36,7 +36,7 @@ from sim.studies.simulation.request import RunRequest
 from sim.studies.simulation.run_options import RunOptions
 from sim.studies.simulation.split_request import SplitRequest
 from sim.studies.sweeps.design import SweepDimension
-from sim.studies.sweeps.overview import ALIGNMENT, BASELINE_OPTION
+from sim.studies.sweeps.overview import ALIGNMENT, BaselineRecord
 
 
 def explain_point(
@@ -80,7 +80,8 @@ def explain_point(
     reader = SweepRowReader(results)
     cell = _choose_cell(reader, subjects, scenario)
     name = reader.get_scenario(cell)
-    holds = [study.manifest.options[BASELINE_OPTION]["held"][name], study.manifest.scenarios[name].get("held", {})]
+    record = BaselineRecord.from_options(study.manifest.options)
+    holds = [record.held[name], study.manifest.scenarios[name].get("held", {})]
     writer = HeadlineWriter(reader)
     compared = _restore_point(session, reader, cell)
     answer = split_effect(
@@ -108,11 +109,11 @@ def _choose_cell(reader: SweepRowReader, subjects: Sequence[ScopedOutcome], scen
 def _restore_point(session: QuestionSession, reader: SweepRowReader, cell: Cell) -> tuple[Scenario, ...]:
     """Return the baseline of a cell and its scenario."""
     manifest = reader.results.manifest
-    record = manifest.options[BASELINE_OPTION]
+    record = BaselineRecord.from_options(manifest.options)
     name = reader.get_scenario(cell)
     resolved = manifest.scenarios[name]
     overrides = []
-    for fields, (_, value) in zip(record["dimensions"], reader.list_values(cell), strict=True):
+    for fields, (_, value) in zip(record.dimensions, reader.list_values(cell), strict=True):
         overrides += SweepDimension.model_validate(fields).list_overrides(value, resolved)
 
     base = scenario_from_resolved_dict(resolved, session.evidence)
