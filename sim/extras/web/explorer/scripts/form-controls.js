@@ -22,11 +22,11 @@ const FOCUSABLE = "input, select, button, summary";
 /**
  * Format the value of a slider with its unit.
  * @param {number} value
- * @param {{unit: string, rest?: number}} spec
+ * @param {Pick<SliderSpec, "unit" | "rest" | "isLevel">} spec
  * @returns {Phrase}
  */
-function formatValue(value, { unit, rest }) {
-  if (value === rest) return "unchanged";
+function formatValue(value, { unit, rest, isLevel }) {
+  if (value === rest && !isLevel) return "unchanged";
   if (unit === "multiplier" && value === 0) return "none";
   return formatQuantity(value, unit, { signed: rest === 0 });
 }
