@@ -192,3 +192,8 @@ def test_sweep_and_workers_give_the_same_causes():
 def test_wars_and_crises_of_one_severity_are_not_called_crises():
     study = compare(write(), write(WAR), runs=30, until=2028)
     assert sim.explain(study, outcome="wars.sum").answer()[0].startswith("Wars by 2028: ")
+
+
+def test_tiny_effect_on_capability_is_not_given_as_zero():
+    study = sim.compare("status_quo", "trade_war", replicates=20, until=2032, workers=1)
+    assert " is <0.1% lower" in sim.explain(study, outcome="capability").answer()[0]
