@@ -41,7 +41,7 @@ class _Risks:
         self.logs = {cause: np.log(np.maximum(factor, 1e-300)) for cause, factor in multipliers.items()}
         self.logs["provocation"] = coef.provocation * factors.added_provocation
         self.logs["deterrence"] = -coef.deterrence * factors.added_deterrence
-        self.rate = np.exp(sum(self.logs.values()))
+        self.rate: Floats = np.asarray(np.exp(sum(self.logs.values())))
         self.log_per_safety = -coef.deterrence / np.maximum(factors.open_share, 1e-9)
         self.war_share = batch.parameters.flashpoints["war_share"]
         self.script = np.where(levers.war[batch.t], WAR, levers.crisis[batch.t]) * (factors.open_share > 0)
