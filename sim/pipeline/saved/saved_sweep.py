@@ -31,7 +31,7 @@ from sim.scenario.models import Scenario
 from sim.scenario.names.setting_paths import select_scenarios
 from sim.scenario.names.short_paths import sort_general_tariff_first
 from sim.studies.analysis.loader import load_stored_study_results
-from sim.studies.analysis.results import POINT_OPTION, Row
+from sim.studies.analysis.results import POINT_OPTION, Row, StudyResults
 from sim.studies.simulation.request import RunRequest
 from sim.studies.simulation.run_options import RunOptions
 from sim.studies.simulation.split_request import SplitRequest
@@ -58,13 +58,18 @@ def explain_point(
     code = ALL
     if country is not None and resolver.countries.find_group(country) != ALL:
         code = resolver.countries.resolve_country(country, "COUNTRY")
+    subject = ""
     if country is None and not outcomes and (focus := find_focus(results)):
-        code, outcomes = focus.country, focus.spell_outcomes()
+        if POINT_OPTION in study.manifest.options or _has_clear_headline(results):
+            code, outcomes = focus.country, focus.spell_outcomes()
+        elif year is None:  # split all the main outcomes, and open with the focus
+            subject = focus.selected.key
 
     def split_effect(compared: Sequence[Scenario], **fields: Any) -> Answer:
         n_worlds = study.manifest.replicates
         split = SplitRequest.for_comparison(compared, n_worlds, RunOptions(keep=n_worlds))
         split = replace(split, outcomes=list(outcomes), is_dated=year is not None, explains_choices=False, **fields)
+        split = replace(split, subject=subject)
         return answer_with_split(
             session, RunRequest("explain", (compared[1], compared[0]), country=code, year=year, split=split)
         )
@@ -90,6 +95,13 @@ def explain_point(
     if not _agrees_with_sweep(cast(Sequence[Row], answer.tables["effect_parts"]), reader, cell):
         raise _advise_repeating(study, "its runs now give other results;")
     return answer
+
+
+def _has_clear_headline(results: StudyResults) -> bool:
+    """Return whether a grid has a clear effect on the subject of its headline."""
+    headline = build_sweep_summary(results).headline
+    finder = EffectFinder(results, SweepRowReader(results).factors)
+    return headline is not None and finder.find([headline.row]) is not None
 
 
 def _choose_cell(reader: SweepRowReader, subjects: Sequence[ScopedOutcome], scenario: str | None) -> Cell:
