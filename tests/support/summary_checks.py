@@ -167,6 +167,23 @@ def check_screen_region(study: sim.Study, text: str) -> None:
             check_regional_row(study, cells, outcome, row["scope"], 100)
 
 
+def check_screen_of_one_country(study: sim.Study, text: str) -> None:
+    """Check the short table of a change to one country: the alignments that it shows, and that country's measures."""
+    codes = {study.manifest.country(code): code for code in study.manifest.facts.countries}
+    rows = re.findall(rf"^(?:The )?(.+?)'s? alignment in \d+((?: +{CELL})+)$", text, re.MULTILINE)
+    assert rows
+    for name, cells in rows:
+        check_regional_row(study, cells.split(), "alignment.end", codes[name], 1)
+
+    subject = codes[rows[0][0]]
+    optional_rows = [("  Defence spending, % of GDP", "effort.mean", subject, 1)]
+    optional_rows += [("  Expected conquest, % of runs", "expected_conquests.sum", subject, 100)]
+    optional_rows += [("Crises by", "crises.sum", "all", 1), ("Expected wars by", "expected_wars.sum", "all", 1)]
+    for start, outcome, scope, factor in optional_rows:
+        if f"\n{start}" in text:
+            check_regional_row(study, read_screen_row(text, f"{start}.*?"), outcome, scope, factor)
+
+
 def check_regional_table(study: sim.Study) -> None:
     """Check the table of the details and of `summary.md`, which has every row and the baseline's levels too."""
     table = tabulate_region(build_summary(study.material))
@@ -217,8 +234,11 @@ def check_summary(study: sim.Study) -> None:
     text = normalise(" ".join(str(study).split()))
     screen = str(study).replace("\N{MINUS SIGN}", "-")
     assert max(map(len, screen.splitlines())) <= 80
-    check_screen_countries(study, screen)
-    check_screen_region(study, screen)
+    if "Likeliest" in screen:
+        check_screen_countries(study, screen)
+        check_screen_region(study, screen)
+    else:
+        check_screen_of_one_country(study, screen)
     check_regional_table(study)
     check_pact(study, text)
     check_wars(study, text)
