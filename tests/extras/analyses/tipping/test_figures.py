@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable
 from pathlib import Path
 
@@ -41,9 +42,9 @@ def draw_study(tmp_path: Path) -> Callable[..., FigureWithThresholds]:
 @pytest.mark.parametrize(
     ("until", "title"),
     [
-        ("MEAN(trust.end.JPN) >= 0.4", "is at least 0.4 where Japan's trust in the US is at least 0."),
-        ("MEAN(trust.end.JPN) < 0.4", "is below 0.4 where Japan's trust in the US is at most 0."),
-        ("MEAN(trust.end.JPN) > 2", "as Japan's trust in the US goes from 0.05 to 0.95"),
+        ("MEAN(trust.end.JPN) >= 0.4", r"is at least 0.4 with Japan's trust in the US at 0\.\d+ or more"),
+        ("MEAN(trust.end.JPN) < 0.4", r"is below 0.4 with Japan's trust in the US at 0\.\d+ or less"),
+        ("MEAN(trust.end.JPN) > 2", r"stays below 2: 0\.\d+ at 0.05 and 0\.\d+ at 0.95"),
         ("P(trust.end.JPN > -1) > 0.5", "from 100% of runs to 100% of runs as Japan's trust in the US goes"),
     ],
 )
@@ -52,7 +53,7 @@ def test_response_figure_shows_limit_thresholds_and_current_value(
 ) -> None:
     figure, thresholds = draw_study(until, TRUST_RANGE)
     (axes,) = figure.axes
-    assert title in " ".join(figure.texts[0].get_text().split())
+    assert re.search(title, " ".join(figure.texts[0].get_text().split()))
     assert [line.get_xdata()[0] for line in axes.lines if line.get_marker() == "o"] == pytest.approx(thresholds)
     assert axes.get_xlim() == (0.05, 0.95)
     limit_label, current_label = (text.get_text() for text in axes.texts)
