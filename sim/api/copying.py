@@ -4,19 +4,16 @@ from __future__ import annotations
 
 import shutil
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 from sim.common.schema.manifest import TableFormat
+from sim.common.schema.outcomes.reserved_names import find_columns_replaced_by_rule
 from sim.common.storage.data_notice import write_study_data_notice
 from sim.common.storage.output_files import check_output_folder, convert_write_errors, create_results_folder
 from sim.common.storage.publishing import publish_study
 from sim.common.storage.staging import temporary_folder
 from sim.common.storage.studies import StoredStudy
 from sim.common.storage.study_writer import record_generated_files, stage_study
-from sim.common.storage.tables import copy_table_file
-
-if TYPE_CHECKING:
-    import pyarrow as pa
+from sim.common.storage.tables import copy_table_file, write_study_tables
 
 
 def copy_study(study: StoredStudy, results_dir: Path, *, figures: bool, table_format: TableFormat) -> Path:
@@ -43,10 +40,8 @@ def copy_study(study: StoredStudy, results_dir: Path, *, figures: bool, table_fo
             return publish_study(folder)
 
 
-def _convert_table_format(
-    study: StoredStudy, name: str, table_format: TableFormat, scratch_dir: Path
-) -> pa.Table | Path:
-    """Return a table ready to be saved in the given format, either in memory or as a file in `scratch_dir`."""
+def _convert_table_format(study: StoredStudy, name: str, table_format: TableFormat, scratch_dir: Path) -> Path:
+    """Write a table to `scratch_dir` in the given format, and return its file."""
     import pyarrow as pa
 
     from sim.common.storage.export import write_table_csv
@@ -58,7 +53,9 @@ def _convert_table_format(
     if name == OUTCOME_TABLE or record.file.endswith(f".{table_format}"):
         return copy_table_file(study.path, record, scratch_dir)
     if table_format == "parquet":
-        return pa.Table.from_pandas(study.table(name), preserve_index=False)
+        tables = {name: pa.Table.from_pandas(study.table(name), preserve_index=False)}
+        replaced = find_columns_replaced_by_rule(study.manifest.options)
+        return scratch_dir / write_study_tables(scratch_dir, tables, table_format, replaced, is_stored=True)[name].file
     path = scratch_dir / f"{name}.csv"
     write_table_csv(path, StudyTableExportReader(study, name))
     return path

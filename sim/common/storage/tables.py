@@ -49,11 +49,13 @@ def write_study_tables(
     tables: Mapping[str, TableData],
     file_format: TableFormat = "parquet",
     replaced_columns: Collection[str] = (),
+    *,
+    is_stored: bool = False,
 ) -> dict[str, ManifestTableEntry]:
     """Write tables into a study folder and return their manifest entries.
 
-    Finished files are moved into place unchanged, and empty sequences of rows are skipped. For `replaced_columns`, see
-    `conform_to_schema`.
+    Finished files are moved into place unchanged, and empty sequences of rows are skipped. For `replaced_columns` and
+    `is_stored`, see `conform_to_schema`.
     """
     tables_folder = folder / TABLES_FOLDER
     tables_folder.mkdir(parents=True, exist_ok=True)
@@ -65,7 +67,7 @@ def write_study_tables(
         if isinstance(data, Sequence):
             data = pa.Table.from_pylist(list(data))
         raw_chunks = data.iter_chunks() if isinstance(data, ChunkedTable) else [data]
-        chunks = (conform_to_schema(name, chunk, replaced_columns) for chunk in raw_chunks)
+        chunks = (conform_to_schema(name, chunk, replaced_columns, is_stored=is_stored) for chunk in raw_chunks)
         path = tables_folder / f"{name}.{file_format}"
         write = _write_csv if file_format == "csv" else _write_parquet
         return _make_manifest_table_entry(path, folder, write(path, chunks))
@@ -239,7 +241,10 @@ def _read_csv(path: Path, name: str) -> pa.Table:
         column_types=types, null_values=[""], strings_can_be_null=False, true_values=["True"], false_values=["False"]
     )
     parse_options = csv.ParseOptions(newlines_in_values=True)
-    return unescape_formulas_in_table(csv.read_csv(path, parse_options=parse_options, convert_options=convert_options))
+    table = csv.read_csv(path, parse_options=parse_options, convert_options=convert_options)
+    # Arrow infers dates in a column without a type, but a sweep's dates are text.
+    fields = [field.with_type(pa.string()) if pa.types.is_date(field.type) else field for field in table.schema]
+    return unescape_formulas_in_table(table.cast(pa.schema(fields)))
 
 
 def copy_table_file(folder: Path, record: ManifestTableEntry, target_folder: Path) -> Path:

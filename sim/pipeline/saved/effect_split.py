@@ -15,6 +15,7 @@ from sim.common.schema.outcomes import ALL, YEAR_SEPARATOR
 from sim.common.schema.outcomes.builtin import CONQUERED_AT_END, EXPECTED_WARS
 from sim.common.schema.outcomes.resolver import ScopedOutcome
 from sim.common.schema.risk_causes import has_yearly_causes, is_risk
+from sim.common.schema.tables import PACT_TERMS
 from sim.common.storage.studies import StoredStudy
 from sim.common.storage.tables import TableData
 from sim.common.utils.formatting import format_count
@@ -164,7 +165,8 @@ class _SplitJob:
         if self.stored is None or subject not in PACT_CHANCES or self.factory.scenario_arrays[0].pact:
             return {}
         names = filter(self.stored.has_table, ("pact_votes", "politics"))
-        return {name: dataframe_to_dicts(self.stored.table(name)) for name in names}
+        absent_terms = dict.fromkeys(PACT_TERMS, 0.0)  # an older study did not count the later ones
+        return {name: dataframe_to_dicts(self.stored.table(name).fillna(absent_terms)) for name in names}
 
     def _measure_and_check_ends(self, splitter: EffectSplitter) -> Floats:
         # A saved comparison lacks groups and earlier years, so the region's alignment is checked in any case.

@@ -50,8 +50,13 @@ def explain_point(
     """Split the effect that a grid or a threshold states: that of its headline, or that on a country or an outcome."""
     if study.manifest.law != MODEL_VERSION:
         raise _advise_repeating(study, f"was made by version {study.manifest.law} of the model;")
+    refusal = "its runs now give other results;"
     if study.manifest.seeds_fingerprint != session.evidence.fingerprint:
-        raise _advise_repeating(study, "was made with other evidence; give that with --evidence (seeds= in Python), or")
+        refusal = "was made with other evidence; give that with --evidence (seeds= in Python), or"
+        if POINT_OPTION in study.manifest.options:  # a threshold stores no effect to check
+            raise _advise_repeating(study, refusal)
+        if outcomes or year is not None:  # the sweep may lack this effect, so check the main ones
+            explain_point(session, study, ALL, (), None, scenario)
 
     results = load_stored_study_results(study)
     resolver = replace(results.outcome_resolver, measured=None)  # the split can measure any outcome
@@ -93,7 +98,7 @@ def explain_point(
         compared, holds=holds, point=writer.name_point(cell), shared=describe_overrides(results, name)
     )
     if not _agrees_with_sweep(cast(Sequence[Row], answer.tables["effect_parts"]), reader, cell):
-        raise _advise_repeating(study, "its runs now give other results;")
+        raise _advise_repeating(study, refusal)
     return answer
 
 

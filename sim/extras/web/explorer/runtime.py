@@ -64,12 +64,14 @@ def download_pyodide_and_wheels(folder: Path) -> None:
 
 
 def _download_pyodide(version: str, folder: Path) -> Path:
-    """Download and extract Pyodide's npm package, and return the subfolder that holds its files."""
+    """Download and extract Pyodide's npm package, and return the folder that holds its files."""
     npm = shutil.which("npm") or "npm"  # On Windows, it is npm.cmd.
     _run_command_quietly(npm, "pack", "--silent", "--pack-destination", str(folder), f"pyodide@{version}")
     with tarfile.open(next(folder.glob("*.tgz"))) as package:
-        package.extractall(folder, filter="data")
-    return folder / "package"
+        for member in package:  # `extractall` has no safe filter before Python 3.11.4
+            if content := package.extractfile(member):
+                (folder / Path(member.name).name).write_bytes(content.read())
+    return folder
 
 
 def _download_wheels(file_names: Iterable[str], folder: Path) -> None:
