@@ -88,6 +88,7 @@ SINGLE_CAUSES = [
     ("capability.Japan", japan(median_age=65), {}, "ageing", -1, {"ageing": 0}),
     ("capability.Japan", write(SPENDING), {}, "effort", 1, None),
     ("capability.Taiwan", write(ARMS), {}, "arms", 1, None),
+    ("conquest_risk.Taiwan", write(DIALOGUE), NO_RESPONSE, "dialogue", -1, None),
 ]
 
 
