@@ -1,10 +1,10 @@
 """The US tariff on China: its equations, whom it reaches, and what the screen shows."""
 
 import re
-import shutil
 from pathlib import Path
 
 import pytest
+from archives import extract_archive
 
 import sim
 from sim.model.mechanisms import trade_war
@@ -73,7 +73,7 @@ def test_comparison_and_sweep_show_the_powers_and_who_gains():
 
 @pytest.mark.slow
 def test_pattern_skips_the_trade_war_with_an_older_copy_of_the_evidence(tmp_path, caplog):
-    shutil.unpack_archive(Path(__file__).parents[2] / "released/13f709c/seeds.tar.xz", tmp_path, filter="data")
+    extract_archive(Path(__file__).parents[2] / "released/13f709c/seeds.tar.xz", tmp_path)
     (seeds,) = tmp_path.iterdir()
     study = sim.compare("status_quo", "t[hr]a*", seeds=seeds, replicates=1, until=2028)
     assert study.scenarios == ("status_quo", "thailand_drifts")
