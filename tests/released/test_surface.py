@@ -22,6 +22,7 @@ from typing import Any
 
 import pyarrow.parquet as pq
 import pytest
+import yaml
 from pydantic import BaseModel
 
 import sim
@@ -43,6 +44,7 @@ NAMED = {
 """Names below `sim` that its pages tell people to use."""
 HANDLED = ("neutral", "settle")
 """Of `Levers` what makes them and puts them in order: no policy calls it."""
+READ_FROM_SNAPSHOTS = ("explore", "forced-choice", "validate", "report")
 NAMES = {*sim.scenarios().index, "accommodate", "hedge", "network", "ally", "pact"}
 """What `--json` may have as keys without being keys."""
 
@@ -146,6 +148,7 @@ def iter_schema_entries(part: Any, path: str, shared: dict[str, Any]) -> Iterato
 # --- answers ----------------------------------------------------------------------------------------------------------
 def iter_json_keys_and_columns() -> Iterator[str]:
     """Every key of `--json`, and every column of a study's tables, from a small study of each question."""
+    yield from iter_snapshot_keys_and_columns()
     with tempfile.TemporaryDirectory() as folder, chdir(folder):
         shutil.copytree(HERE / "inputs", folder, dirs_exist_ok=True)
         for line in Path("answers.txt").read_text(encoding="utf-8").splitlines():
@@ -155,6 +158,21 @@ def iter_json_keys_and_columns() -> Iterator[str]:
             yield from iter_table_columns(f"{path.parts[1].partition('-')[0]} {path.stem}", pq.read_schema(path).names)
         (run,) = Path("results").glob("run-*")
         yield from iter_table_columns("run tidy", sim.open_study(run).table("tidy"))
+
+
+def iter_snapshot_keys_and_columns() -> Iterator[str]:
+    """The same from the snapshots of the commands that `answers.txt` lacks. `test_reference.py` keeps them true."""
+    for command in READ_FROM_SNAPSHOTS:
+        calls = yaml.safe_load((HERE.parent / f"cli/reference/{command}.yaml").read_text(encoding="utf-8"))
+        for line, call in calls.items():
+            if not line.startswith(f"pactsim {command}"):
+                continue
+            if isinstance(call.get("json"), dict):
+                for place, keys in call["json"].items():
+                    yield from (f"key {command}{place.removeprefix('answer')}.{key.split()[0]}" for key in keys)
+            if isinstance(call.get("tables"), dict):
+                for name, table in call["tables"].items():
+                    yield from iter_table_columns(f"{command} {name}", table["columns"])
 
 
 def iter_json_keys(answer: Any, path: str) -> Iterator[str]:

@@ -9,8 +9,15 @@ import pytest
 
 import sim
 from sim.cli import main
+from sim.errors import SourceLocation
+from sim.evidence.loader import load_evidence
 from sim.model.recorder import RecordedColumns
+from sim.scenario.comparison.study import load_and_harmonise_scenarios
+from sim.studies.analysis.outcome_resolvers import build_scenario_outcome_resolver
+from sim.studies.explanation.yearly_causes import describe_yearly_causes, make_tracking_factory, simulate_yearly_causes
 from sim.studies.simulation.factory import ModelFactory
+from sim.studies.simulation.measurement import OutcomeToMeasure, simulate_and_measure_outcomes
+from sim.studies.simulation.provenance import extract_evidence_for_analysis
 
 pytestmark = pytest.mark.slow
 
@@ -40,10 +47,19 @@ def compare(baseline, scenario, runs=8, until=2029):
 def split(outcome, scenario, baseline=None, until=2029, **parameters):
     """Return the parts that are not zero. The `parameters` hold in both scenarios."""
     both = [{**one, "parameters": parameters | one.get("parameters", {})} for one in (baseline or write(), scenario)]
-    rows = sim.explain(compare(*both, until=until), outcome=outcome).table("effect_parts")
-    causes = rows[(rows["scope"] == rows["scope"].iloc[-1]) & (rows["split"] == "cause")]
-    assert len(causes)
-    return {row.part: row.difference for row in causes.itertuples() if abs(row.difference) > 1e-7}
+    named = [one | {"name": name} for one, name in zip(both, "ab", strict=True)]
+    evidence = load_evidence()
+    scenarios = load_and_harmonise_scenarios(named, [f"horizon.end={until}"], evidence)
+    selected = build_scenario_outcome_resolver(*scenarios).resolve(outcome, SourceLocation("outcome"))
+    factory = ModelFactory(evidence, scenarios)
+    measured = OutcomeToMeasure(selected.outcome.name, selected.members)
+    levels, _ = simulate_and_measure_outcomes(factory, [[measured]] * 2, range(8), 1)
+    total = levels[1, measured] - levels[0, measured]
+    tracking = make_tracking_factory(factory, [selected])
+    parts = simulate_yearly_causes(tracking, [selected], 8, 1, lambda _: None)[selected.key]
+    facts = extract_evidence_for_analysis(evidence, scenarios[0].include)
+    causes = describe_yearly_causes(selected.outcome, parts, total, facts)
+    return {name: values.mean() for name, _, values, *_ in causes if abs(values.mean()) > 1e-7}
 
 
 @pytest.mark.sample(3)
