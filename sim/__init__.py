@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING, Any
 
 if TYPE_CHECKING:
     from sim.agents.country import Country
+    from sim.agents.stages import stage
     from sim.api.country_table import countries
     from sim.api.difference import Difference
     from sim.api.functions import ask, compare, explain, open_study, run, run_sweep, sweep
@@ -53,6 +54,7 @@ __all__ = [
     "run",
     "run_sweep",
     "scenarios",
+    "stage",
     "sweep",
 ]
 
@@ -83,6 +85,7 @@ _MODULES = {
     "run": "sim.api.functions",
     "run_sweep": "sim.api.functions",
     "scenarios": "sim.api.inputs",
+    "stage": "sim.agents.stages",
     "sweep": "sim.api.functions",
 }
 """The module that defines each public name."""

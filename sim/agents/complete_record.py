@@ -6,7 +6,8 @@ from collections.abc import Mapping
 from functools import cached_property
 from typing import TYPE_CHECKING, Any
 
-from sim.agents.country import RECORDED_ATTRIBUTES, Country
+from sim.agents.country import Country
+from sim.agents.country_attributes import RECORDED_ATTRIBUTES
 from sim.agents.scalar_view import RECORDED_MODEL_ATTRIBUTES
 from sim.agents.user_code import inspect_rule
 from sim.model.base_year import calibrate_base_year

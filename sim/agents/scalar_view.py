@@ -85,6 +85,7 @@ class RuleModelView:
     """
 
     _batch: Any
+    _sim_worlds = slice(None)
     countries: list[Country]
     rule_context: RuleExecutionState
 
@@ -186,7 +187,7 @@ class SingleWorldView(RuleModelView):
 
     def __init__(self, batch: Any, world: int, rule: type[Country], *, use_arrays: bool) -> None:
         """View the world at a position in the batch."""
-        vars(self)["_world"] = world
+        vars(self).update(_world=world, _sim_worlds=slice(world, world + 1))
         super().__init__(batch, RuleExecutionState(1, is_single_world=True, use_arrays=use_arrays), rule)
 
     def __setattr__(self, name: str, value: Any) -> None:

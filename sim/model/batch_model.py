@@ -52,7 +52,7 @@ class BatchModel(WorldBatch):
         """
         policies = policies or WorldPolicies.combine([self.inputs])
         self.start_scenario(parameters, policies)
-        self._sim_reactions = reactions = BatchReactions(self, policies.reactions) if policies.reactions else None
+        self.state.reactions = reactions = BatchReactions(self, policies.reactions) if policies.reactions else None
         apply_parameter_changes(self)
         initialise_state(self)
         self.extend_residual()
@@ -93,6 +93,7 @@ def copy_calibrated_model(calibrated: BatchModel, inputs: ScenarioArrays) -> Bat
     """
     model = copy(calibrated)
     model.inputs = inputs
+    model.state = copy(calibrated.state)
     for name, value in vars(calibrated).items():
         if isinstance(value, dict):  # caches are modified in place
             setattr(model, name, value.copy())

@@ -197,7 +197,7 @@ def split_gain(batch: WorldBatch, terms: Sequence[Floats], total: Floats, deduct
 
 def get_choice_deductions(batch: WorldBatch) -> dict[str, Floats]:
     """Return what the choice of a posture deducts from its utility, by name."""
-    return {UNEXPLAINED: batch.residual, TOO_NEW: batch._sim_unproven_gain}
+    return {UNEXPLAINED: batch.residual, TOO_NEW: batch.state.unproven_gain}
 
 
 def compare_postures(

@@ -14,7 +14,8 @@ import pandas as pd
 import pytest
 
 import sim
-from sim.agents.country import Country, rule_readable_property
+from sim.agents.country import Country
+from sim.agents.country_attributes import CountryAttributes, rule_readable_property
 from sim.errors import PactsimError
 from sim.studies.simulation.batches import simulate_world_batch
 from sim.studies.simulation.factory import ModelFactory
@@ -119,7 +120,8 @@ def test_rule_draws_are_the_same_in_any_batch_and_scenario() -> None:
 
 def test_observables_are_documented_and_have_one_value_per_world(factory: MakeFactory) -> None:
     listed = re.findall(r"^\| `(\w+)` \| (.+?) \|", RULES_MD, re.MULTILINE)
-    names = {name for name, entry in vars(Country).items() if isinstance(entry, rule_readable_property)} | {"declared"}
+    members = vars(CountryAttributes).items()
+    names = {name for name, entry in members if isinstance(entry, rule_readable_property)} | {"declared"}
     assert {name for name, _ in listed} == names
     (batch_model,) = replace(factory("status_quo"), agent=Country).build_models(range(5))
     batch_model.step()

@@ -29,7 +29,7 @@ class _Risks:
 
     def __init__(self, batch: WorldBatch) -> None:
         coef, state, levers = batch.coefficients, batch.state, batch.levers
-        factors = find_crisis_factors(batch, batch._sim_current_security, batch.is_member)
+        factors = find_crisis_factors(batch, batch.state.current_security, batch.is_member)
         multipliers = {
             "base_rates": factors.base_rate,
             "conquest": factors.open_share,
@@ -120,7 +120,7 @@ class RiskTracker:
     def _drop_recalibrated(self, parts: Floats, measure: str) -> Floats:
         """Leave out the inputs that differ in the base year too, because only a change since then deters."""
         if self.old.t == 0:
-            shift = getattr(self.new._sim_base_security, measure) - getattr(self.old._sim_base_security, measure)
+            shift = getattr(self.new.state.base_security, measure) - getattr(self.old.state.base_security, measure)
             self._is_recalibrated[measure] = (np.abs(shift) > _ROUNDING) & (np.abs(parts) > _ROUNDING)
         return np.asarray(parts * ~self._is_recalibrated[measure])
 
