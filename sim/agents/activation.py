@@ -5,13 +5,14 @@ In `sim.PactModel` every stage calls the agents. In a study, a stage that the ru
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from contextlib import contextmanager
 from typing import Any
 
 import numpy as np
 
-from sim.agents.country import Country
+from sim.agents.country import Country, adjust_cooperation
+from sim.agents.rule_warnings import warn_once_per_rule
 from sim.agents.situation import YearlyChoice, get_options
 from sim.agents.stages import overrides_stage
 from sim.agents.user_code import inspect_rule
@@ -19,7 +20,7 @@ from sim.agents.world_array import unwrap_rule_result
 from sim.model.choice import decide_postures, draw_all_postures
 from sim.model.mechanisms.cooperation import decide_drift
 from sim.model.mechanisms.trust import TrustSignals, decide_trust
-from sim.model.numerics import Flags, Floats, Ints
+from sim.model.numerics import Flags, Floats, Ints, expit, logit
 
 AgentModel = Any
 """A `MesaBatchModel`, whose module imports this one."""
@@ -32,45 +33,57 @@ def activate_agents_in(model_class: type) -> None:
     decide_postures.register(model_class, _ask_for_postures)
 
 
+def warn_if_copies_differ(name: str, array_file: str, by_agents: Floats, by_arrays: Floats) -> None:
+    """Warn if only one of the two copies of a built-in rule has been edited."""
+    if not np.allclose(by_agents, by_arrays, rtol=1e-9, atol=1e-12, equal_nan=True):
+        problem = f"`{name}` in sim/agents/country.py differs from sim/model/{array_file}"
+        warn_once_per_rule(Country, f"{problem}; PactModel uses the first, but commands and studies use the second")
+
+
 def _ask_for_trust(model: AgentModel, signals: TrustSignals) -> Floats:
-    if not (model._sim_calls_every_stage or overrides_stage(model.rule, "update_trust")):
-        return decide_trust.dispatch(object)(model, signals)
-    inputs = (model.state.trust, *signals)
-    return _run_stage(model, "update_trust", inputs, lambda own: (own[0], TrustSignals(*own[1:])))
+    by_arrays = decide_trust.dispatch(object)(model, signals)
+    is_custom = overrides_stage(model.rule, "update_trust")
+    if not (is_custom or model._sim_calls_every_stage):
+        return by_arrays
+    trust = np.empty(model.state.posture.shape)
+    arrays = {name: np.broadcast_to(values, trust.shape) for name, values in vars(signals).items()}
+
+    def select_signals(country: Country) -> TrustSignals:
+        return TrustSignals(**{name: country.model.to_rule_value(country._row(each)) for name, each in arrays.items()})
+
+    def call_rule(country: Country) -> Floats:
+        return _validate_trust(country, model.rule.update_trust(country, select_signals(country)))
+
+    if is_custom:
+        for view in model.views:
+            for country in view.countries:
+                trust[country.index, view._sim_worlds] = view.rule_context.call(call_rule, country, " update_trust")
+    else:
+        for country in model.countries:
+            trust[country.index] = Country.update_trust(country, select_signals(country))
+        warn_if_copies_differ("update_trust", "mechanisms/trust.py", trust, expit(by_arrays))
+
+    # `logit` rounds and clips, so the built-in value and an unchanged one keep the log odds that they came from.
+    known = [by_arrays, model.state.trust]
+    return np.select([trust == expit(log_odds) for log_odds in known], known, logit(trust))
+
+
+def _validate_trust(country: Country, result: Any) -> Floats:
+    if "trust" in country._assigned:
+        raise ValueError("update_trust must return the new trust instead of assigning `self.trust`")
+    trust = np.asarray(unwrap_rule_result(result, country.model.rule_context))
+    if trust.dtype.kind not in "iuf" or not ((trust >= 0) & (trust <= 1)).all():
+        raise ValueError(f"update_trust must return a probability from 0 to 1, not {trust.squeeze()}")
+    return trust
 
 
 def _ask_for_drift(model: AgentModel, gain: Floats) -> Floats:
-    if not (model._sim_calls_every_stage or overrides_stage(model.rule, "adjust_cooperation")):
-        return decide_drift.dispatch(object)(model, gain)
-    return _run_stage(model, "adjust_cooperation", (model.state.drift, gain), tuple)
-
-
-def _run_stage(
-    model: AgentModel, name: str, inputs: tuple[Floats, ...], arrange: Callable[[list[Any]], tuple[Any, ...]]
-) -> Floats:
-    """Call a method of every country with its own values of some arrays; return the shape (countries, worlds)."""
-    results = np.empty(model.state.posture.shape)
-    arrays = [np.broadcast_to(values, results.shape) for values in inputs]
-
-    def call(rule: type[Country], country: Country) -> Any:
-        view = country.model
-        own = [view.to_rule_value(values[country.index, view._sim_worlds]) for values in arrays]
-        return getattr(rule, name)(country, *arrange(own))
-
-    def call_rule(country: Country) -> Any:
-        result = np.asarray(unwrap_rule_result(call(model.rule, country), country.model.rule_context))
-        if result.dtype.kind not in "iuf" or not np.isfinite(result).all():
-            raise ValueError(f"{name} must return the new value as a finite number, in log odds")
-        return result
-
-    if overrides_stage(model.rule, name):
-        for view in model.views:
-            for country in view.countries:
-                results[country.index, view._sim_worlds] = view.rule_context.call(call_rule, country, f" {name}")
-    else:
-        for country in model.countries:
-            results[country.index] = call(Country, country)
-    return results
+    by_arrays = decide_drift.dispatch(object)(model, gain)
+    if not model._sim_calls_every_stage:
+        return by_arrays
+    drift = np.array([adjust_cooperation(*own) for own in zip(model.countries, model.state.drift, gain, strict=True)])
+    warn_if_copies_differ("adjust_cooperation", "mechanisms/cooperation.py", drift, by_arrays)
+    return drift
 
 
 def ask_for_utilities(model: AgentModel, indices: Ints | None = None) -> Floats:
@@ -93,14 +106,13 @@ def _ask_for_postures(
     # runs once for all runs, and its result is proposed, unless the rule reads the options itself.
     shares_draw = len(model.views) > 1 and get_options.__name__ not in inspect_rule(model.rule).read
     try:
+        drawn = draw_all_postures(model, available, moving_log_odds, fixed)
         if model._sim_calls_every_stage or shares_draw:
-            drawn = model.state.posture.copy()
             with _running_builtin_rule(model):
                 for country in model.countries:
                     drawn[country.index] = model.parse_postures(Country.choose(country), model.worlds)
+            warn_if_copies_differ("choose", "choice.py", choice.probabilities, model.probabilities)
             model.probabilities = choice.probabilities.copy()
-        else:
-            drawn = draw_all_postures(model, available, moving_log_odds, fixed)
         if not model.has_custom_choice:
             return drawn, drawn
         if shares_draw:

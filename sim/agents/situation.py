@@ -41,6 +41,11 @@ def get_coefficients(country: CountryAttributes) -> Any:
     )
 
 
+def get_trust_log_odds(country: CountryAttributes) -> Any:
+    """Return a country's trust as the model stores it."""
+    return country.model.to_rule_value(country._row(country._batch.state.trust))
+
+
 def _get_coefficient_arrays(country: CountryAttributes) -> Any:
     batch = country._batch
     if country.model.rule_context.worlds == batch.worlds:

@@ -10,13 +10,13 @@ from typing import Any, TypeVar, cast
 
 Method = TypeVar("Method", bound=Callable[..., Any])
 
-STAGES = ("update_trust", "adjust_cooperation")
+STAGES = ("update_trust",)
 _BUILTIN_MODULE = "sim.agents.country"
 _MARK = "_sim_is_stage"
 
 
 def stage(method: Method) -> Method:
-    """Mark a country's `update_trust` or `adjust_cooperation` as the method that the model calls every year.
+    """Mark a country's `update_trust` as the method that the model calls every year.
 
     Args:
         method: The method, in a subclass of `Country`.
@@ -25,8 +25,8 @@ def stage(method: Method) -> Method:
         >>> import sim
         >>> class Unforgiving(sim.Country):
         ...     @sim.stage
-        ...     def update_trust(self, log_odds, signals):
-        ...         return min(log_odds, super().update_trust(log_odds, signals))
+        ...     def update_trust(self, signals):
+        ...         return min(self.trust, super().update_trust(signals))
         >>> sim.PactModel("tariffs_rise", country=Unforgiving).step()
     """
     if method.__name__ not in STAGES:

@@ -6,6 +6,7 @@ import numpy as np
 import pytest
 
 import sim
+from sim.agents import activation, rule_warnings
 
 
 def run_years(scenario="tariffs_rise", years=3, **arguments):
@@ -30,32 +31,59 @@ def test_agents_equal_the_arrays(factory, scenario):
 @pytest.mark.parametrize(
     ("name", "change"),
     [
-        ("update_trust", lambda log_odds: log_odds - 1),
+        ("update_trust", lambda trust: trust / 2),
         ("see", lambda view: view.replace(credibility=0 * view.credibility)),
         ("weigh", lambda utility: 2 * utility),
         ("adjust_cooperation", lambda drift: drift - 1),
         ("choose", lambda posture: "hedge"),
     ],
 )
-def test_every_method_moves_alignment(monkeypatch, name, change):
+def test_every_edit_moves_alignment_and_is_reported(monkeypatch, caplog, name, change):
+    monkeypatch.setattr(rule_warnings, "_shown", {})
     before = run_years().country("Japan").alignment
-    method = getattr(sim.Country, name)
-    monkeypatch.setattr(sim.Country, name, lambda *arguments: change(method(*arguments)))
+    assert not caplog.text
+    owner = activation if name == "adjust_cooperation" else sim.Country
+    method = getattr(owner, name)
+    monkeypatch.setattr(owner, name, lambda *arguments: change(method(*arguments)))
     assert run_years().country("Japan").alignment != before
+    assert ("country.py differs" in caplog.text) == (name != "choose")  # only its probabilities are compared
+
+
+def test_returning_the_builtin_trust_changes_no_bit():
+    class Same(sim.Country):
+        @sim.stage
+        def update_trust(self, signals):
+            return super().update_trust(signals)
+
+    np.testing.assert_array_equal(run_years(country=Same).state.trust, run_years().state.trust)
+
+
+@pytest.mark.parametrize(
+    ("compute", "message"),
+    [(lambda country: 90, "from 0 to 1"), (lambda country: setattr(country, "trust", 0.9), "instead of assigning")],
+)
+def test_mistaken_trust_is_refused(compute, message):
+    class Mistaken(sim.Country):
+        @sim.stage
+        def update_trust(self, signals):
+            return compute(self)
+
+    with pytest.raises(ValueError, match=message):
+        run_years(country=Mistaken)
 
 
 def test_marked_method_replaces_the_equation():
-    class Undecided(sim.Country):
+    class Confident(sim.Country):
         @sim.stage
-        def update_trust(self, log_odds, signals):
-            return 0.0
+        def update_trust(self, signals):
+            return 0.9
 
-    assert run_years(years=1, country=Undecided).conditions.credibility == pytest.approx(0.5)
+    assert run_years(years=1, country=Confident).conditions.credibility == pytest.approx(0.9)
 
 
 def test_unmarked_method_is_not_called(caplog):
     class Forgetful(sim.Country):
-        def update_trust(self, log_odds, signals):
+        def update_trust(self, signals):
             raise AssertionError
 
     run_years(country=Forgetful)
