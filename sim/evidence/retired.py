@@ -21,7 +21,13 @@ FORMER_VALUES_SECTION = "former_values"
 VALUELESS_PARAMETERS = ("control_sensitivity",)
 """Retired country parameters that are defined, so that files may name them, but for which countries have no value."""
 
-_LATER_COEFFICIENTS = {"crisis_foresight", "replaced_sales", "trade_war_cost_challenger", "trade_war_cost_hub"}
+_LATER_COEFFICIENTS = {
+    "crisis_foresight",
+    "emboldening",
+    "replaced_sales",
+    "trade_war_cost_challenger",
+    "trade_war_cost_hub",
+}
 """These were added after the last correction of a value, so a copy that lacks only them needs no correction."""
 
 

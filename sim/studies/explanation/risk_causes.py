@@ -14,6 +14,7 @@ from sim.model.expected_conquests import compute_defeat_probabilities, compute_e
 from sim.model.mechanisms.crises import WAR
 from sim.model.mechanisms.deterrence import find_crisis_factors
 from sim.model.mechanisms.reliability import find_scripted_responses
+from sim.model.mechanisms.restraint import compute_emboldening_factor
 from sim.model.mechanisms.war import find_existential_disputes
 from sim.model.numerics import Flags, Floats, rate_to_probability, sum_in_order, weighted_sum
 from sim.studies.explanation.defence_causes import Defence, read_defences, read_drawn_defence, split_defence
@@ -35,6 +36,7 @@ class _Risks:
             "conquest": factors.open_share,
             "pressure": factors.pressure,
             "probing": factors.probing,
+            "emboldening": compute_emboldening_factor(batch, state.posture),
             "dialogue": factors.without_dialogue,
         }
         # A factor of zero outweighs all others.

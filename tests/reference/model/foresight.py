@@ -34,7 +34,7 @@ def imagine_pact(model: Region, members: list[Country]) -> Iterator[None]:
     """Give the pact some members for a moment, under the coefficients that governments expect."""
     coef = model.coef
     actual = {country: (country.posture, country.security) for country in model.countries}
-    model.coef = Parameters(**vars(coef) | model.inputs.expected_coef | {"pact_probing": 0.0})
+    model.coef = Parameters(**vars(coef) | model.inputs.expected_coef | {"pact_probing": 0.0, "emboldening": 0.0})
     for country in members:
         country.posture = model.postures.member
     model.agents.do("assess_security")
