@@ -12,15 +12,19 @@ from sim.model.mechanisms.offers import negotiate_pact, offer_treaties
 PACT = IMPOSED_PACT | {"in_force": False, "invited": ["JPN", "VNM"], "quorum": 2}
 TREATY = {"type": "treaty_offer", "start": 2027, "countries": ["VNM", "TWN"]}
 TERMS = ["security", "yielding", "trade", "market", "demands", "home", "threat", "unexplained"]
+SKIP = np.log(10) / 8  # the cost of skipping one posture, at central values
 
 
 @pytest.mark.parametrize(("code", "signs"), [("VNM", [False, True]), ("TWN", [True, True])])
 def test_hedger_needs_a_gain_above_the_residual_of_a_partnership(code, signs):
-    """Vietnam hedges, so it needs 0.6 - 0.1 = 0.5. Taiwan is a partner already. The alliance's 2 counts for neither."""
+    """Vietnam hedges, so it needs 0.6 - 0.1 = 0.5, and ln(10) / 8 = 0.288 for skipping a partnership.
+
+    Taiwan is a partner already. The alliance's 2 counts for neither.
+    """
     model = run_until(build_model(TREATY), 2027, offer_treaties)
     row = get_row(model, code)
     model.residual[:, row] = [[0], [0.1], [0.6], [2]]
-    model.utility[:, row] = [[0, 0], [0, 0], [0, 0], [0.49, 0.51]]
+    model.utility[:, row] = [[0, 0], [0, 0], [0, 0], [0.78, 0.79]]
     offer_treaties(model)
     assert model.state.treaty[row].tolist() == signs
 
@@ -54,7 +58,7 @@ def residual():
 def test_events_and_explanations_show_it_as_unexplained(residual, policy, posture, event):
     events = sim.run(make_scenario(policy), replicates=1).table("events")
     answer = events[(events["country"] == "VNM") & (events["event"] == event)].iloc[0]
-    assert answer["gain_unexplained"] == pytest.approx(-residual)
+    assert answer["gain_unexplained"] == pytest.approx(-residual - SKIP)
 
     terms = sim.explain(make_scenario(policy), "VNM", 2027, replicates=1).table("choice_terms")
     means = terms.set_index(["posture", "term"])["mean"]
@@ -65,8 +69,8 @@ def test_events_and_explanations_show_it_as_unexplained(residual, policy, postur
 @pytest.mark.slow
 def test_votes_and_coalitions_show_it_as_unexplained(residual):
     japan, vietnam = sim.answer({"scenario": make_scenario(PACT), "worlds": 1, "explain": False})["votes"]
-    assert (japan["unexplained"], vietnam["unexplained"]) == pytest.approx((0, -residual))
+    assert (japan["unexplained"], vietnam["unexplained"]) == pytest.approx((0, -residual - SKIP))
     assert sum(vietnam[term] for term in TERMS) == pytest.approx(vietnam["worth"])
 
     reasons = sim.ask("coalitions", make_scenario(PACT)).table("reasons")
-    assert np.abs(reasons.query("term == 'unexplained'")["change"]).tolist() == pytest.approx([0, residual])
+    assert np.abs(reasons.query("term == 'unexplained'")["change"]).tolist() == pytest.approx([0, residual + SKIP])
