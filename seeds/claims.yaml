@@ -148,18 +148,18 @@ C065: {document: walt, actor: [KOR], kind: prediction, bears_on: [domestic, gove
   text: "The next president could be Lee Jae-myung, who doubts America more and would be gentler with Beijing and Pyongyang.",
   note: "Lee won the election of 3 June 2025."}
 C066: {document: walt, actor: [TWN], kind: figure, bears_on: [median_age],
-  text: "Half of Taiwan's people are older than 44.", note: "45.1 in the CIA World Factbook of 2025."}
+  text: "Taiwan's median age is 44.", note: "The UN has 43.5 for 2023."}
 C067: {document: walt, actor: [KOR], kind: figure, bears_on: [median_age],
-  text: "The middle South Korean is just short of 45.", note: "47.0 in the CIA World Factbook of 2025."}
+  text: "South Korea's median age is just under 45.", note: "The UN has 44.5 for 2023."}
 C068: {document: walt, actor: [JPN], kind: figure, bears_on: [median_age],
-  text: "The middle Japanese has all but reached 50.", note: "50.2 in the CIA World Factbook of 2025."}
+  text: "Japan's median age is just under 50.", note: "The UN has 49.0 for 2023."}
 C069: {document: walt, actor: [USA], kind: figure, bears_on: [demography],
-  text: "Americans have a middle age near 38.", note: "39.5 in the CIA World Factbook of 2025."}
+  text: "The US median age is about 38.", note: "39.5 in the CIA World Factbook of 2025."}
 C070: {document: walt, actor: [CHN], kind: figure, bears_on: [demography],
-  text: "The Chinese middle age has passed 40.", note: "Confirmed: 40.8 in the CIA World Factbook of 2025."}
+  text: "China's median age is just over 40.", note: "Confirmed: 40.8 in the CIA World Factbook of 2025."}
 C071: {document: walt, actor: [IND, IDN, PHL], kind: figure, bears_on: [median_age],
   text: "Indians, Indonesians and Filipinos are far younger, most of them not yet 30.",
-  note: "The CIA World Factbook of 2025 has India 30.1, Indonesia 31.8, the Philippines 27.1: only the last is under 30."}
+  note: "The UN has 29.8 for Indonesia in 2023, and 30.7 in 2026."}
 C072: {document: walt, actor: [JPN, KOR, TWN, CHN], kind: mechanism, bears_on: [demography, burden, working_age_change, median_age],
   text: "A greying, dwindling people can spare fewer workers for the barracks, so rearming gets dearer."}
 C073: {document: walt, actor: [allies], kind: mechanism, bears_on: [burden, defence_effort],
@@ -274,7 +274,7 @@ C123: {document: economist, actor: [KOR, USA], kind: figure, bears_on: [hub_troo
 C124: {document: economist, actor: [KOR], kind: mechanism, bears_on: [nuclear, troop_change, nuclear_latency],
   text: "A drawdown of those forces might lead Korea to build a bomb."}
 C125: {document: economist, actor: [KOR], kind: figure, bears_on: [nuclear_support, nuclear],
-  text: "Seven Koreans in ten, or more, favour having one."}
+  text: "More than 70 per cent of South Koreans favour a national nuclear weapon."}
 C126: {document: economist, actor: [USA], kind: claim, bears_on: [credibility_shock, commitment],
   text: "Europe is likelier than Asia to be left by America."}
 C127: {document: economist, actor: [nato], kind: figure, bears_on: [context],
@@ -282,7 +282,7 @@ C127: {document: economist, actor: [nato], kind: figure, bears_on: [context],
 C128: {document: economist, actor: [nato, RUS], kind: figure, bears_on: [context],
   text: "Those states' joint output is some ten times what Russia produces."}
 C129: {document: economist, actor: [allies, CHN], kind: figure, bears_on: [capability, gdp],
-  text: "By contrast America's allies in Asia muster only about one half of Chinese output.",
+  text: "America's allies in Asia muster only about one half of Chinese output.",
   note: "Confirmed: 48% for the five treaty allies together."}
 C130: {document: economist, actor: [allies, CHN], kind: prediction, bears_on: [capability, support, deterrence],
   text: "Samuels of MIT: left to themselves the allies are no match for Chinese strength."}
@@ -314,10 +314,10 @@ C141: {document: doc004, actor: [USA, JPN, KOR, TWN], kind: mechanism, bears_on:
 C142: {document: doc004, actor: [USA, KOR, TWN], kind: claim, bears_on: [regime, affinity],
   text: "Washington helped Seoul and Taipei on the way from dictatorship to free elections late in the century."}
 C143: {document: doc004, actor: [TWN, JPN, KOR], kind: figure, bears_on: [regime],
-  text: "Three Asian partners rank 10th, 16th and 22nd on a British index of democracy, all in its top class.",
+  text: "The EIU's democracy index puts Taiwan 10th, Japan 16th and South Korea 22nd.",
   note: "The ranking of 2023; in the 2024 edition Taiwan is 12th, Japan 16th, and Korea 32nd and down a class."}
 C144: {document: doc004, actor: [USA], kind: figure, bears_on: [regime, affinity],
-  text: "America itself is only 28th there, one class lower.",
+  text: "The EIU's democracy index puts the US 28th.",
   note: "28th is its place in the 2024 edition, with an unchanged score of 7.85."}
 C145: {document: doc004, actor: [TWN, USA], kind: institution, bears_on: [taiwan_relations_act, guarantee, usa_twn],
   text: "When Washington recognised Beijing in 1979 it kept a link to Taipei by statute, weapons included."}

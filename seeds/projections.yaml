@@ -54,6 +54,6 @@ spending_plans:
   TWN: {target: 3.3, year: 2027, source: [taiwan-budget-2026], provenance: estimated,
         note: "The cabinet proposed 3.32% for 2026, including the coast guard and veterans; SIPRI has 2.10% for 2025. The year 2027, the first after the base year, is model-labelled. The president's goal of 5% by 2030 is not included."}
   AUS: {target: 2.3, year: 2034, source: [seven-news-2025], provenance: published,
-        note: "The government's goal for fiscal 2033-34, by the national definition, as reported in April 2025; SIPRI has 1.92% for 2025."}
+        note: "The government's goal for fiscal 2033-34, by the national definition, as reported in April 2025; SIPRI has 1.92% for 2025. The goal of 3% by 2033, reported in 2026, is not used: it may follow NATO's wider definition, by which the government already counted 2.8% in 2025."}
   KOR: {target: 3.5, year: 2035, source: [sbs-2025, yonhap-2025], provenance: estimated,
         note: "A pledge to the United States, not law. The date rests on a second-hand press report of unnamed officials. The national count for 2025 is 2.32%, below SIPRI's 2.60%."}

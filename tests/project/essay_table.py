@@ -6,6 +6,7 @@ import sys
 
 from odd import BLOCK, ROOT, format_table
 
+from sim.common.schema.parameter_names import to_display_parameter_name
 from sim.evidence.loader import Evidence, load_evidence
 from sim.evidence.provenance import ESTIMATED
 from sim.evidence.records import ALLIES, EssayClaim, SourcedParameter
@@ -69,10 +70,29 @@ def format_essay_table(evidence: Evidence) -> str:
     return format_table(HEADER, rows)
 
 
+def format_figure_table(evidence: Evidence) -> str:
+    """Format a row for each figure of the essays that concerns a parameter."""
+    owners = {**evidence.countries, **evidence.powers}
+    rows = []
+    for claim in evidence.claims.values():
+        if claim.kind != "figure":
+            continue
+        values = [
+            f"`{code}.{to_display_parameter_name(name)}` {owner.parameters[name].value:g}"
+            for code, owner in owners.items()
+            for name in claim.bears_on
+            if name in owner.parameters and claim in find_claims_about_value(evidence, code, name)
+        ]
+        if values:
+            rows.append((f"{claim.id} ({ESSAYS[claim.document]}): {claim.text}", ", ".join(values)))
+    return format_table(("the essay's figure", "the model's value"), rows)
+
+
 def regenerate_table(text: str, evidence: Evidence) -> str:
-    """Return the document with its generated table rebuilt from the evidence."""
-    block = f"<!-- generated: essays -->\n{format_essay_table(evidence)}\n<!-- end of essays -->"
-    return BLOCK.sub(lambda _: block, text)
+    """Return the document with its generated tables rebuilt from the evidence."""
+    tables = {"essays": format_essay_table(evidence), "figures": format_figure_table(evidence)}
+    blocks = {name: f"<!-- generated: {name} -->\n{table}\n<!-- end of {name} -->" for name, table in tables.items()}
+    return BLOCK.sub(lambda match: blocks[match["name"]], text)
 
 
 if __name__ == "__main__":
