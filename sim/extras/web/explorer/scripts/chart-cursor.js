@@ -28,7 +28,6 @@ export class ChartCursor {
   panels = [];
   /** @type {number[]} */
   years = [];
-  panelIndex = 0;
   yearIndex = Infinity;
   isVisible = false;
   marks = svgElement("g");
@@ -63,16 +62,10 @@ export class ChartCursor {
   }
 
   /** @param {PointerEvent} event */
-  moveToPointer({ clientX, clientY }) {
+  moveToPointer({ clientX }) {
     const origin = this.plot.getBoundingClientRect();
     const pointerX = clientX - origin.left;
-    const pointerY = clientY - origin.top;
-    this.panelIndex = findNearest(
-      this.panels.map(({ box }) =>
-        Math.hypot((box.left + box.right) / 2 - pointerX, (box.top + box.bottom) / 2 - pointerY),
-      ),
-    );
-    const { x } = this.panels[this.panelIndex];
+    const { x } = this.panels[0];
     this.yearIndex = findNearest(this.years.map((year) => Math.abs(x(year) - pointerX)));
     this.setVisible(true);
   }
@@ -84,8 +77,6 @@ export class ChartCursor {
     else if (key === "ArrowRight") this.yearIndex += 1;
     else if (key === "Home") this.yearIndex = 0;
     else if (key === "End") this.yearIndex = Infinity;
-    else if (key === "ArrowUp" && this.panels.length > 1) this.panelIndex -= 1;
-    else if (key === "ArrowDown" && this.panels.length > 1) this.panelIndex += 1;
     else if (key !== "Escape") return;
     event.preventDefault();
     this.setVisible(key !== "Escape");
@@ -100,14 +91,12 @@ export class ChartCursor {
   }
 
   drawValues() {
-    this.panelIndex = clampIndex(this.panelIndex, this.panels);
     this.yearIndex = clampIndex(this.yearIndex, this.years);
-    const { lines, box, x, y } = this.panels[this.panelIndex];
+    const { lines, box, x, y } = this.panels[0];
     const year = this.years[this.yearIndex];
 
     this.marks.append(svgElement("path", { d: `M${x(year)},${box.top}V${box.bottom}`, style: "stroke: var(--soft)" }));
-    const country = this.panels.length > 1 ? (lines.country?.name ?? "") : "";
-    this.readout.append(element("p", {}, element("b", {}, String(Number(year.toFixed(2)))), " ", country));
+    this.readout.append(element("p", {}, element("b", {}, String(Number(year.toFixed(2)))), " "));
     for (const { name, colour, values } of listLines(lines)) {
       const value = values[this.yearIndex];
       this.marks.append(svgElement("circle", { cx: x(year), cy: y(value), r: 3, style: `fill: ${colour}` }));

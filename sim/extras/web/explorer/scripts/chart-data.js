@@ -4,7 +4,6 @@ import { focusedCountry } from "./country-panel.js";
 import { BASELINE, data } from "./data.js";
 import { message } from "./messages.js";
 import { markIfPreview } from "./preview.js";
-import { findPolicy } from "./scenario.js";
 import { state } from "./state.js";
 import { translate } from "./translation.js";
 import { worlds } from "./worlds.js";
@@ -13,9 +12,8 @@ import { worlds } from "./worlds.js";
 
 export const MAX_CHARTS = 2;
 
-/** The choices for the selected country's alignment, and for that of all countries in small panels. */
+/** The choice for one country's alignment: the selected one's, or else that of the largest mover. */
 const SELECTED_COUNTRY = "alignment";
-export const ALL_COUNTRIES = "all";
 
 /** The choice for the chance that the country attacked in a scripted war holds out. */
 const HEADLINE = "headline";
@@ -130,67 +128,64 @@ function listHeadlinePanels() {
   }));
 }
 
+/** Return the alignment of every country. */
+export function listCountryPanels() {
+  return data.countries.flatMap((country) =>
+    findLines(`alignment.${country.code}`, { ...describeAlignment(country.name), country }),
+  );
+}
+
 /**
- * Return the panels of a chart: one for most choices, one per country for `ALL_COUNTRIES`, none for an unknown name.
+ * Return the panel of a chart, or none for an unknown name.
  * @param {string} choice
  * @returns {ChartLines[]}
  */
 export function listPanels(choice) {
   if (choice === HEADLINE) return listHeadlinePanels();
-  if (choice !== SELECTED_COUNTRY && choice !== ALL_COUNTRIES) {
+  if (choice !== SELECTED_COUNTRY) {
     const spec = new Map(Object.entries(describeRegionalOutcomes())).get(choice);
     return spec ? findLines(choice, spec) : [];
   }
-  const panels = data.countries.flatMap((country) =>
-    findLines(`alignment.${country.code}`, { ...describeAlignment(country.name), country }),
-  );
-  if (choice === ALL_COUNTRIES) return panels;
+  const measure = (/** @type {ChartLines} */ one) =>
+    Math.abs(Number(one.scenario.at(-1)) - Number(one.baseline.at(-1)));
+  const panels = listCountryPanels().sort((a, b) => measure(b) - measure(a));
+  if (state.country < 0 && panels.some(measure)) return [panels[0]];
   return panels.filter(({ country }) => country === data.countries[focusedCountry()]);
 }
 
 /** Return the choices that the results have values for, with their titles. */
 export function listChoices() {
-  const names = [HEADLINE, ...Object.keys(describeRegionalOutcomes()), SELECTED_COUNTRY, ALL_COUNTRIES];
-  return names.flatMap((choice) => {
-    const [panel] = listPanels(choice);
-    if (!panel) return [];
-    return [{ choice, title: choice === ALL_COUNTRIES ? "Alignment: all countries" : panel.title }];
-  });
+  const names = [HEADLINE, ...Object.keys(describeRegionalOutcomes()), SELECTED_COUNTRY];
+  return names.flatMap((choice) => listPanels(choice).map(({ title }) => ({ choice, title })));
 }
 
 /** Return the lines of every outcome and country. */
 export function listAllPanels() {
-  return [...Object.keys(describeRegionalOutcomes()), ALL_COUNTRIES, HEADLINE].flatMap(listPanels);
-}
-
-/** Return whether the scenario on display has a pact, or the one that the reader started from. */
-function hasPact() {
-  if (data.overviews[state.scenario].pactNote) return true;
-  if (state.opened) return Boolean(findPolicy(state.opened.scenario, "formal_pact"));
-  return Boolean(data.storedOverviews[state.startingScenario ?? state.scenario].pactNote);
+  return [
+    ...Object.keys(describeRegionalOutcomes()).flatMap(listPanels),
+    ...listCountryPanels(),
+    ...listHeadlinePanels(),
+  ];
 }
 
 /**
  * Return what each chart shows: the reader's choice if it is valid, or else the default.
- *
- * The panels of all countries need the room of all charts.
  * @param {number} count The number of charts for which there is room.
  */
 export function listVisibleCharts(count) {
   const choices = listChoices();
-  const first = [HEADLINE, hasPact() ? "pact_in_force" : "", "defenders_prevail"].find((name) =>
+  const hasPact = Boolean(data.overviews[state.scenario].pactNote);
+  const first = [HEADLINE, hasPact ? "pact_in_force" : "", "defenders_prevail"].find((name) =>
     choices.some(({ choice }) => choice === name),
   );
   const defaults = [first, SELECTED_COUNTRY];
-  const charts = defaults.slice(0, count).map((defaultChoice, slot) => {
-    // Older links name up to four charts.
+  return defaults.slice(0, count).map((defaultChoice, slot) => {
+    // Older links name up to four charts, or "all", which is now the main chart.
     const [preferred] = [state.charts[slot], state.charts[slot + MAX_CHARTS], defaultChoice].flatMap((name) =>
       choices.filter(({ choice }) => choice === name),
     );
     return { slot, ...(preferred ?? choices[slot % choices.length]) };
   });
-  const allCountries = charts.find(({ choice }) => choice === ALL_COUNTRIES);
-  return allCountries ? [allCountries] : charts;
 }
 
 /**

@@ -28,7 +28,6 @@ const FONT_SIZE = 11;
 const LINE_HEIGHT = 13;
 const TICK_LABEL_WIDTH = 28;
 const END_VALUE_WIDTH = 44;
-const PANEL_GAP = 14;
 
 /** A narrower plot leaves the names of its lines to the legend, instead of showing them beside their last values. */
 const MIN_WIDTH_BESIDE_NAMES = 200;
@@ -111,13 +110,13 @@ function drawHeadlineMark({ lines, box, x, y }) {
  * @param {number} min
  * @param {number} max
  */
-function separateLabels(positions, min, max) {
-  let limit = min - LINE_HEIGHT;
-  const pushedDown = positions.map((position) => (limit = Math.max(position, limit + LINE_HEIGHT)));
-  limit = max + LINE_HEIGHT;
+export function separateLabels(positions, min, max, spacing = LINE_HEIGHT) {
+  let limit = min - spacing;
+  const pushedDown = positions.map((position) => (limit = Math.max(position, limit + spacing)));
+  limit = max + spacing;
   return pushedDown
     .reverse()
-    .map((position) => (limit = Math.min(position, limit - LINE_HEIGHT)))
+    .map((position) => (limit = Math.min(position, limit - spacing)))
     .reverse();
 }
 
@@ -144,18 +143,17 @@ function drawEndLabels({ lines, box, y }, withNames) {
 }
 
 /**
- * Draw the horizontal grid lines, with or without their values.
+ * Draw the horizontal grid lines and their values.
  * @param {DrawnPanel} panel
- * @param {boolean} withLabels
  */
-function drawValueAxis({ lines, box, y }, withLabels) {
+export function drawValueAxis({ lines, box, y }) {
   const height = box.bottom - box.top;
   /** @type {number[]} */
   const ticks = height < 60 ? y.domain() : y.ticks(height < 130 ? 3 : 4);
   return ticks.flatMap((tick) => {
     const rule = svgElement("path", { d: `M${box.left},${y(tick)}H${box.right}`, style: "stroke: var(--line)" });
     const text = String(Number((lines.scale * tick).toPrecision(6))).replace("-", "−");
-    return withLabels ? [rule, drawText(text, box.left - 5, y(tick), "text-anchor: end")] : [rule];
+    return [rule, drawText(text, box.left - 5, y(tick), "text-anchor: end")];
   });
 }
 
@@ -163,7 +161,7 @@ function drawValueAxis({ lines, box, y }, withLabels) {
  * Draw the first and last year, and the round years between them for which there is room.
  * @param {DrawnPanel} panel
  */
-function drawYearAxis({ box, x }) {
+export function drawYearAxis({ box, x }) {
   const [first, last] = x.domain();
   /** @param {number} year */
   const hasRoom = (year) => Number.isInteger(year) && x(year) > box.left + 50 && x(year) < box.right - 50;
@@ -203,7 +201,7 @@ function drawLines({ lines, x, y }, years) {
  * @param {[number, number]} range
  * @returns {DrawnPanel}
  */
-function placePanel(lines, box, years, range) {
+export function placePanel(lines, box, years, range) {
   const x = scaleLinear([years[0], years[years.length - 1]], [box.left, box.right]);
   return { lines, box, x, y: scaleLinear(range, [box.bottom, box.top]) };
 }
@@ -220,52 +218,13 @@ function drawSinglePanel(lines, years, area) {
   const right = area.right - END_VALUE_WIDTH - (withNames ? nameWidth : 0);
   const panel = placePanel(lines, { ...area, top: area.top + 8, right }, years, computeAxisRange([lines]));
   const nodes = [
-    ...drawValueAxis(panel, true),
+    ...drawValueAxis(panel),
     ...drawYearAxis(panel),
     ...drawLines(panel, years),
     ...drawEndLabels(panel, withNames),
     ...drawHeadlineMark(panel),
   ];
   return { panels: [panel], nodes };
-}
-
-/**
- * Draw one small panel per country, all with the same axes.
- * @param {ChartLines[]} countries
- * @param {number[]} years
- * @param {Box} area
- */
-function drawSmallPanels(countries, years, area) {
-  const areaWidth = area.right - area.left + PANEL_GAP;
-  const areaHeight = area.bottom - area.top;
-  // Panels are about 1.3 times as wide as they are high.
-  const rows = Math.max(1, Math.round(Math.sqrt((1.3 * countries.length * areaHeight) / areaWidth)));
-  const columns = Math.ceil(countries.length / rows);
-  const width = areaWidth / columns;
-  const height = areaHeight / rows;
-  const range = computeAxisRange(countries);
-
-  const panels = countries.map((lines, index) => {
-    const left = area.left + (index % columns) * width;
-    const top = area.top + Math.floor(index / columns) * height;
-    const box = { left, right: left + width - PANEL_GAP, top: top + LINE_HEIGHT + 5, bottom: top + height };
-    return placePanel(lines, box, years, range);
-  });
-  const nodes = panels.flatMap((panel, index) => {
-    const { lines, box } = panel;
-    const { name = "", code = "" } = lines.country ?? {};
-    const title = estimateTextWidth(translate(name)) <= width ? name : code;
-    // Neighbouring years would collide in narrow panels, so only the first panel of the last row has them there.
-    const firstInLastRow = Math.floor((countries.length - 1) / columns) * columns;
-    const hasYears = width > 100 ? index >= firstInLastRow : index === firstInLastRow;
-    return [
-      drawText(title, box.left, box.top - 7, "fill: var(--ink); font-size: 10px"),
-      ...drawValueAxis(panel, index % columns === 0),
-      ...(hasYears ? drawYearAxis(panel) : []),
-      ...drawLines(panel, years),
-    ];
-  });
-  return { panels, nodes };
 }
 
 /**
@@ -278,7 +237,7 @@ export function estimateTextWidth(text) {
 
 /**
  * Draw a chart with its unit and axes.
- * @param {ChartLines[]} panels One outcome, or the alignment of several countries.
+ * @param {ChartLines[]} panels
  * @param {number[]} years
  * @param {number} width
  * @param {number} height
@@ -286,7 +245,7 @@ export function estimateTextWidth(text) {
  */
 export function drawChart(panels, years, width, height) {
   const area = { left: TICK_LABEL_WIDTH, top: LINE_HEIGHT + 2, right: width, bottom: height - LINE_HEIGHT - 5 };
-  const drawn = panels.length === 1 ? drawSinglePanel(panels[0], years, area) : drawSmallPanels(panels, years, area);
+  const drawn = drawSinglePanel(panels[0], years, area);
   const unit = drawText(panels[0].unit, 0, LINE_HEIGHT / 2);
   const svg = svgElement("svg", { width, height, viewBox: `0 0 ${width} ${height}` }, unit, ...drawn.nodes);
   return { svg, panels: drawn.panels };

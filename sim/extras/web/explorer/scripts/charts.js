@@ -32,7 +32,7 @@ const MAX_NAME_WIDTH = 180;
 
 /** Sizes of `#charts` in pixels. */
 const MIN_WIDTH_FOR_TWO = 480;
-const MIN_HEIGHT_FOR_TWO = 400;
+const MIN_HEIGHT_FOR_TWO = 320;
 
 /** @type {ReturnType<typeof createChartFrame>[]} */
 const frames = [];

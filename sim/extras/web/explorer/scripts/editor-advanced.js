@@ -1,4 +1,4 @@
-/** The editor's last tab: load another scenario, search all policies and parameters, and edit any policy field. */
+/** The editor's last tab: load another baseline, search all policies and parameters, and edit any policy field. */
 
 import { listChangedParameters } from "./assumptions.js";
 import { labelKeyword, labelParameter } from "./change-sentences.js";
@@ -38,20 +38,22 @@ function scenarioMenu(prompt, selected, onChange) {
   return menu(prompt, [element("option", { value: "" }, prompt), ...groups], selected, onChange);
 }
 
-/** Create the controls that load another scenario or baseline. */
-function sourceControls() {
-  const startMenu = scenarioMenu("Begin with another scenario", "", (name) => {
+/** Create the menu that loads another scenario. */
+export function startMenu() {
+  return scenarioMenu("Begin with another scenario", "", (name) => {
     if (!name) return;
     state.openFile = undefined;
     replaceScenario(name);
   });
+}
 
+/** Create the menu that loads another baseline. */
+function baselineMenu() {
   const baselineName = typeof state.customBaseline === "string" ? state.customBaseline : "";
-  const baselineMenu = scenarioMenu("Compare with today’s course", baselineName, (name) => {
+  return scenarioMenu("Compare with today’s course", baselineName, (name) => {
     state.customBaseline = name || undefined;
     replaceScenario(currentScenario());
   });
-  return [startMenu, baselineMenu];
 }
 
 /**
@@ -231,7 +233,7 @@ export function advancedControls() {
   const changed = listChangedParameters({}, scenario);
   const paths = Object.keys(data.controls.numbers).filter((path) => pickedPaths.has(path) || changed.includes(path));
   return [
-    ...sourceControls(),
+    baselineMenu(),
     ...searchBox(),
     ...(scenario.policies ?? []).map(policyForm),
     ...paths.map((path) => parameterSlider(path, `slider-${path}`, { title: labelParameter(path) }).node),

@@ -4,7 +4,7 @@ import { startingScenario } from "./assumptions.js";
 import { focusedCountry } from "./country-panel.js";
 import { countryNames, data } from "./data.js";
 import { byId, element, setText } from "./dom.js";
-import { choosePolicySliders, parameterSlider, tariffSlider } from "./editor-basic.js";
+import { challengerTariffControls, choosePolicySliders, parameterSlider, tariffSlider } from "./editor-basic.js";
 import { menu, menuOptions, replaceControls } from "./form-controls.js";
 import { currentScenario, editScenario } from "./live-results.js";
 import { joinNames, message } from "./messages.js";
@@ -109,12 +109,12 @@ function listMainPolicySliders() {
  * @param {(code: string) => void} onSelectCountry
  */
 function createControls(code, onSelectCountry) {
-  const policySpecs = listMainPolicySliders();
+  const tariffs = [...listMainPolicySliders().map(tariffSlider), ...challengerTariffControls()];
   const countrySliders = data.controls.mainParameters.flatMap((name) => {
     const path = `countries.${code}.${name}`;
     return path in data.controls.numbers ? [parameterSlider(path, `slider-${name}`, { about: "" })] : [];
   });
-  return [pactSwitch(), ...policySpecs.map(tariffSlider), countryHeading(code, onSelectCountry), ...countrySliders];
+  return [pactSwitch(), ...tariffs, countryHeading(code, onSelectCountry), ...countrySliders];
 }
 
 /**

@@ -8,6 +8,7 @@ import { describeError } from "./engine.js";
 import { requestWorldReasons } from "./live-results.js";
 import { arrangeDots, clusterLayer, findWorldAtPointer, highlightWorld, map, paintDots } from "./map.js";
 import { showStatus } from "./model.js";
+import { renderMoveMaps } from "./move-maps.js";
 import { renderMap, renderSwitches } from "./render.js";
 import { renderStory } from "./run-story.js";
 import { state } from "./state.js";
@@ -118,5 +119,6 @@ export function initMapEvents() {
     const code = /** @type {Element} */ (target).closest("[data-code]")?.getAttribute("data-code") ?? null;
     if (findCountry(code) >= 0) selectCountry(findCountry(code));
   });
+  new ResizeObserver(renderMoveMaps).observe(byId("charts"));
   watchMapWidth();
 }

@@ -3,7 +3,7 @@
 import { currentSummary } from "./answer.js";
 import { drawChartsForExport } from "./charts.js";
 import { data } from "./data.js";
-import { byId, element, query, setAttributes, SVG_NAMESPACE } from "./dom.js";
+import { byId, element, setAttributes, SVG_NAMESPACE } from "./dom.js";
 import { describeChanges, describeRuns, describeStamp } from "./export-notes.js";
 import { map } from "./map.js";
 import { joinSentences, message, toEnglish } from "./messages.js";
@@ -23,10 +23,9 @@ const MAP_COLUMN = { left: 1350, right: 1870 };
 const MOVES_COLUMN = { left: 70, right: 870 };
 const CHARTS_LEFT = 890;
 const BARS_COLUMN = { left: 500, right: 840 };
-const MOVES_HEIGHT = 380;
+const MOVES_HEIGHT = 434;
 const CAPTION_HEIGHT = 52;
 const MAX_BAR_ROW_HEIGHT = 80;
-const KEY_SIZE = { width: 358, height: 54 };
 const MAP_TOP = 130;
 const MAX_MAP_HEIGHT = 720;
 const MIN_CHARTS_HEIGHT = 545;
@@ -49,6 +48,7 @@ const INLINED_PROPERTIES = [
   "fill-opacity",
   "stroke",
   "stroke-width",
+  "stroke-dasharray",
   "stroke-linecap",
   "stroke-linejoin",
   "paint-order",
@@ -255,7 +255,7 @@ function drawBars(context, top) {
 }
 
 /**
- * Draw the map of changes in alignment with its caption, key and notes, and the bars of an offered pact.
+ * Draw the chart of all countries with its caption and notes, and the bars of an offered pact.
  * @param {CanvasRenderingContext2D} context
  * @param {number} top
  */
@@ -266,17 +266,13 @@ async function drawMoves(context, top) {
   const column = { left: MOVES_COLUMN.left, right: hasBars ? BARS_COLUMN.left - 30 : MOVES_COLUMN.right };
   const size = { width: column.right - column.left, height: MOVES_HEIGHT };
   const mapTop = top + CAPTION_HEIGHT;
-  const keyTop = mapTop + size.height + 2;
   const { title, compares } = currentMoveMap();
   drawCaption(context, [title, compares], column, top);
   if (hasBars) drawBars(context, top);
 
-  /** @type {(svg: SVGSVGElement, imageSize: typeof size, y: number) => Promise<void>} */
-  const drawSvg = async (svg, imageSize, y) => context.drawImage(await copyToImage(svg, imageSize), column.left, y);
-  const drawings = [drawSvg(movesSvg, size, mapTop), drawSvg(query("#move-key svg", SVGSVGElement), KEY_SIZE, keyTop)];
-  const notes = `${byId("move-note").textContent} ${byId("borders").textContent}`;
-  drawParagraph(context, { text: notes }, { ...NOTE, column: MOVES_COLUMN, top: keyTop + KEY_SIZE.height, size: 15 });
-  await Promise.all(drawings);
+  const text = byId("move-note").textContent ?? "";
+  drawParagraph(context, { text }, { ...NOTE, column: MOVES_COLUMN, top: mapTop + size.height, size: 15 });
+  context.drawImage(await copyToImage(movesSvg, size), column.left, mapTop);
 }
 
 /**
