@@ -37,31 +37,19 @@ def draw_and_check(results: StudyResults, scenario: dict[str, Any]) -> Figure:
 
 def test_each_event_is_labelled_at_its_year(results: StudyResults) -> None:
     events = {2028: "tariffs rise", 2031: "tariffs fall again"}
-    texts = draw_and_check(results, {"policies": [TARIFF], "events": events}).axes[0].texts
-    assert {text.get_text(): text.xy[0] for text in texts} == {
-        "2028  Tariffs rise": 2028,
-        "2031  Tariffs fall again": 2031,
-    }
-
-
-@pytest.mark.sample(3)
-@pytest.mark.parametrize("start", [2020, 2029, 2032])
-def test_very_long_event_is_truncated(results: StudyResults, start: int) -> None:
-    first, *others = draw_and_check(results, {"events": {start: "a tariff is raised once more, " * 9}}).axes[0].texts
-    assert first.get_text().startswith(f"{start}  A tariff")
-    assert others[-1].get_text().endswith("\N{HORIZONTAL ELLIPSIS}")
+    figure = draw_and_check(results, {"policies": [TARIFF], "events": events})
+    assert figure.texts[1].get_text().startswith("2028: Tariffs rise.\n2031: Tariffs fall again.")
+    assert {line.get_xdata()[0] for line in figure.axes[0].lines if line.get_linestyle() == ":"} == {2028, 2031}
 
 
 def test_long_event_is_wrapped(results: StudyResults) -> None:
-    description = "the United States offers Australia, Japan and the Philippines a pact of mutual defence"
-    texts = draw_and_check(results, {"events": {2029: description}}).axes[0].texts
-    assert len(texts) > 1
-    assert " ".join(text.get_text() for text in texts).endswith(description[5:])
+    figure = draw_and_check(results, {"events": {2029: "a tariff is raised once more, " * 9}})
+    assert figure.texts[1].get_text().count("tariff") == 9
 
 
 def test_results_decide_neither_the_panels_nor_the_title(results: StudyResults) -> None:
     tables = {**results.tables, "comparison": results.tables["comparison"].assign(ci_low=-1.0, ci_high=1.0)}
     figure = draw_and_check(StudyResults(results.manifest, tables), {})
-    labels = " ".join(text.get_text() for axes in figure.axes[1:] for text in axes.texts)
+    labels = " ".join(axes.get_title(loc="left") for axes in figure.axes)
     assert all(word in labels for word in ("Pact", "Crisis", "Trust", "Defenders", "Defence", "Peacetime trade"))
     assert "what happens from 2026" in figure.texts[0].get_text().replace("\n", " ")
