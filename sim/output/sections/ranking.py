@@ -5,6 +5,7 @@ from __future__ import annotations
 import textwrap
 from collections.abc import Sequence
 from dataclasses import replace
+from functools import partial
 
 from sim.common.utils.formatting import MISSING_VALUE, format_count, format_interval, join_first_words
 from sim.common.utils.page import Section
@@ -17,6 +18,7 @@ from sim.output.summary.simulated import describe_study_size, list_change_notes
 from sim.output.terminal_layout import SCREEN_WIDTH
 from sim.scenario.comparison.calibration_mode import describe_calibration_modes
 from sim.scenario.comparison.collection import describe_skipped_scenarios
+from sim.scenario.wording.setting_labels import label_path
 from sim.studies.analysis.results import StudyResults
 from sim.studies.analysis.tables.ranking import has_ranking
 
@@ -75,7 +77,10 @@ def build_ranking_details(results: StudyResults) -> list[Section]:
     sections = _build_details(RankingMatrix(results), outcomes_per_table=2)
     if "postures" in results.tables:  # the details of a comparison follow, which have the modes
         return sections
-    return [*sections, Section("", describe_calibration_modes(results.manifest.modes))]
+    return [
+        *sections,
+        Section("", describe_calibration_modes(results.manifest.modes, partial(label_path, results.manifest))),
+    ]
 
 
 def _tabulate_in_full(matrix: RankingMatrix) -> TextTable:

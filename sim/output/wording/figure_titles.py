@@ -31,7 +31,7 @@ def name_cause(results: StudyResults, scenario: str) -> str:
         return results.scenario_title(scenario)
     changes = describe_changes(results, with_ranges=False)
     if len(changes) == 1 and len(changes[0]) <= _MAX_CHANGE_LENGTH:
-        return changes[0].replace(": ", " ").replace("->", "\N{RIGHTWARDS ARROW}")
+        return changes[0].replace("->", "\N{RIGHTWARDS ARROW}")
     return f"{results.scenario_title(results.scenarios[0])}, after the change{'' if len(changes) == 1 else 's'}"
 
 

@@ -112,7 +112,7 @@ class _SplitJob:
         baseline, scenario = self.factory.scenarios
         shown_steps = list_steps(baseline, scenario, self.session.evidence, with_members=True)
         steps = [member for step in shown_steps for member in step.members or [step]]
-        labeller = StepLabeller(baseline, scenario, self.manifest.facts)
+        labeller = StepLabeller(baseline, scenario, self.manifest.facts, fits_terminal=len(shown_steps) > 1)
         labels = [labeller.label_step(step.edits) for step in steps]
         shown_labels = [labeller.label_step(step.edits) for step in shown_steps]
 

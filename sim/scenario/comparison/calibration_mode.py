@@ -12,6 +12,7 @@ from typing import Any
 from sim.common.parsing.files import display_path
 from sim.common.schema.manifest import ChangeMode
 from sim.common.schema.parameter_names import to_display_path
+from sim.common.utils.messages import capitalize_first
 from sim.evidence.loader import load_evidence
 from sim.evidence.records import ALL_COUNTRIES, COORDINATES
 from sim.evidence.what_if import DEFINING_KEYS, WHAT_IF, apply_what_if_values_to_evidence, list_new_entity_codes
@@ -91,10 +92,10 @@ def describe_calibration_modes(
     return [f"{MODE_HEADINGS[mode]}: {_list_paths(paths, label)}." for mode, paths in changes.items() if paths]
 
 
-def summarise_calibration_modes(changes: Mapping[ChangeMode, Sequence[str]]) -> list[str]:
+def summarise_calibration_modes(changes: Mapping[ChangeMode, Sequence[str]], label: Callable[[str], str]) -> list[str]:
     """Describe the modes of changes that the reader knows already. Paths are listed only if their modes differ."""
     modes = [mode for mode, paths in changes.items() if paths]
-    return [f"{MODE_HEADINGS[modes[0]]}."] if len(modes) == 1 else describe_calibration_modes(changes)
+    return [f"{MODE_HEADINGS[modes[0]]}."] if len(modes) == 1 else describe_calibration_modes(changes, label)
 
 
 def list_replaced_ranges(scenarios: Iterable[Scenario]) -> list[str]:
@@ -129,9 +130,9 @@ def describe_replaced_ranges(paths: Sequence[str], label: Callable[[str], str] =
     """Return a sentence about the parameters that a study fixes instead of drawing them, if there are any."""
     if not paths:
         return []
-    return [f"The same in every run, instead of drawn from the evidence's range: {_list_paths(paths, label)}."]
+    return [f"{capitalize_first(_list_paths(paths, label))}: the same in every run, not drawn from a range."]
 
 
 def _list_paths(paths: Sequence[str], label: Callable[[str], str]) -> str:
     more = f" and {len(paths) - MAX_LISTED_PATHS} more" if len(paths) > MAX_LISTED_PATHS else ""
-    return ", ".join(map(label, paths[:MAX_LISTED_PATHS])) + more
+    return "; ".join(map(label, paths[:MAX_LISTED_PATHS])) + more

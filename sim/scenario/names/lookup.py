@@ -128,7 +128,7 @@ def _find_policy_field_default(tree: YamlNode, path: Sequence[str]) -> Any:
     field = policy_class.model_fields.get(path[2])
     if field is None or field.is_required():
         return None
-    return field.get_default()
+    return field.get_default(call_default_factory=True, validated_data={})
 
 
 def find_node_at_override_path(tree: YamlNode, path: Sequence[str]) -> YamlNode | None:

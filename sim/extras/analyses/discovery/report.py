@@ -41,18 +41,18 @@ READING_GUIDE = Markdown(
 
 
 def describe_box_limit(dimension: DiscoveryInputDimension, limit: BoxDimensionLimit) -> str:
-    """Return a limit as a clause, such as "the tariff is at least 12 points"."""
+    """Return a limit in words, such as "US tariff: at least 12%"."""
     if dimension.categories:
-        return f"{dimension.name} is {' or '.join(dimension.list_allowed_categories(limit))}"
+        return f"{dimension.name}: {' or '.join(dimension.list_allowed_categories(limit))}"
 
     def format_bound(bound: float) -> str:
         return format_quantity(bound, dimension.unit)
 
     if math.isinf(limit.high):
-        return f"{dimension.name} is at least {format_bound(limit.low)}"
+        return f"{dimension.name}: at least {format_bound(limit.low)}"
     if math.isinf(limit.low):
-        return f"{dimension.name} is at most {format_bound(limit.high)}"
-    return f"{dimension.name} is between {format_bound(limit.low)} and {format_bound(limit.high)}"
+        return f"{dimension.name}: at most {format_bound(limit.high)}"
+    return f"{dimension.name}: between {format_bound(limit.low)} and {format_bound(limit.high)}"
 
 
 def describe_all_box_limits(dimensions: Sequence[DiscoveryInputDimension], box: ParameterBox) -> str:
