@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from functools import partial
 from itertools import product
 from pathlib import Path
 from typing import Any
@@ -138,5 +137,9 @@ def write_small_study(
 
 def write_earlier_study(*arguments: Any, **changes: Any) -> StoredStudy:
     """Write a small study whose tables may lack columns, as those of an earlier version do."""
-    with patch("sim.common.storage.tables.conform_to_schema", partial(conform_to_schema, is_stored=True)):
+
+    def conform_as_stored(*values: Any, **options: Any) -> Any:
+        return conform_to_schema(*values, **options | {"is_stored": True})
+
+    with patch("sim.common.storage.tables.conform_to_schema", conform_as_stored):
         return write_small_study(*arguments, **changes)
