@@ -18,7 +18,7 @@ from sim.common.storage.studies import open_study
 from sim.errors import InputError
 from sim.evidence.loader import Evidence
 from sim.scenario.loader import load_scenario
-from sim.scenario.wording.setting_labels import label_parameter_in_sentence, label_parameter_with_unit
+from sim.scenario.wording.setting_labels import label_parameter_with_unit
 from sim.studies.analysis.tables.tidy import add_tidy_table
 from sim.studies.simulation.batches import simulate_world_batch
 from sim.studies.simulation.factory import ModelFactory
@@ -96,8 +96,8 @@ def test_python_and_a_resumed_sweep_give_the_same_labelled_study(evidence: Evide
     assert study.table("worlds").equals(whole.table("worlds"))
 
     shift, factor = study.table("dimensions").to_dict("records")
-    assert label_parameter_with_unit(study.manifest, shift) == "decrease in South Korea's exports to China, points"
-    assert label_parameter_in_sentence(study.manifest, factor).startswith("the factor on ")
+    assert label_parameter_with_unit(study.manifest, shift) == "South Korea, exports to China (taken away), points"
+    assert label_parameter_with_unit(study.manifest, factor).endswith(" (factor)")
     assert (shift["central"], factor["central"]) == (0, 1)
     assert add_tidy_table(study)[0].dynamic_columns[shift["path"]].unit == "points"
 
