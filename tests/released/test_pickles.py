@@ -122,7 +122,7 @@ def test_scenario_without_later_fields_can_be_compared():
     assert sim.compare("status_quo", loaded, replicates=2, until=2028).difference("trust").value < 0
 
 
-def test_model_loads_only_under_its_own_version(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_model_of_an_old_or_unknown_version_is_refused(monkeypatch: pytest.MonkeyPatch) -> None:
     model = Counting("asian_nato", world=0, sets={"horizon.end": 2028})
     model.log = sys.stdout
     content = pickle.dumps(model)
@@ -130,9 +130,10 @@ def test_model_loads_only_under_its_own_version(monkeypatch: pytest.MonkeyPatch)
     loaded.step()
     assert (type(loaded), loaded.year, loaded.log) == (Counting, 2027, None)
 
-    monkeypatch.setattr("sim.api.model.MODEL_VERSION", -1)
-    with pytest.raises(pickle.UnpicklingError, match=REFUSAL):
-        pickle.loads(content)
+    for version in (10, 1000):
+        monkeypatch.setattr("sim.api.model.MODEL_VERSION", version)
+        with pytest.raises(pickle.UnpicklingError, match=REFUSAL):
+            pickle.loads(pickle.dumps(model))
 
 
 @pytest.mark.parametrize("duplicate", [copy.deepcopy, lambda model: pickle.loads(pickle.dumps(model))])

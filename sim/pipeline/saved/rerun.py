@@ -76,7 +76,7 @@ def build_rerun_request(folder: Path, evidence: Evidence) -> tuple[RunRequest, l
     if manifest.version != program_version():
         warnings.append(f"the study was made by version {manifest.version}; this is version {program_version()}")
     if manifest.law != MODEL_VERSION:
-        warnings.append("the model's equations have changed since the study was made, so the results will differ")
+        warnings.append("the model's equations have changed since the study was made, so the results may differ")
     if manifest.seeds_fingerprint != evidence.fingerprint:
         warnings.append("the evidence has changed since the study was made, so the results may differ")
     return request, warnings
