@@ -58,11 +58,10 @@ def restore_chosen_scenario(session: QuestionSession, study: StoredStudy, name: 
         raise InputError.at(path, CUSTOM_RULE_REFUSAL)
     if not manifest.names:
         raise InputError.at(path, "has no scenario to explain")
+    if is_comparison:
+        check_model_version(study)
     if manifest.law != MODEL_VERSION:
-        versions = f"was made by version {manifest.law} of the model, and this is version {MODEL_VERSION}"
-        if is_comparison and manifest.law not in COMPATIBLE_MODEL_VERSIONS:
-            raise InputError.at(path, f"{versions}; repeat it first: {format_rerun_command(study)}")
-        session.warn([f"the study {versions}"])
+        session.warn([f"the study {_describe_versions(study)}"])
 
     if name is not None:
         name = manifest.names[select_scenarios(name, manifest.names, manifest.names, SourceLocation("--scenario"))[0]]
@@ -120,10 +119,29 @@ def check_stored_effects(
             continue
         if math.isclose((after - before)[is_paired].mean(), row["difference"], rel_tol=TOLERANCE, abs_tol=TOLERANCE):
             continue
-        reason = "its runs now give other results;"
-        if study.manifest.seeds_fingerprint != evidence.fingerprint:
-            reason = "was made with other evidence; give that with --evidence (seeds= in Python), or"
-        raise InputError.at(display_path(study.path), f"{reason} repeat it first: {format_rerun_command(study)}")
+        raise refuse_other_results(study, evidence)
+
+
+def check_model_version(study: StoredStudy) -> None:
+    """Raise `InputError` if a study was made by a model whose results cannot repeat."""
+    if study.manifest.law not in COMPATIBLE_MODEL_VERSIONS:
+        message = f"{_describe_versions(study)}; repeat it first: {format_rerun_command(study)}"
+        raise InputError.at(display_path(study.path), message)
+
+
+def refuse_other_results(study: StoredStudy, evidence: Evidence) -> InputError:
+    """Return the error for a study whose runs no longer give its stored results."""
+    reason = "its runs now give other results;"
+    has_other_evidence = study.manifest.seeds_fingerprint != evidence.fingerprint
+    if study.manifest.law != MODEL_VERSION:  # the built-in evidence has then changed too
+        reason = f"{_describe_versions(study)}; {reason} give your own evidence, if it used any, with --evidence, or"
+    elif has_other_evidence:
+        reason = "was made with other evidence; give that with --evidence (seeds= in Python), or"
+    return InputError.at(display_path(study.path), f"{reason} repeat it first: {format_rerun_command(study)}")
+
+
+def _describe_versions(study: StoredStudy) -> str:
+    return f"was made by version {study.manifest.law} of the model, and this is version {MODEL_VERSION}"
 
 
 def format_rerun_command(study: StoredStudy, options: Sequence[str] = ()) -> str:

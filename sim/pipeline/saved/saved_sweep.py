@@ -7,12 +7,13 @@ from collections.abc import Sequence
 from dataclasses import replace
 from typing import Any, cast
 
-from sim.common.parsing.files import display_path
+import numpy as np
+
 from sim.common.schema.manifest import MODEL_VERSION
 from sim.common.schema.outcomes import ALL
 from sim.common.schema.outcomes.resolver import ScopedOutcome
 from sim.common.storage.studies import StoredStudy
-from sim.errors import InputError, SourceLocation
+from sim.errors import SourceLocation
 from sim.output.sweeps.headline import HeadlineWriter, describe_overrides
 from sim.output.sweeps.leading_effects import EffectFinder
 from sim.output.sweeps.outcomes import SweptOutcome
@@ -23,7 +24,7 @@ from sim.output.text.terminal import find_focus
 from sim.pipeline.outcome_selection import OutcomeSelection
 from sim.pipeline.question import Answer, QuestionSession
 from sim.pipeline.saved.effect_split import answer_with_split
-from sim.pipeline.saved.saved_comparison import TOLERANCE, format_rerun_command
+from sim.pipeline.saved.saved_comparison import TOLERANCE, check_model_version, refuse_other_results
 from sim.pipeline.stages.outcome_rows import resolve_selection
 from sim.scenario.comparison.study import load_and_harmonise_scenarios
 from sim.scenario.loader import scenario_from_resolved_dict
@@ -31,11 +32,15 @@ from sim.scenario.models import Scenario
 from sim.scenario.names.setting_paths import select_scenarios
 from sim.scenario.names.short_paths import sort_general_tariff_first
 from sim.studies.analysis.loader import load_stored_study_results
+from sim.studies.analysis.outcome_resolvers import build_scenario_outcome_resolver
 from sim.studies.analysis.results import POINT_OPTION, Row, StudyResults
+from sim.studies.analysis.runs.aggregate_conditions import parse_outcome_condition
+from sim.studies.simulation.factory import ModelFactory
+from sim.studies.simulation.measurement import simulate_and_measure_outcomes
 from sim.studies.simulation.request import RunRequest
 from sim.studies.simulation.run_options import RunOptions
 from sim.studies.simulation.split_request import SplitRequest
-from sim.studies.sweeps.design import SweepDimension
+from sim.studies.sweeps.design import Floats, SweepDimension
 from sim.studies.sweeps.overview import ALIGNMENT, BaselineRecord
 
 
@@ -48,14 +53,14 @@ def explain_point(
     scenario: str | None,
 ) -> Answer:
     """Split the effect that a grid or a threshold states: that of its headline, or that on a country or an outcome."""
-    if study.manifest.law != MODEL_VERSION:
-        raise _advise_repeating(study, f"was made by version {study.manifest.law} of the model;")
-    refusal = "its runs now give other results;"
-    if study.manifest.seeds_fingerprint != session.evidence.fingerprint:
-        refusal = "was made with other evidence; give that with --evidence (seeds= in Python), or"
-        if POINT_OPTION in study.manifest.options:  # a threshold stores no effect to check
-            raise _advise_repeating(study, refusal)
-        if outcomes or year is not None:  # the sweep may lack this effect, so check the main ones
+    check_model_version(study)
+    has_same_inputs = (
+        study.manifest.law == MODEL_VERSION and study.manifest.seeds_fingerprint == session.evidence.fingerprint
+    )
+    if not has_same_inputs:
+        if POINT_OPTION in study.manifest.options:
+            _check_threshold(session, study)
+        elif outcomes or year is not None:  # the sweep may lack this effect, so check the main ones
             explain_point(session, study, ALL, (), None, scenario)
 
     results = load_stored_study_results(study)
@@ -98,7 +103,7 @@ def explain_point(
         compared, holds=holds, point=writer.name_point(cell), shared=describe_overrides(results, name)
     )
     if not _agrees_with_sweep(cast(Sequence[Row], answer.tables["effect_parts"]), reader, cell):
-        raise _advise_repeating(study, refusal)
+        raise refuse_other_results(study, session.evidence)
     return answer
 
 
@@ -150,5 +155,25 @@ def _agrees_with_sweep(parts: Sequence[Row], reader: SweepRowReader, cell: Cell)
     return True
 
 
-def _advise_repeating(study: StoredStudy, reason: str) -> InputError:
-    return InputError.at(display_path(study.path), f"{reason} repeat it first: {format_rerun_command(study)}")
+def _check_threshold(session: QuestionSession, study: StoredStudy) -> None:
+    """Raise `InputError` unless the two scenarios that a threshold explains still give its stored estimates."""
+    options = study.manifest.options
+    pair = tuple(scenario_from_resolved_dict(stored, session.evidence) for stored in options[POINT_OPTION]["scenarios"])
+    condition = parse_outcome_condition(options["until"], build_scenario_outcome_resolver(pair[1]))
+    factory = ModelFactory(session.evidence.for_scenarios(*pair), pair).validate()
+    worlds = range(study.manifest.replicates)
+    with session.progress_bar(2 * len(worlds), "checking the saved results") as bar:
+        quantities = [(condition.quantity,)] * 2
+        measured, _ = simulate_and_measure_outcomes(factory, quantities, worlds, session.workers, bar.advance)
+    before, after = measured[0, condition.quantity], measured[1, condition.quantity]
+
+    def check(values: Floats, stored: Sequence[float]) -> None:
+        estimate, *_ = condition.estimate(values[np.isfinite(values)])
+        if not np.isclose(estimate, stored, rtol=TOLERANCE, atol=TOLERANCE).any():
+            raise refuse_other_results(study, session.evidence)
+
+    # The explained point is one of the two ends of the range.
+    estimates = study.table("response").sort_values("value")["estimate"].tolist()
+    check(after - before if condition.is_change else after, [estimates[0], estimates[-1]])
+    if not condition.is_change:
+        check(before, [options["now"]["estimate"]])
