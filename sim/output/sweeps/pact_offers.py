@@ -52,10 +52,16 @@ def describe_late_offers(results: StudyResults) -> list[str]:
     return [f"{_LATE_OFFER} before the runs end."]
 
 
-def is_pact_offered(results: StudyResults) -> bool:
-    """Return whether some scenario has a pact that the countries can refuse, at least at some points."""
+def is_pact_offered(results: StudyResults, scenarios: Collection[str] = ()) -> bool:
+    """Return whether any scenario, or any given one, has a pact that the countries can refuse at some point."""
     is_varied = bool(_list_varied_terms(results, ".in_force"))
-    return any(is_varied or not pact.get("in_force") for pact in _list_pacts(results))
+    return any(is_varied or not pact.get("in_force") for pact in _list_pacts(results, scenarios))
+
+
+def is_offer_varied(results: StudyResults) -> bool:
+    """Return whether the sweep varies a scenario whose pact the countries can refuse."""
+    varied = list(filter(results.manifest.is_varied, results.scenarios))
+    return is_pact_offered(results, varied)
 
 
 def list_scenarios_with_pact(results: StudyResults) -> list[str]:
@@ -65,8 +71,8 @@ def list_scenarios_with_pact(results: StudyResults) -> list[str]:
     return [name for name in results.scenarios if list_pact_policies(results, name)]
 
 
-def _list_pacts(results: StudyResults) -> list[Row]:
-    return [pact for scenario in results.scenarios for pact in list_pact_policies(results, scenario)]
+def _list_pacts(results: StudyResults, scenarios: Collection[str] = ()) -> list[Row]:
+    return [pact for scenario in scenarios or results.scenarios for pact in list_pact_policies(results, scenario)]
 
 
 def _list_varied_terms(results: StudyResults, *fields: str) -> list[int]:
