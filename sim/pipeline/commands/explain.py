@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Annotated
 
 import typer
 
+from sim.common.schema.manifest import ParentStudyLink
 from sim.common.storage.layout import LATEST_STUDY, MANIFEST_FILE, is_study_folder
 from sim.common.storage.studies import StoredStudy, find_study_folder, open_study
 from sim.common.utils.notes import NoteKind, is_note_about
@@ -100,6 +101,7 @@ def explain_country_choice(
     a country, splits the effects on every country and the region by change.
     --details adds the intervals and, with --against, the country's choice in both
     scenarios. Given a saved sweep, splits the effect that its headline states.
+    --set changes a saved comparison's scenarios first, and keeps its runs.
 
     Given one scenario, shows how often the country signs a pact on offer or holds
     its usual posture, what the alternative is worth in per cent of GDP a year, and
@@ -114,7 +116,7 @@ def explain_country_choice(
     # Find out what the arguments name.
     outcomes = [outcome] if isinstance(outcome, str) else list(outcome or ())  # Python may pass one name
     source: ScenarioSource
-    comparison = None
+    comparison = varies = None
     if found := _identify_study_and_country(session, scenario, country):
         has_country = country is not None
         study, country = found
@@ -130,9 +132,9 @@ def explain_country_choice(
             )
         source = saved_comparison.restore_chosen_scenario(session, study, saved_scenario, country)
         if study.manifest.kind in saved_comparison.COMPARISON_KINDS:
-            saved_comparison.reject_changes_to_comparison(session, study, against, worlds)
+            saved_comparison.reject_changes_to_comparison(replace(session, sets=()), study, against, worlds)
             comparison = study
-            request = _request_split_of_study(session, study, source)
+            request, varies = _request_split_of_study(session, study, source)
     elif saved_scenario is not None:
         raise InputError.at("--scenario", "applies to a saved study; give a scenario as the first argument")
     elif against is not None and country is None and _is_scenario(scenario):
@@ -152,23 +154,36 @@ def explain_country_choice(
         return simulate_and_build_answer(session, request)
 
     split = replace(request.split, outcomes=outcomes, is_dated=year is not None)
-    if comparison and is_all and not outcomes and year is None:
-        split = replace(split, subject=saved_comparison.read_subject(comparison, request.scenarios[0].name))
-    return answer_with_split(session, replace(request, split=split), stored=comparison)
+    stored = None if varies else comparison  # after --set, the saved effects no longer apply
+    if stored and is_all and not outcomes and year is None:
+        split = replace(split, subject=saved_comparison.read_subject(stored, request.scenarios[0].name))
+    return answer_with_split(session, replace(request, split=split), varies, stored)
 
 
-def _request_split_of_study(session: QuestionSession, study: StoredStudy, scenario: Scenario) -> RunRequest:
-    """Return the request that splits the effects of a scenario in the runs of a saved comparison."""
+def _request_split_of_study(
+    session: QuestionSession, study: StoredStudy, scenario: Scenario
+) -> tuple[RunRequest, ParentStudyLink | None]:
+    """Return the request that splits a scenario's effects in a saved comparison's runs, and what `--set` changed."""
+    from sim.pipeline.saved.rerun import apply_cli_overrides_to_request, build_rerun_request
     from sim.pipeline.saved.saved_comparison import restore_baseline
     from sim.studies.analysis.tables.ranking import get_ranked_outcome, list_outcomes_for_ranking
 
     manifest = study.manifest
     baseline = restore_baseline(session, study, scenario)
+    varies = None
+    if session.sets:
+        saved, warnings = build_rerun_request(study.path, session.evidence)
+        session.warn(warnings)
+        varied, changes = apply_cli_overrides_to_request(session, saved, None, {})
+        if changes:
+            baseline, scenario = varied.scenarios[0], varied.scenarios[manifest.names.index(scenario.name)]
+            varies = ParentStudyLink(study=manifest.study, changes=changes)
+
     run_options = RunOptions.from_manifest(manifest.options)
     split = SplitRequest.for_comparison((baseline, scenario), manifest.replicates, run_options)
     if manifest.options.get("rank"):
         split = replace(split, ranked_outcomes=list_outcomes_for_ranking(get_ranked_outcome(manifest).outcome))
-    return RunRequest("explain", (scenario, baseline), split=replace(split, explains_choices=False))
+    return RunRequest("explain", (scenario, baseline), split=replace(split, explains_choices=False)), varies
 
 
 def _request_explanation(

@@ -256,3 +256,16 @@ def test_latest_passes_over_an_unfinished_sweep_and_a_plain_explanation(run_cli,
     run_cli("explain", "status_quo", "Japan", *QUICK)
     assert "comparison.csv" in run_cli("export", "--table", "comparison").out
     assert "why.svg" in run_cli("plot", "--figure", "why", "--format", "svg").out
+
+
+def test_set_changes_a_saved_comparison_as_it_changes_a_new_one(run_cli):
+    compare = ("compare", "status_quo", "us_retreat", "tariffs_rise", *QUICK)
+    sets = ("--set", "C:Japan.trust_in_us=0.1", "--set", "provocation=0.3")
+    run_cli(*compare)
+    result = run_cli("explain", "latest", "Japan", "--scenario", "C", *sets, "--json", "--no-figures")
+    total = json.loads(result.out)["effect_parts"][0]
+
+    study = json.loads(run_cli(*compare, *sets, "--json").out)
+    key = (study["scenarios"][2], "alignment.end", "JPN")
+    (effect,) = [row for row in study["comparison"] if (row["b"], row["outcome"], row["scope"]) == key]
+    assert (total["level_a"], total["difference"]) == pytest.approx((effect["level_a"], effect["difference"]))

@@ -194,6 +194,7 @@ def test_second_hint_explains_the_column_all_join(tmp_path, monkeypatch, capsys)
     assert "provocation adds" in " ".join(capsys.readouterr().out.split())
     causes = sim.open_study("latest").table("effect_parts").query("scope == 'all' and split == 'cause'")
     assert causes["difference"].sum() == pytest.approx(all_join["difference"].item(), abs=1e-6)
+    assert list(sim.open_study("latest").manifest.tables) == ["effect_parts"]  # explaining every choice takes gigabytes
 
 
 def test_sweep_and_workers_give_the_same_causes():
