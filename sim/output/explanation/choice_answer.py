@@ -150,11 +150,11 @@ def _describe_alternative(
     if means.min() > -NEGLIGIBLE_UTILITY:
         return sentences
 
-    reason = results.term_label(str(means.idxmin()))
-    if means.idxmin() == UNEXPLAINED:
-        verb = _get_words(results, results.manifest.facts.countries[country].posture or held).verb
-        reason = f"assumed, because {format_country_name(results, country)} {verb} in {format_year(results.years[0])}"
-    return [*sentences, f"The largest reason against it is {reason}."]
+    if means.idxmin() != UNEXPLAINED:
+        return [*sentences, f"The largest reason against it is {results.term_label(str(means.idxmin()))}."]
+    verb = _get_words(results, results.manifest.facts.countries[country].posture or held).verb
+    observed = f"{capitalize_first(format_country_name(results, country))} {verb} in {format_year(results.years[0])}"
+    return [*sentences, f"{observed}, so the model assumes that it prefers this."]
 
 
 def _tabulate_gains(results: StudyResults, heading: str, gains: pd.DataFrame) -> TextTable:

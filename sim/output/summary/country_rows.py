@@ -8,7 +8,7 @@ from typing import NamedTuple
 from sim.common.schema.outcomes.builtin import EXPECTED_CONQUESTS
 from sim.common.schema.outcomes.resolver import ScopedOutcome
 from sim.common.schema.tables import CONQUERED
-from sim.common.utils.formatting import MINUS, SMALLEST_MOVE
+from sim.common.utils.formatting import MINUS
 from sim.common.utils.messages import capitalize_first
 from sim.output.summary.focus import scope_outcome
 from sim.output.summary.parts import MARKS_LEGEND
@@ -25,7 +25,7 @@ MIN_POSTURE_SHARE = 0.05
 MIN_REGIONAL_CHANGE = 0.01
 """A row of the region is shown if it changes by this share of its level."""
 
-REST_NOTE = f"No other country moves clearly by {SMALLEST_MOVE}, and no other row by {MIN_REGIONAL_CHANGE:.0%}."
+REST_NOTE = "Little else changes clearly."
 OWN_REST_NOTE = "Measures that do not clearly change are left out; --outcome shows any."
 
 _MEASURES = {
