@@ -16,9 +16,10 @@ from sim.common.utils.formatting import add_article_to_country_name, format_coun
 from sim.common.utils.page import Section, format_markdown_list
 from sim.output.explanation.reaction_story import list_reaction_notes
 from sim.output.explanation.story_events import StoryLine, describe_how_to_read_reasons, tell_events
+from sim.output.summary.context import build_context
 from sim.output.terminal_layout import wrap_lines
-from sim.output.wording.changes import list_all_changes
 from sim.scenario.wording.description import find_reacting_policies
+from sim.studies.analysis.results import StudyResults
 
 if TYPE_CHECKING:
     from sim.common.schema.manifest import Manifest
@@ -252,7 +253,7 @@ class RunStory:
         parting = self.describe_parting()
         if any(map(self.is_own, self.lines)):
             parting += f" {_OWN_MARK} marks what does not happen there."
-        changes = list_all_changes(self.manifest, each_country=False)
+        changes = build_context(StudyResults(self.manifest, {})).list_details(each_country=False)
         return [f"{identity} {self.selection}".strip(), *changes, *filter(None, [parting])]
 
     def _list_parts(self, *, details: bool) -> list[tuple[str, list[StoryLine]]]:

@@ -2,17 +2,20 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from typing import Any
 
 from matplotlib import rc_context
 from matplotlib.figure import Figure
 
-from sim.output.plotting.style import EDITABLE_TEXT_PARAMS
+from sim.output.plotting.style import EDITABLE_TEXT_PARAMS, FIGURE_MARGIN, count_wrapped_text_lines, wrap_to_width
 
 # Ids by which the texts of a figure are found.
 TITLE_ID = "heading"
 SUBTITLE_ID = "reading"
 SOURCE_ID = "source"
+
+SUBTITLE_LINE_HEIGHT = 0.175
 
 
 class CaptionedFigure(Figure):
@@ -26,17 +29,35 @@ class CaptionedFigure(Figure):
     header_height = 0.0
     footer_height = 0.0
 
+    def extend_subtitle(self, sentences: Iterable[str]) -> None:
+        """Write the sentences that the figure lacks below its subtitle, and make the figure taller by their height."""
+        written = "".join(word for text in self.texts for word in text.get_text().split())
+        missing = [sentence for sentence in sentences if "".join(sentence.split()) not in written]
+        if not missing:
+            return
+        addition = wrap_to_width(" ".join(missing), self.get_figwidth() - 2 * FIGURE_MARGIN)
+        height = SUBTITLE_LINE_HEIGHT * count_wrapped_text_lines(addition)
+        self._resize(above=height, below=0)
+        for text in self.texts:
+            if text.get_gid() in (TITLE_ID, SUBTITLE_ID):
+                text.set_y(text.get_position()[1] + height / self.get_figheight())
+            if text.get_gid() == SUBTITLE_ID:
+                text.set_text(f"{text.get_text()}\n{addition}".lstrip())
+
     def remove_headline(self) -> None:
         """Remove the title, the subtitle and the source note, and crop the figure to what remains."""
         for text in list(self.texts):
             if text.get_gid() in (TITLE_ID, SUBTITLE_ID, SOURCE_ID):
                 text.remove()
+        self._resize(above=-self.header_height, below=-self.footer_height)
 
+    def _resize(self, above: float, below: float) -> None:
+        """Add inches at the top and at the bottom, without changing the size of what is drawn."""
         old_height = self.get_figheight()
-        new_height = old_height - self.header_height - self.footer_height
+        new_height = old_height + above + below
 
         def move(y: float) -> float:
-            return float((y * old_height - self.footer_height) / new_height)
+            return float((y * old_height + below) / new_height)
 
         for axes in self.axes:
             box = axes.get_position(original=True)
@@ -47,8 +68,8 @@ class CaptionedFigure(Figure):
         for text in self.texts:
             text.set_y(move(text.get_position()[1]))
         self.set_figheight(new_height)
-        self.header_height = 0.0
-        self.footer_height = 0.0
+        self.header_height += above
+        self.footer_height += below
 
     def savefig(self, *args: Any, **kwargs: Any) -> None:
         """Save the figure as Matplotlib does, but with editable text in PDF and SVG files."""

@@ -25,11 +25,16 @@ RenderProgress = Callable[[str, int, int], None]
 def draw_figure_by_name(
     name: str, results: StudyResults, options: FigureOptions = DEFAULT_OPTIONS
 ) -> dict[str, CaptionedFigure]:
-    """Draw a registered figure. Returns zero or more Matplotlib figures, by file stem."""
+    """Draw a registered figure with the study's context. Returns zero or more Matplotlib figures, by file stem."""
+    from sim.output.summary.context import build_context
+
     spec = get_figure_spec(name)
     figures = resolve_name(spec.function)(results, **options.get_drawing_arguments(spec))
-    if not options.headline:
-        for figure in figures.values():
+    context = build_context(results)
+    for figure in figures.values():
+        if options.headline:
+            figure.extend_subtitle(context.state_changes() + context.list_caveats())
+        else:
             figure.remove_headline()
     return {options.extend_file_stem(stem, spec): figure for stem, figure in figures.items()}
 

@@ -12,9 +12,10 @@ from sim.common.utils.page import Section
 from sim.common.utils.text_table import RowStyle, TextTable
 from sim.output.sections.ranking_matrix import OutcomeColumn, RankingMatrix, TextColumn
 from sim.output.summary.build import warn_of_few_runs
+from sim.output.summary.context import build_context
 from sim.output.summary.parts import MARKS_LEGEND, UNCLEAR_MARK, UNCLEAR_NOTE
 from sim.output.summary.reactions import describe_all_reactions
-from sim.output.summary.simulated import describe_study_size, list_change_notes
+from sim.output.summary.simulated import describe_study_size
 from sim.output.terminal_layout import SCREEN_WIDTH
 from sim.scenario.comparison.calibration_mode import describe_calibration_modes
 from sim.scenario.comparison.collection import describe_skipped_scenarios
@@ -38,7 +39,7 @@ def build_ranking_page(results: StudyResults) -> list[Section]:
     matrix = RankingMatrix(results)
     results = matrix.results
     title = f"{format_count(len(matrix.scenarios), 'scenario')} vs. {results.manifest.title(matrix.baseline)}"
-    opening = [*list_change_notes(results, names_what_if=False), matrix.describe_order()]
+    opening = [*build_context(results).list_opening(), matrix.describe_order()]
 
     scale = results.insert_power_names("{challenger} \N{MINUS SIGN}1, {hub} +1")
     countries = _tabulate_for_terminal(

@@ -14,7 +14,8 @@ from sim.common.schema.outcomes import ALL
 from sim.common.schema.outcomes.resolver import ScopedOutcome
 from sim.common.storage.studies import StoredStudy
 from sim.errors import SourceLocation
-from sim.output.sweeps.headline import HeadlineWriter, describe_overrides
+from sim.output.summary.context import build_context
+from sim.output.sweeps.headline import HeadlineWriter
 from sim.output.sweeps.leading_effects import EffectFinder
 from sim.output.sweeps.outcomes import SweptOutcome
 from sim.output.sweeps.row_reader import SweepRowReader
@@ -75,18 +76,20 @@ def explain_point(
         elif year is None:  # split all the main outcomes, and open with the focus
             subject = focus.selected.key
 
+    shared = build_context(results).join_values()
+
     def split_effect(compared: Sequence[Scenario], **fields: Any) -> Answer:
         n_worlds = study.manifest.replicates
         split = SplitRequest.for_comparison(compared, n_worlds, RunOptions(keep=n_worlds))
         split = replace(split, outcomes=list(outcomes), is_dated=year is not None, explains_choices=False, **fields)
-        split = replace(split, subject=subject)
+        split = replace(split, subject=subject, shared=f"Also in the baseline: {shared}." if shared else "")
         return answer_with_split(
             session, RunRequest("explain", (compared[1], compared[0]), country=code, year=year, split=split)
         )
 
     if point := study.manifest.options.get(POINT_OPTION):
         pair = [scenario_from_resolved_dict(resolved, session.evidence) for resolved in point["scenarios"]]
-        return split_effect(pair, point=point["words"], shared=describe_overrides(results, results.scenarios[0]))
+        return split_effect(pair, point=point["words"])
 
     subjects = []
     if code != ALL or outcomes:
@@ -99,9 +102,7 @@ def explain_point(
     holds = [record.held[name], study.manifest.scenarios[name].get("held", {})]
     writer = HeadlineWriter(reader)
     compared = _restore_point(session, reader, cell)
-    answer = split_effect(
-        compared, holds=holds, point=writer.name_point(cell), shared=describe_overrides(results, name)
-    )
+    answer = split_effect(compared, holds=holds, point=writer.name_point(cell))
     if not _agrees_with_sweep(cast(Sequence[Row], answer.tables["effect_parts"]), reader, cell):
         raise refuse_other_results(study, session.evidence)
     return answer

@@ -87,9 +87,11 @@ def save_answer_as_study(
     if manifest is None:
         manifest = build_answer_manifest(answer.kind or question_name, answer.basis, seconds)
         if not pages:
-            from sim.output.wording.changes import list_all_changes
+            from sim.output.summary.context import build_context
+            from sim.studies.analysis.results import StudyResults
 
-            pages = {SUMMARY_FILE: answer.to_markdown(list_all_changes(manifest))}
+            context = build_context(StudyResults(manifest, {}))
+            pages = {SUMMARY_FILE: answer.to_markdown(context.list_details() + context.list_caveats())}
     if not manifest.command:
         manifest = manifest.model_copy(update={"command": tuple(command)})
 

@@ -34,7 +34,7 @@ def remove_late_policies(scenario: Scenario, tree: YamlNode) -> tuple[Scenario, 
     if entries is None or not late:
         return scenario, tree
 
-    text = f"the runs end in {scenario.end}, too early for {_name_policies(late)} to act"
+    text = explain_late_policies(late, scenario.end)
     update = {
         "policies": tuple(scenario.policies[position] for position in kept),
         "late_policies": (*scenario.late_policies, *late),
@@ -64,12 +64,17 @@ def explain_unreachable_policy(name: str, scenario: Scenario) -> str:
     """Say why a shortened scenario has no policy under a name or an index that its file has. Otherwise empty."""
     for policy in scenario.late_policies:
         if name == policy.name and scenario.find_policy(name) is None:
-            return f"the runs end in {scenario.end}, too early for {_name_policies([policy])} to act"
+            return explain_late_policies([policy], scenario.end)
         if name.isdecimal() and int(name) >= policy.position:
             return f"the shorter horizon leaves out {_name_policies([policy])}, so name this policy by an 'id'"
     return ""
 
 
+def explain_late_policies(policies: Sequence[LatePolicy], last_year: int) -> str:
+    """Say that some policies start after the last year."""
+    return f"the runs end in {last_year}, too early for {_name_policies(policies)} to act"
+
+
 def _name_policies(policies: Sequence[LatePolicy]) -> str:
-    names = join_first_words((f"{policy.name} ({policy.start})" for policy in policies), _MAX_NAMED_POLICIES)
-    return f"the policy {names}" if len(policies) == 1 else f"the policies {names}"
+    names = dict.fromkeys(f"{policy.name} ({policy.start})" for policy in policies)
+    return f"the {'policy' if len(names) == 1 else 'policies'} {join_first_words(names, _MAX_NAMED_POLICIES)}"

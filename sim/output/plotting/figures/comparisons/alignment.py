@@ -20,7 +20,6 @@ from sim.output.plotting.figures.level_panels import (
 from sim.output.plotting.panel_grid import build_year_axis
 from sim.output.plotting.quantities import ALIGNMENT, SIDE, YearlyQuantity, find_yearly_quantity
 from sim.output.summary.rows import build_alignment
-from sim.output.summary.simulated import state_changes
 from sim.output.sweeps.summary import NOT_A_FORECAST
 from sim.output.wording.figure_titles import describe_compared_scenarios, name_scenario
 from sim.studies.analysis.results import StudyResults
@@ -67,7 +66,7 @@ def _draw_alignment(
     shown, omission = select_most_changed(panels)
     if countries:
         shown, omission = [panel for code in countries for panel in panels if panel.country == code], ""
-    sentences = [state_changes(results), omission]
+    sentences = [omission]
     if results.alignment_runs is not None:
         return draw_runs(results, results.alignment_runs, [panel.country for panel in shown], sentences)
 

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from sim.output.plotting.style import CHAR_WIDTH
+from sim.output.summary.context import build_context
 from sim.output.summary.parts import ScenarioSummary
-from sim.output.summary.simulated import state_changes, summarise_changes
 from sim.output.terminal_layout import wrap_lines
 from sim.output.wording.changes import is_before_after
 from sim.studies.analysis.results import StudyResults
@@ -24,13 +24,12 @@ def name_compared_scenarios(results: StudyResults) -> str:
 
 def list_notes_on_changes(results: StudyResults) -> list[str]:
     """List the notes on how to read the changed values, which belong below the drawing."""
-    sentences = summarise_changes(results)
-    return sentences[1:] if state_changes(results) else sentences
+    return build_context(results).state_notes()
 
 
 def describe_simulation(results: StudyResults, summary: ScenarioSummary, width: float, closing: Sequence[str]) -> str:
     """Say what happens in the scenarios and which values were changed. The `closing` sentences start a new line."""
-    opening = [name_compared_scenarios(results), *summary.simulated, state_changes(results)]
+    opening = [name_compared_scenarios(results), *summary.simulated, *build_context(results).state_changes()]
     lines = []
     for sentences in (opening, closing):
         # A user's own sentence may be in wide characters, without spaces.
