@@ -48,7 +48,7 @@ function renderHeadline(summary) {
   );
 }
 
-/** Withdraw the headline while a preview is on display, because it would describe the previous map. */
+/** Withdraw the headline while a preview is on display, because it would describe the previous setting. */
 function renderPendingHeadline() {
   byId("answer").replaceChildren(element("p", { class: "headline" }, "Calculating the new answer…"));
 }

@@ -1,6 +1,6 @@
 /** Find the changed parameters, and among them the reader's assumptions, which apply to the baseline too. */
 
-import { data } from "./data.js";
+import { BASELINE, data } from "./data.js";
 import { getParameter } from "./scenario.js";
 import { state } from "./state.js";
 
@@ -37,6 +37,27 @@ export function listChangedParameters(before, after) {
     if (newNumbers.length !== oldNumbers.length) return true;
     return newNumbers.some((number, index) => Math.abs(number - oldNumbers[index]) >= TOLERANCE);
   });
+}
+
+/**
+ * List the codes of the countries whose parameters differ between a scenario and the page's baseline.
+ * @param {Scenario} scenario
+ */
+export function listTweakedCountries(scenario) {
+  const paths = listChangedParameters(data.files[BASELINE], scenario);
+  const codes = data.countries.map(({ code }) => code);
+  return codes.filter((code) => paths.some((path) => path.startsWith(`countries.${code}.`)));
+}
+
+/**
+ * List the codes of the countries that are named by a scenario's policies, other than those of the page's baseline.
+ * @param {Scenario} scenario
+ */
+export function listTargetedCountries({ policies = [] }) {
+  const shared = (data.files[BASELINE].policies ?? []).map((policy) => JSON.stringify(policy));
+  const own = policies.filter((policy) => !shared.includes(JSON.stringify(policy)));
+  const named = own.flatMap((policy) => policy.country ?? policy.countries ?? []);
+  return data.countries.map(({ code }) => code).filter((code) => named.includes(code));
 }
 
 /**

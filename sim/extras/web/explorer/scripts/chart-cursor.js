@@ -24,8 +24,8 @@ function findNearest(distances) {
 }
 
 export class ChartCursor {
-  /** @type {DrawnPanel[]} */
-  panels = [];
+  /** @type {DrawnPanel | undefined} */
+  panel;
   /** @type {number[]} */
   years = [];
   yearIndex = Infinity;
@@ -51,11 +51,11 @@ export class ChartCursor {
 
   /**
    * Attach the cursor to a chart that has just been drawn.
-   * @param {{svg: SVGSVGElement, panels: DrawnPanel[]}} chart
+   * @param {{svg: SVGSVGElement, panel: DrawnPanel}} chart
    * @param {number[]} years
    */
-  attach({ svg, panels }, years) {
-    this.panels = panels;
+  attach({ svg, panel }, years) {
+    this.panel = panel;
     this.years = years;
     svg.append(this.marks);
     this.setVisible(this.isVisible);
@@ -63,9 +63,10 @@ export class ChartCursor {
 
   /** @param {PointerEvent} event */
   moveToPointer({ clientX }) {
+    if (!this.panel) return;
     const origin = this.plot.getBoundingClientRect();
     const pointerX = clientX - origin.left;
-    const { x } = this.panels[0];
+    const { x } = this.panel;
     this.yearIndex = findNearest(this.years.map((year) => Math.abs(x(year) - pointerX)));
     this.setVisible(true);
   }
@@ -87,12 +88,12 @@ export class ChartCursor {
     this.isVisible = isVisible;
     this.marks.replaceChildren();
     this.readout.replaceChildren();
-    if (isVisible && this.panels.length) this.drawValues();
+    if (isVisible && this.panel) this.drawValues(this.panel);
   }
 
-  drawValues() {
+  /** @param {DrawnPanel} panel */
+  drawValues({ lines, box, x, y }) {
     this.yearIndex = clampIndex(this.yearIndex, this.years);
-    const { lines, box, x, y } = this.panels[0];
     const year = this.years[this.yearIndex];
 
     this.marks.append(svgElement("path", { d: `M${x(year)},${box.top}V${box.bottom}`, style: "stroke: var(--soft)" }));

@@ -1,5 +1,6 @@
 /** Decide what the charts show: the outcomes on offer, the reader's choice, the values and the range of each axis. */
 
+import { listTweakedCountries, startingScenario } from "./assumptions.js";
 import { focusedCountry } from "./country-panel.js";
 import { BASELINE, data } from "./data.js";
 import { message } from "./messages.js";
@@ -12,8 +13,9 @@ import { worlds } from "./worlds.js";
 
 export const MAX_CHARTS = 2;
 
-/** The choice for one country's alignment: the selected one's, or else that of the largest mover. */
-const SELECTED_COUNTRY = "alignment";
+/** The choices that follow the selected country. Each has a series for every country, such as `alignment.JPN`. */
+const ALIGNMENT = "alignment";
+const COUNTRY_TRUST = "country_trust";
 
 /** The choice for the chance that the country attacked in a scripted war holds out. */
 const HEADLINE = "headline";
@@ -46,18 +48,22 @@ function describeRegionalOutcomes() {
 }
 
 /**
- * Describe a country's alignment as an outcome.
+ * Return the outcomes of one country, by choice.
  * @param {string} country The country's name.
- * @returns {OutcomeSpec}
+ * @returns {Record<string, OutcomeSpec>}
  */
-function describeAlignment(country) {
+function describeCountryOutcomes(country) {
+  const { trust } = describeRegionalOutcomes();
   return {
-    title: message("Alignment: {country}", { country }),
-    unit: message("{challenger} = −1, {hub} = +1", data.powers),
-    scale: 1,
-    suffix: "",
-    decimals: 2,
-    step: 0.1,
+    [COUNTRY_TRUST]: { ...trust, title: message("{first}: {second}", { first: trust.title, second: country }) },
+    [ALIGNMENT]: {
+      title: message("Alignment: {country}", { country }),
+      unit: message("{challenger} = −1, {hub} = +1", data.powers),
+      scale: 1,
+      suffix: "",
+      decimals: 2,
+      step: 0.1,
+    },
   };
 }
 
@@ -128,44 +134,52 @@ function listHeadlinePanels() {
   }));
 }
 
-/** Return the alignment of every country. */
-export function listCountryPanels() {
-  return data.countries.flatMap((country) =>
-    findLines(`alignment.${country.code}`, { ...describeAlignment(country.name), country }),
+/**
+ * Return the lines of one outcome for some countries.
+ * @param {string} choice
+ */
+function listCountryPanels(choice, countries = data.countries) {
+  return countries.flatMap((country) =>
+    findLines(`${choice}.${country.code}`, { ...describeCountryOutcomes(country.name)[choice], country }),
   );
 }
 
-/**
- * Return the panel of a chart, or none for an unknown name.
- * @param {string} choice
- * @returns {ChartLines[]}
- */
-export function listPanels(choice) {
-  if (choice === HEADLINE) return listHeadlinePanels();
-  if (choice !== SELECTED_COUNTRY) {
-    const spec = new Map(Object.entries(describeRegionalOutcomes())).get(choice);
-    return spec ? findLines(choice, spec) : [];
-  }
-  const measure = (/** @type {ChartLines} */ one) =>
-    Math.abs(Number(one.scenario.at(-1)) - Number(one.baseline.at(-1)));
-  const panels = listCountryPanels().sort((a, b) => measure(b) - measure(a));
-  if (state.country < 0 && panels.some(measure)) return [panels[0]];
-  return panels.filter(({ country }) => country === data.countries[focusedCountry()]);
+/** Return the alignment of every country. */
+export function listAlignmentPanels() {
+  return listCountryPanels(ALIGNMENT);
 }
 
-/** Return the choices that the results have values for, with their titles. */
+function listRegionalPanels() {
+  return Object.entries(describeRegionalOutcomes()).flatMap(([outcome, spec]) => findLines(outcome, spec));
+}
+
+/** Return the choices that the results have values for, each with its panel. */
 export function listChoices() {
-  const names = [HEADLINE, ...Object.keys(describeRegionalOutcomes()), SELECTED_COUNTRY];
-  return names.flatMap((choice) => listPanels(choice).map(({ title }) => ({ choice, title })));
+  const selected = [data.countries[focusedCountry()]];
+  return [
+    ...listHeadlinePanels().map((panel) => ({ choice: HEADLINE, panel })),
+    ...listRegionalPanels().map((panel) => ({ choice: panel.outcome, panel })),
+    ...listCountryPanels(COUNTRY_TRUST, selected).map((panel) => ({ choice: COUNTRY_TRUST, panel })),
+    ...listCountryPanels(ALIGNMENT, selected).map((panel) => ({ choice: ALIGNMENT, panel })),
+  ];
 }
 
 /** Return the lines of every outcome and country. */
 export function listAllPanels() {
   return [
-    ...Object.keys(describeRegionalOutcomes()).flatMap(listPanels),
-    ...listCountryPanels(),
+    ...listRegionalPanels(),
+    ...listAlignmentPanels(),
     ...listHeadlinePanels(),
+    ...listCountryPanels(COUNTRY_TRUST),
   ];
+}
+
+/** Return for each chart the choices that it opens on, in order of preference. */
+function listDefaultChoices() {
+  const hasPact = Boolean(data.overviews[state.scenario].pactNote);
+  const scenario = typeof state.customScenario === "object" ? state.customScenario : startingScenario();
+  const isTweaked = listTweakedCountries(scenario).includes(data.countries[focusedCountry()].code);
+  return [[HEADLINE, hasPact ? "pact_in_force" : "defenders_prevail"], [isTweaked ? COUNTRY_TRUST : "crises"]];
 }
 
 /**
@@ -174,16 +188,11 @@ export function listAllPanels() {
  */
 export function listVisibleCharts(count) {
   const choices = listChoices();
-  const hasPact = Boolean(data.overviews[state.scenario].pactNote);
-  const first = [HEADLINE, hasPact ? "pact_in_force" : "", "defenders_prevail"].find((name) =>
-    choices.some(({ choice }) => choice === name),
-  );
-  const defaults = [first, SELECTED_COUNTRY];
-  return defaults.slice(0, count).map((defaultChoice, slot) => {
-    // Older links name up to four charts, or "all", which is now the main chart.
-    const [preferred] = [state.charts[slot], state.charts[slot + MAX_CHARTS], defaultChoice].flatMap((name) =>
-      choices.filter(({ choice }) => choice === name),
-    );
+  const defaults = listDefaultChoices().slice(0, count);
+  return defaults.map((defaultChoices, slot) => {
+    // Older links name up to four charts, or "all", which the main chart shows.
+    const names = [state.charts[slot], state.charts[slot + MAX_CHARTS], ...defaultChoices];
+    const [preferred] = names.flatMap((name) => choices.filter(({ choice }) => choice === name));
     return { slot, ...(preferred ?? choices[slot % choices.length]) };
   });
 }

@@ -1,4 +1,4 @@
-/** Draw line charts as SVG. Styles are inline and refer only to colour variables, so that a chart can be exported. */
+/** Draw line charts as SVG. */
 
 import { computeAxisRange, formatChartValue, nameScenarios } from "./chart-data.js";
 import { line, scaleLinear } from "./d3.js";
@@ -10,15 +10,15 @@ import { translate } from "./translation.js";
 /** @typedef {{left: number, top: number, right: number, bottom: number}} Box */
 
 /**
- * Return the lines of a chart in the order of the legend. They differ in width or dashes as well as in colour.
+ * Return the lines of a chart in the order of the legend. Colour is left to the main chart, where it means a direction.
  * @returns {LineStyle[]}
  */
 export function listLineStyles() {
   const { scenario, baseline } = nameScenarios();
-  const dotted = "stroke-width: 2; stroke-dasharray: 2 4; stroke-opacity: .6";
+  const dotted = "stroke-width: 2; stroke-dasharray: 0 4; stroke-opacity: .6";
   return [
-    { key: "scenario", name: scenario, colour: "var(--accent)", stroke: "stroke-width: 2.5" },
-    { key: "baseline", name: baseline, colour: "var(--ink)", stroke: "stroke-width: 1.25" },
+    { key: "scenario", name: scenario, colour: "var(--ink)", stroke: "stroke-width: 2.5" },
+    { key: "baseline", name: baseline, colour: "var(--soft)", stroke: "stroke-width: 1.25; stroke-dasharray: 4 4" },
     { key: "previous", name: "Previous", colour: "var(--soft)", stroke: dotted },
   ];
 }
@@ -93,13 +93,13 @@ function drawHeadlineMark({ lines, box, x, y }) {
   const halfWidth = 0.6 * estimateTextWidth(translate(text));
   const left = Math.max(box.left + halfWidth, Math.min(centre, box.right - halfWidth));
   const halo = "paint-order: stroke; stroke: var(--paper); stroke-width: 4px; stroke-linejoin: round";
-  const style = `fill: var(--accent); font-size: 13px; font-weight: 700; text-anchor: middle; ${halo}`;
+  const style = `fill: var(--ink); font-size: 13px; font-weight: 700; text-anchor: middle; ${halo}`;
   const label = drawText(text, left, y(level) - LINE_HEIGHT, style);
   label.classList.add("headline-mark");
   const guide = `M${centre},${y(level)}V${box.bottom}`;
   return [
-    svgElement("path", { d: guide, style: "stroke: var(--accent); stroke-dasharray: 2 3" }),
-    svgElement("circle", { cx: centre, cy: y(level), r: 4.5, style: "fill: var(--accent)" }),
+    svgElement("path", { d: guide, style: "stroke: var(--ink); stroke-dasharray: 2 3" }),
+    svgElement("circle", { cx: centre, cy: y(level), r: 4.5, style: "fill: var(--ink)" }),
     label,
   ];
 }
@@ -109,6 +109,7 @@ function drawHeadlineMark({ lines, box, x, y }) {
  * @param {number[]} positions In ascending order.
  * @param {number} min
  * @param {number} max
+ * @param {number} spacing The height of a line.
  */
 export function separateLabels(positions, min, max, spacing = LINE_HEIGHT) {
   let limit = min - spacing;
@@ -207,27 +208,6 @@ export function placePanel(lines, box, years, range) {
 }
 
 /**
- * Draw one outcome in the whole area.
- * @param {ChartLines} lines
- * @param {number[]} years
- * @param {Box} area
- */
-function drawSinglePanel(lines, years, area) {
-  const nameWidth = Math.max(...listLineStyles().map(({ name }) => estimateTextWidth(translate(name))));
-  const withNames = area.right - area.left - END_VALUE_WIDTH - nameWidth >= MIN_WIDTH_BESIDE_NAMES;
-  const right = area.right - END_VALUE_WIDTH - (withNames ? nameWidth : 0);
-  const panel = placePanel(lines, { ...area, top: area.top + 8, right }, years, computeAxisRange([lines]));
-  const nodes = [
-    ...drawValueAxis(panel),
-    ...drawYearAxis(panel),
-    ...drawLines(panel, years),
-    ...drawEndLabels(panel, withNames),
-    ...drawHeadlineMark(panel),
-  ];
-  return { panels: [panel], nodes };
-}
-
-/**
  * Estimate the width of a label in pixels. East Asian characters are about twice as wide as Latin ones.
  * @param {string} text
  */
@@ -237,16 +217,26 @@ export function estimateTextWidth(text) {
 
 /**
  * Draw a chart with its unit and axes.
- * @param {ChartLines[]} panels
+ * @param {ChartLines} lines
  * @param {number[]} years
  * @param {number} width
  * @param {number} height
- * @returns {{svg: SVGSVGElement, panels: DrawnPanel[]}}
  */
-export function drawChart(panels, years, width, height) {
-  const area = { left: TICK_LABEL_WIDTH, top: LINE_HEIGHT + 2, right: width, bottom: height - LINE_HEIGHT - 5 };
-  const drawn = drawSinglePanel(panels[0], years, area);
-  const unit = drawText(panels[0].unit, 0, LINE_HEIGHT / 2);
-  const svg = svgElement("svg", { width, height, viewBox: `0 0 ${width} ${height}` }, unit, ...drawn.nodes);
-  return { svg, panels: drawn.panels };
+export function drawChart(lines, years, width, height) {
+  const nameWidth = Math.max(...listLineStyles().map(({ name }) => estimateTextWidth(translate(name))));
+  const withNames = width - TICK_LABEL_WIDTH - END_VALUE_WIDTH - nameWidth >= MIN_WIDTH_BESIDE_NAMES;
+  const right = width - END_VALUE_WIDTH - (withNames ? nameWidth : 0);
+  const box = { left: TICK_LABEL_WIDTH, top: LINE_HEIGHT + 10, right, bottom: height - LINE_HEIGHT - 5 };
+  const panel = placePanel(lines, box, years, computeAxisRange([lines]));
+  const svg = svgElement(
+    "svg",
+    { width, height, viewBox: `0 0 ${width} ${height}` },
+    drawText(lines.unit, 0, LINE_HEIGHT / 2),
+    ...drawValueAxis(panel),
+    ...drawYearAxis(panel),
+    ...drawLines(panel, years),
+    ...drawEndLabels(panel, withNames),
+    ...drawHeadlineMark(panel),
+  );
+  return { svg, panel };
 }

@@ -7,12 +7,11 @@ import {
   isUnfiltered,
   listAllPanels,
   listChoices,
-  listPanels,
   listVisibleCharts,
   MAX_CHARTS,
   nameScenarios,
 } from "./chart-data.js";
-import { drawChart, drawLine, drawText, estimateTextWidth, listLineStyles, shortenText } from "./chart-drawing.js";
+import { drawChart, drawLine, listLineStyles } from "./chart-drawing.js";
 import { data } from "./data.js";
 import { byId, element, setAttributes, setText, svgElement } from "./dom.js";
 import { joinSentences, message } from "./messages.js";
@@ -22,13 +21,6 @@ import { scheduleUrlUpdate } from "./url.js";
 import { currentWillingness } from "./willingness.js";
 
 /** @import { ChartLines } from "./types.js" */
-
-/** The light theme's colours and the font, for a chart that leaves the page. */
-const EXPORT_STYLE =
-  "--paper: #fcfbf7; --ink: #16181c; --soft: #565b62; --line: #dedad0; --accent: #b93a0a; font-family: 'Libre Franklin', sans-serif";
-
-/** The width in pixels to which an exported legend cuts a scenario's name. */
-const MAX_NAME_WIDTH = 180;
 
 /** Sizes of `#charts` in pixels. */
 const MIN_WIDTH_FOR_TWO = 480;
@@ -117,7 +109,7 @@ function renderMenu({ slot, choice }) {
   if (menu.length !== choices.length) menu.replaceChildren(...choices.map(() => element("option")));
   for (const [index, option] of [...menu.options].entries()) {
     option.value = choices[index].choice;
-    if (option.text !== translate(choices[index].title)) setText(option, choices[index].title);
+    if (option.text !== translate(choices[index].panel.title)) setText(option, choices[index].panel.title);
   }
   if (menu.value !== choice) menu.value = choice;
   setAttributes(menu, { "aria-label": message("Outcome in chart {number}", { number: slot + 1 }) });
@@ -125,28 +117,16 @@ function renderMenu({ slot, choice }) {
 }
 
 /**
- * Draw a choice, and describe it in words.
- * @param {string} choice
- * @param {number} width
- * @param {number} height
- */
-function drawChoice(choice, width, height) {
-  const panels = listPanels(choice);
-  const chart = drawChart(panels, chartContent().series.years, width, height);
-  return { ...chart, description: joinSentences(...panels.map(describePanel)) };
-}
-
-/**
  * Draw one chart.
- * @param {{slot: number, choice: string}} visibleChart
+ * @param {{slot: number, panel: ChartLines}} visibleChart
  * @param {number} width
  * @param {number} height
  */
-function renderPlot({ slot, choice }, width, height) {
+function renderPlot({ slot, panel }, width, height) {
   const { plot, cursor } = frames[slot];
   const { years } = chartContent().series;
-  const chart = drawChoice(choice, width, height);
-  setAttributes(chart.svg, { role: "img", "aria-label": chart.description });
+  const chart = drawChart(panel, years, width, height);
+  setAttributes(chart.svg, { role: "img", "aria-label": describePanel(panel) });
   plot.querySelector("svg")?.remove();
   plot.prepend(chart.svg);
   cursor.attach(chart, years);
@@ -180,37 +160,7 @@ export function renderCharts() {
  */
 export function chartData(includeHidden = false) {
   const { series, isPreview } = chartContent();
-  const visible = listVisibleCharts(countCharts()).flatMap(({ choice }) => listPanels(choice));
+  const visible = listVisibleCharts(countCharts()).map(({ panel }) => panel);
   const charts = includeHidden ? listAllPanels() : visible;
   return { runs: series.runs, years: series.years, isPreview, charts };
-}
-
-/**
- * Draw the charts one above the other, with titles and a legend, as self-contained SVG.
- * @param {number} width
- * @param {number} height
- */
-export function drawChartsForExport(width, height) {
-  const textHeight = 22;
-  const gap = 16;
-  const svg = svgElement("svg", { width, height, viewBox: `0 0 ${width} ${height}`, style: EXPORT_STYLE });
-
-  const charts = listVisibleCharts(MAX_CHARTS);
-  const cellHeight = (height - 2 * textHeight) / charts.length;
-  for (const [index, { choice, title }] of charts.entries()) {
-    const y = index * cellHeight + textHeight;
-    const chart = drawChoice(choice, width, cellHeight - textHeight).svg;
-    setAttributes(chart, { y, overflow: "visible" });
-    svg.append(drawText(title, 0, y - textHeight / 2, "fill: var(--ink); font-size: 14px; font-weight: 600"), chart);
-  }
-
-  const y = height - 1.5 * textHeight;
-  let x = 0;
-  for (const style of listLegendEntries()) {
-    const name = shortenText(style.name, MAX_NAME_WIDTH);
-    svg.append(drawLine(style, `M${x + 2},${y}h14`), drawText(name, x + 22, y));
-    x += 22 + estimateTextWidth(name) + gap;
-  }
-  svg.append(drawText(describeRuns(), 0, y + textHeight));
-  return svg;
 }

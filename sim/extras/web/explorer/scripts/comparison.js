@@ -1,7 +1,7 @@
 /** Say what the reader's changes did, by comparing live answers that come from the same runs. */
 
 import { data } from "./data.js";
-import { message } from "./messages.js";
+import { message, toEnglish } from "./messages.js";
 import { formatSigned } from "./moves.js";
 import { measureChange } from "./preview.js";
 
@@ -35,7 +35,7 @@ function describePreview({ before, after }, shown) {
 /**
  * Describe the main outcome now, with the previous setting and without the reader's changes.
  * @param {Summary} shown The summary on display.
- * @returns {Phrase} Empty if there is nothing to compare with.
+ * @returns {Phrase} Empty if there is nothing to compare with, or if the values are equal.
  */
 export function describeComparison(shown) {
   if (data.preview) return describePreview(data.preview, shown);
@@ -43,6 +43,9 @@ export function describeComparison(shown) {
   if (!current || !unchanged) return "";
 
   const { outcome, title } = chooseMainOutcome([current, previous, unchanged]);
+  const levels = [current, previous ?? unchanged, unchanged].map((answer) => toEnglish(answer.levels[outcome]));
+  if (new Set(levels).size === 1) return "";
+
   const values = {
     outcome: title,
     now: current.levels[outcome],

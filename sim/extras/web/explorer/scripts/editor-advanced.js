@@ -43,6 +43,7 @@ export function startMenu() {
   return scenarioMenu("Begin with another scenario", "", (name) => {
     if (!name) return;
     state.openFile = undefined;
+    state.country = -1;
     replaceScenario(name);
   });
 }

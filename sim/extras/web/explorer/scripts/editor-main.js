@@ -4,7 +4,13 @@ import { startingScenario } from "./assumptions.js";
 import { focusedCountry } from "./country-panel.js";
 import { countryNames, data } from "./data.js";
 import { byId, element, setText } from "./dom.js";
-import { challengerTariffControls, choosePolicySliders, parameterSlider, tariffSlider } from "./editor-basic.js";
+import {
+  challengerTariffControls,
+  choosePolicySliders,
+  invitationControls,
+  parameterSlider,
+  tariffSlider,
+} from "./editor-basic.js";
 import { menu, menuOptions, replaceControls } from "./form-controls.js";
 import { currentScenario, editScenario } from "./live-results.js";
 import { joinNames, message } from "./messages.js";
@@ -54,7 +60,10 @@ function switchPact(isOn) {
   });
 }
 
-/** @returns {LiveControl} */
+/**
+ * Create the switch of the pact, and the line that names the invited countries and unfolds their checkboxes.
+ * @returns {LiveControl}
+ */
 function pactSwitch() {
   const input = element("input", {
     type: "checkbox",
@@ -62,7 +71,10 @@ function pactSwitch() {
     id: "pact-switch",
     "aria-describedby": "invited",
   });
-  const invited = element("small", { id: "invited" });
+  const invited = element("summary", { id: "invited" });
+  const invitations = element("div");
+  /** @type {string | undefined} */
+  let shownCodes;
   input.addEventListener("change", () => switchPact(input.checked));
 
   function update() {
@@ -72,9 +84,13 @@ function pactSwitch() {
     const codes = pact?.invited ?? [];
     const names = codes.map((code) => data.countries.find((country) => country.code === code)?.in ?? code);
     setText(invited, names.length ? message("Offered to {countries}", { countries: joinNames(names) }) : "Not offered");
+    // A single checked country is no pact yet, and must stay checked until a second one follows.
+    if (String(codes) !== shownCodes) replaceControls(invitations, invitationControls(codes));
+    shownCodes = String(codes);
   }
   const label = element("label", { for: "pact-switch" }, "Defence pact");
-  return { node: element("div", { class: "switch" }, label, input, invited), update };
+  const row = element("div", { class: "switch" }, label, input);
+  return { node: element("div", {}, row, element("details", { id: "invitations" }, invited, invitations)), update };
 }
 
 /**

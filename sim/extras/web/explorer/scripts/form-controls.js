@@ -173,14 +173,12 @@ export function radioGroup(legend, choices, selected, onChange) {
  * @param {(values: string[]) => void} onChange Called with the checked values, in the order of `labels`.
  */
 export function checkboxGroup(legend, labels, selected, onChange) {
-  const values = Object.keys(labels);
-  const boxes = values.map((value) => {
-    const input = element("input", { type: "checkbox", value });
-    input.checked = selected.includes(value);
-    input.addEventListener("change", () => {
-      onChange(values.filter((other) => (other === value ? input.checked : selected.includes(other))));
-    });
-    return element("label", {}, input, element("span", {}, labels[value]));
+  const inputs = Object.keys(labels).map((value) => element("input", { type: "checkbox", value }));
+  const listChecked = () => inputs.filter(({ checked }) => checked).map(({ value }) => value);
+  const boxes = inputs.map((input) => {
+    input.checked = selected.includes(input.value);
+    input.addEventListener("change", () => onChange(listChecked()));
+    return element("label", {}, input, element("span", {}, labels[input.value]));
   });
   return element("fieldset", {}, element("legend", {}, legend), element("div", { class: "choose" }, ...boxes));
 }

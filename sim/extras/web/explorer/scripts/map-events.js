@@ -1,14 +1,13 @@
-/** Interaction with the maps: select a country, follow a world, and adapt to the width. */
+/** Interaction with the animated map: select a country, follow a world, and adapt to the width. */
 
 import { renderCountryPanel } from "./country-panel.js";
-import { data, findCountry } from "./data.js";
+import { data } from "./data.js";
 import { byId } from "./dom.js";
 import { selectCountry } from "./editor.js";
 import { describeError } from "./engine.js";
 import { requestWorldReasons } from "./live-results.js";
 import { arrangeDots, clusterLayer, findWorldAtPointer, highlightWorld, map, paintDots } from "./map.js";
 import { showStatus } from "./model.js";
-import { renderMoveMaps } from "./move-maps.js";
 import { renderMap, renderSwitches } from "./render.js";
 import { renderStory } from "./run-story.js";
 import { state } from "./state.js";
@@ -115,10 +114,5 @@ export function initMapEvents() {
   });
   map.addEventListener("click", handleClick);
   clusterLayer.addEventListener("keydown", handleKey);
-  byId("move-maps").addEventListener("click", ({ target }) => {
-    const code = /** @type {Element} */ (target).closest("[data-code]")?.getAttribute("data-code") ?? null;
-    if (findCountry(code) >= 0) selectCountry(findCountry(code));
-  });
-  new ResizeObserver(renderMoveMaps).observe(byId("charts"));
   watchMapWidth();
 }

@@ -1,5 +1,5 @@
 /**
- * Measure changes in alignment by comparing answers run by run, for the map of a preview.
+ * Measure changes in alignment by comparing answers run by run, for the main panel of a preview.
  *
  * The rules for noise, colours and conquests are those of `sim/output/summary`; tests/browser checks that they agree.
  */
@@ -8,7 +8,7 @@ import { data } from "./data.js";
 
 /** @import { Move, Moves, RunPair } from "./types.js" */
 
-const UNCLEAR_MARK = "?";
+export const UNCLEAR_MARK = "?";
 const CONQUERED_ALIGNMENT = -1;
 
 /** Ratio of the change in conquests to that in alignment from which conquest explains most of a move. */
@@ -33,6 +33,25 @@ export function computeVariance(values) {
 export function formatSigned(value, decimals) {
   const rounded = Number(value.toFixed(decimals));
   return (rounded > 0 ? "+" : "") + rounded.toFixed(decimals).replace("-", "−");
+}
+
+/**
+ * Return the rounded effect that a move shows, or NaN if there is none.
+ * @param {Move | undefined} move
+ */
+export function readEffect(move) {
+  return move ? parseFloat(move.text.replace("−", "-")) : NaN;
+}
+
+/**
+ * Return the kind of a move. One that is small or may be noise is "still".
+ * @param {Move | undefined} move
+ */
+export function classifyMove(move) {
+  const { limits, colours } = data.moveMap;
+  if (!move || move.colour === limits.length) return "still";
+  if (move.colour === colours.length - 1) return "conquered";
+  return move.colour > limits.length ? "closer" : "away";
 }
 
 /**
@@ -91,18 +110,18 @@ function measureMove(pair, code) {
 }
 
 /**
- * Estimate a map after a change from a few runs, by adding their paired difference to the map on display.
+ * Estimate the moves after a change from a few runs, by adding their paired difference to those on display.
  *
  * A country whose move the change makes simpler, as withdrawing a pact does, is measured directly instead.
- * @param {{moves: Moves, runs: number}} shown The map on display, and its number of runs.
- * @param {RunPair} before The first runs of that map.
+ * @param {{moves: Moves, runs: number}} shown The moves on display, and their number of runs.
+ * @param {RunPair} before The first of those runs.
  * @param {RunPair} after The same runs with the change.
  * @returns {Moves}
  */
 export function shiftMoves(shown, before, after) {
   /** @param {string} code */
   const shiftMove = (code) => {
-    const level = parseFloat(shown.moves[code]?.text.replace("−", "-"));
+    const level = readEffect(shown.moves[code]);
     if (Number.isNaN(level) || !(code in before.finals[1])) return measureMove(after, code);
 
     const [from, to] = [before, after].map((pair) => listDifferences(pair, code));

@@ -90,12 +90,12 @@ export function measureChange(before, after, outcome, level) {
 }
 
 /**
- * Estimate the map of a new setting.
- * @param {Moves} shown The map on display.
+ * Estimate the moves of a new setting.
+ * @param {Moves} shown The moves on display.
  * @param {ModelResponse} before The preview of the same setting.
  * @param {ModelResponse} after The preview of the new setting.
  */
-export function shiftMap(shown, before, after) {
+export function previewMoves(shown, before, after) {
   return shiftMoves({ moves: shown, runs: worlds.matching.length }, before.paired, after.paired);
 }
 

@@ -9,7 +9,7 @@ import { countCrises, data, lastYear } from "./data.js";
 import { byId, inputsNamed, query, setText } from "./dom.js";
 import { arrangeDots, layOutMap, paintDots, renderLegend, sampleWorldsForMap } from "./map.js";
 import { joinClauses, message } from "./messages.js";
-import { renderMoveMaps } from "./move-maps.js";
+import { renderMainPanel } from "./main-panel.js";
 import { renderOverview } from "./overview.js";
 import { renderStory } from "./run-story.js";
 import { mappedScenario, state } from "./state.js";
@@ -75,7 +75,7 @@ export function renderResults() {
   sampleWorldsForMap();
   renderAnswer();
   renderChangeList();
-  renderMoveMaps();
+  renderMainPanel();
   renderCharts();
   renderOverview();
   renderSwitches();

@@ -137,6 +137,7 @@ async function openScenario(input) {
   // The model tells the text of a file from a scenario's name by a line break.
   const text = `${new TextDecoder(encoding).decode(bytes)}\n`;
   state.openFile = { name: file.name, text };
+  state.country = -1; // The sliders then show the country that the file changes.
   replaceScenario(text);
 }
 

@@ -1,39 +1,27 @@
-/** Draw the answer, the reader's changes, the maps, the bars and the charts as a PNG for a presentation slide. */
+/** Draw the answer, the reader's changes and the main chart or map as a PNG for a presentation slide. */
 
 import { currentSummary } from "./answer.js";
-import { drawChartsForExport } from "./charts.js";
 import { data } from "./data.js";
-import { byId, element, setAttributes, SVG_NAMESPACE } from "./dom.js";
+import { element, setAttributes, SVG_NAMESPACE } from "./dom.js";
 import { describeChanges, describeRuns, describeStamp } from "./export-notes.js";
-import { map } from "./map.js";
-import { joinSentences, message, toEnglish } from "./messages.js";
-import { currentMoveMap } from "./move-maps.js";
-import { markIfPreview } from "./preview.js";
-import { mappedScenario, state } from "./state.js";
+import { describeMainPanel, drawMainPlot } from "./main-panel.js";
+import { joinSentences, toEnglish } from "./messages.js";
+import { state } from "./state.js";
 import { translate, translateHeadline } from "./translation.js";
-import { currentWillingness, describeBars, describeCost } from "./willingness.js";
-
-/** @import { Phrase } from "./types.js" */
 
 // The layout, in pixels. The slide grows taller if the changes need more room.
 const WIDTH = 1920;
 const MIN_HEIGHT = 1080;
-const TEXT_COLUMN = { left: 70, right: 1310 };
-const MAP_COLUMN = { left: 1350, right: 1870 };
-const MOVES_COLUMN = { left: 70, right: 870 };
-const CHARTS_LEFT = 890;
-const BARS_COLUMN = { left: 500, right: 840 };
-const MOVES_HEIGHT = 434;
-const CAPTION_HEIGHT = 52;
-const MAX_BAR_ROW_HEIGHT = 80;
-const MAP_TOP = 130;
-const MAX_MAP_HEIGHT = 720;
-const MIN_CHARTS_HEIGHT = 545;
-const FOOTER_HEIGHT = 90;
+const TEXT_COLUMN = { left: 70, right: 640 };
+const PLOT_COLUMN = { left: 720, right: 1850 };
+const FULL_WIDTH = { left: TEXT_COLUMN.left, right: PLOT_COLUMN.right };
+const TOP = 50;
+const PLOT_BOTTOM = 930;
+const FOOTER_HEIGHT = 70;
 const LINE_HEIGHT = 1.2;
 
-/** Charts are enlarged by this factor, so that their labels are legible on a slide. */
-const CHARTS_SCALE = 1.35;
+/** The plot is enlarged by this factor, so that its labels are legible on a slide. */
+const PLOT_SCALE = 1.9;
 
 const BODY = { font: "--serif", colour: "--ink" };
 const NOTE = { font: "--sans", colour: "--soft" };
@@ -53,13 +41,13 @@ const INLINED_PROPERTIES = [
   "stroke-linejoin",
   "paint-order",
   "opacity",
-  "font",
+  "font-family",
+  "font-size",
+  "font-weight",
   "letter-spacing",
   "text-anchor",
   "dominant-baseline",
   "text-transform",
-  "stop-color",
-  "stop-opacity",
 ];
 
 /**
@@ -88,39 +76,23 @@ async function svgToImage(svg, width, height) {
   return image;
 }
 
-/** Return the size at which the map fits into its column. */
-function measureMap() {
-  const { width, height } = map.viewBox.baseVal;
-  const scale = Math.min((MAP_COLUMN.right - MAP_COLUMN.left) / width, MAX_MAP_HEIGHT / height);
-  return { width: width * scale, height: height * scale };
-}
-
 /**
- * Return an SVG element of the page as an image.
- * @param {SVGSVGElement} svg
- * @param {{width: number, height: number}} size
+ * Draw the main chart or map as an image, whatever its size on the page.
+ * @param {number} width
+ * @param {number} height
  */
-function copyToImage(svg, { width, height }) {
+function renderPlotImage(width, height) {
+  const svg = drawMainPlot(width / PLOT_SCALE, height / PLOT_SCALE);
   const copy = /** @type {SVGSVGElement} */ (svg.cloneNode(true));
+  // Only elements in the document have computed styles.
+  document.body.append(svg);
   const originals = svg.querySelectorAll("*");
   copy.querySelectorAll("*").forEach((node, index) => {
     const style = getComputedStyle(originals[index]);
     node.setAttribute("style", INLINED_PROPERTIES.map((name) => `${name}:${style.getPropertyValue(name)}`).join(";"));
   });
+  svg.remove();
   return svgToImage(copy, width, height);
-}
-
-/**
- * Return the charts as an image that fills the right part of the text column.
- * @param {number} height
- */
-function renderChartsImage(height) {
-  const width = TEXT_COLUMN.right - CHARTS_LEFT;
-  const charts = drawChartsForExport(width / CHARTS_SCALE, height / CHARTS_SCALE);
-  // The slide has the reader's theme, which may be dark.
-  for (const name of ["--paper", "--ink", "--soft", "--line", "--accent"])
-    charts.style.setProperty(name, themeValue(name));
-  return svgToImage(charts, width, height);
 }
 
 /**
@@ -159,7 +131,7 @@ function drawParagraph(context, { text, start = 0, end = 0 }, { top, size, font,
 function drawText(context) {
   const summary = currentSummary();
   const question = translate(data.scenarios[state.scenario].question);
-  let y = drawParagraph(context, { text: question }, { ...BODY, colour: "--soft", top: 50, size: 30 });
+  let y = drawParagraph(context, { text: question }, { ...BODY, colour: "--soft", top: TOP, size: 30 });
   const headlineSize = toEnglish(summary.lines[0]).length > 90 ? 44 : 52;
   y = drawParagraph(context, translateHeadline(summary), { ...BODY, top: y + 12, size: headlineSize });
   const runsStyle = { ...NOTE, colour: data.isPreview ? "--accent" : "--soft", top: y + 10, size: 22 };
@@ -176,103 +148,18 @@ function drawText(context) {
   return y;
 }
 
-/** Return the map's heading: its year, its scenario and the run that the reader follows. */
-function describeMap() {
-  const values = { year: data.years[state.year], scenario: data.scenarios[mappedScenario()].label };
-  return state.world < 0
-    ? message("Postures in {year}: {scenario}", values)
-    : message("Postures in {year}: {scenario}, run {number}", { ...values, number: state.world + 1 });
-}
-
 /**
- * Draw the map's legend in its column.
+ * Draw the main chart or map with its caption and note.
  * @param {CanvasRenderingContext2D} context
- * @param {number} top
  */
-function drawLegend(context, top) {
-  context.font = `20px ${themeValue("--sans")}`;
-  let x = MAP_COLUMN.left;
-  let y = top;
-  for (const entry of byId("key").children) {
-    const label = entry.textContent ?? "";
-    const swatch = entry.querySelector("i");
-    const indent = swatch ? 24 : 0;
-    const width = indent + context.measureText(label).width;
-    if (x + width > MAP_COLUMN.right) {
-      x = MAP_COLUMN.left;
-      y += 32;
-    }
-    if (swatch) {
-      context.fillStyle = getComputedStyle(swatch).backgroundColor;
-      context.beginPath();
-      context.arc(x + 8, y + 13, 8, 0, 2 * Math.PI);
-      context.fill();
-    }
-    context.fillStyle = themeValue("--ink");
-    context.fillText(label, x + indent, y + 20);
-    x += width + 28;
-  }
-}
-
-/**
- * Draw the title of a figure, and a line below it.
- * @param {CanvasRenderingContext2D} context
- * @param {[Phrase, Phrase]} lines
- * @param {{left: number, right: number}} column
- * @param {number} top
- */
-function drawCaption(context, [title, detail], column, top) {
-  drawParagraph(context, { text: translate(title) }, { ...NOTE, colour: "--ink", column, top, size: 20 });
-  drawParagraph(context, { text: translate(detail) }, { ...NOTE, column, top: top + 26, size: 15 });
-}
-
-/**
- * Draw the bars of willingness in their column.
- * @param {CanvasRenderingContext2D} context
- * @param {number} top
- */
-function drawBars(context, top) {
-  const { votes } = currentWillingness();
-  const { title, measure } = describeBars();
-  drawCaption(context, [title, measure], BARS_COLUMN, top);
-
-  const width = BARS_COLUMN.right - BARS_COLUMN.left;
-  const rowHeight = Math.min(MAX_BAR_ROW_HEIGHT, MOVES_HEIGHT / votes.length);
-  for (const [index, vote] of votes.entries()) {
-    const { name, share, text } = vote;
-    const cost = describeCost(vote);
-    const rowTop = top + CAPTION_HEIGHT + index * rowHeight;
-    const values = { country: name, share: markIfPreview(translate(text)), cost };
-    const label = message(cost ? "{country} {share} ({cost})" : "{country} {share}", values);
-    context.font = `${Math.min(18, rowHeight / 2)}px ${themeValue("--sans")}`;
-    context.fillStyle = themeValue("--ink");
-    context.fillText(translate(label), BARS_COLUMN.left, rowTop + 0.45 * rowHeight, width);
-    context.fillStyle = themeValue("--tray");
-    context.fillRect(BARS_COLUMN.left, rowTop + 0.6 * rowHeight, width, 0.3 * rowHeight);
-    context.fillStyle = themeValue("--blue");
-    context.fillRect(BARS_COLUMN.left, rowTop + 0.6 * rowHeight, share * width, 0.3 * rowHeight);
-  }
-}
-
-/**
- * Draw the chart of all countries with its caption and notes, and the bars of an offered pact.
- * @param {CanvasRenderingContext2D} context
- * @param {number} top
- */
-async function drawMoves(context, top) {
-  const movesSvg = byId("move-maps").querySelector("svg");
-  if (!movesSvg) return;
-  const hasBars = currentWillingness().votes.length > 0;
-  const column = { left: MOVES_COLUMN.left, right: hasBars ? BARS_COLUMN.left - 30 : MOVES_COLUMN.right };
-  const size = { width: column.right - column.left, height: MOVES_HEIGHT };
-  const mapTop = top + CAPTION_HEIGHT;
-  const { title, compares } = currentMoveMap();
-  drawCaption(context, [title, compares], column, top);
-  if (hasBars) drawBars(context, top);
-
-  const text = byId("move-note").textContent ?? "";
-  drawParagraph(context, { text }, { ...NOTE, column: MOVES_COLUMN, top: mapTop + size.height, size: 15 });
-  context.drawImage(await copyToImage(movesSvg, size), column.left, mapTop);
+async function drawMainPanel(context) {
+  const { title, compares, note } = describeMainPanel();
+  const style = { ...NOTE, column: PLOT_COLUMN, size: 21 };
+  let top = drawParagraph(context, { text: translate(title) }, { ...style, colour: "--ink", top: TOP, size: 30 });
+  top = Math.ceil(drawParagraph(context, { text: translate(compares) }, { ...style, top: top + 4 })) + 12;
+  drawParagraph(context, { text: translate(note) }, { ...style, top: PLOT_BOTTOM + 6 });
+  const image = await renderPlotImage(PLOT_COLUMN.right - PLOT_COLUMN.left, PLOT_BOTTOM - top);
+  context.drawImage(image, PLOT_COLUMN.left, top);
 }
 
 /**
@@ -283,25 +170,15 @@ export async function renderSlide() {
   const canvas = element("canvas", { width: WIDTH, height: 1 });
   const context = /** @type {CanvasRenderingContext2D} */ (canvas.getContext("2d"));
   // The first pass measures the text. Setting the height clears the canvas.
-  const chartsTop = Math.ceil(drawText(context)) + 24;
-  canvas.height = Math.max(MIN_HEIGHT, chartsTop + MIN_CHARTS_HEIGHT + FOOTER_HEIGHT);
+  canvas.height = Math.max(MIN_HEIGHT, Math.ceil(drawText(context)) + FOOTER_HEIGHT);
   context.fillStyle = themeValue("--paper");
   context.fillRect(0, 0, WIDTH, canvas.height);
 
   // Everything is read from the page before the first `await`, because new results may arrive at any time.
   const footerTop = canvas.height - FOOTER_HEIGHT;
   drawText(context);
-  drawParagraph(context, { text: translate(describeMap()) }, { ...BODY, column: MAP_COLUMN, top: 50, size: 30 });
-  const bordersStyle = { ...NOTE, column: MAP_COLUMN, top: MAP_TOP + measureMap().height, size: 15 };
-  drawLegend(context, drawParagraph(context, { text: byId("borders").textContent ?? "" }, bordersStyle) + 16);
-  drawParagraph(context, { text: translate(describeStamp()) }, { ...NOTE, top: footerTop + 30, size: 17 });
-  const [mapImage, chartsImage] = await Promise.all([
-    copyToImage(map, measureMap()),
-    renderChartsImage(footerTop - chartsTop),
-    drawMoves(context, chartsTop),
-  ]);
-
-  context.drawImage(mapImage, MAP_COLUMN.left, MAP_TOP);
-  context.drawImage(chartsImage, CHARTS_LEFT, chartsTop);
+  const stampStyle = { ...NOTE, column: FULL_WIDTH, top: footerTop + 16, size: 17 };
+  drawParagraph(context, { text: translate(describeStamp()) }, stampStyle);
+  await drawMainPanel(context);
   return new Promise((resolve) => canvas.toBlob(resolve, "image/png"));
 }

@@ -17,6 +17,7 @@ export const state = {
   country: -1,
   world: -1,
   language: "",
+  tab: "chart",
   charts: [],
 };
 

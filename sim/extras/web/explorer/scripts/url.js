@@ -90,6 +90,14 @@ function readBeliefs(params) {
   answerBeliefs(known.slice(0, BELIEF_SLOTS));
 }
 
+/**
+ * Return the main panel's tab for a link that names none. Earlier links that name a map keep opening on the map.
+ * @param {URLSearchParams} params
+ */
+function defaultTabFor(params) {
+  return params.has("map") ? "map" : "chart";
+}
+
 /** Set the display options from the URL. Missing or invalid values get their defaults. */
 export function readViewFromUrl() {
   showLinkNote();
@@ -99,6 +107,7 @@ export function readViewFromUrl() {
   if (data.live) state.startingScenario = scenario;
   else state.scenario = scenario;
   state.showBaseline = params.get("map") === "first";
+  state.tab = ["chart", "map"].find((tab) => tab === params.get("tab")) ?? defaultTabFor(params);
   state.country = findCountry(params.get("country"));
   state.charts = params.get("charts")?.split(",") ?? [];
   readBeliefs(params);
@@ -129,6 +138,7 @@ export function formatFragment() {
   if (state.country >= 0) params.set("country", data.countries[state.country].code);
   if (world >= 0) params.set("world", String(world + 1));
   if (state.showBaseline) params.set("map", "first");
+  if (state.tab !== defaultTabFor(params)) params.set("tab", state.tab);
   if (state.language) params.set("language", state.language);
   if (opened) params.set("start", JSON.stringify(opened.scenario));
   if (customScenario) params.set("change", JSON.stringify(customScenario));

@@ -1,4 +1,4 @@
-/** The bars beside the map: how often each invited country and the hub are willing to sign a pact. */
+/** The bars above the main chart: how often each invited country and the hub are willing to sign a pact. */
 
 import { currentSummary } from "./answer.js";
 import { data } from "./data.js";
