@@ -253,13 +253,13 @@ def analyse_new_worlds(worlds: StoredWorldTrajectories) -> StudyResults:
 
 
 def select_study_figures(manifest: Manifest, names: Sequence[str]) -> tuple[str, ...]:
-    """Return those of some figures that a study is saved with. A quick one has only the figure of its screen."""
+    """Return those of some figures that a study is saved with. A quick one has only `paths` and its summary."""
     if manifest.kind not in ("run", "compare") or not RunOptions.from_manifest(manifest.options).quick:
         return tuple(names)
     lead = "ranking" if has_ranking(manifest) else "overview"
     if is_single_run(manifest):
         lead = "story"
-    return (lead,) if lead in names else ()
+    return tuple(name for name in names if name in ("paths", lead))
 
 
 def rebuild_figures_and_summary(study_dir: Path, *, figures: bool) -> None:

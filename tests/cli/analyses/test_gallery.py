@@ -69,7 +69,11 @@ def test_check_reports_only_the_edited_line_of_a_new_gallery(
     assert {"overview.png", "votes.png", "network.png", "pact.png"} <= pictures
 
     page = tmp_path / "example" / "summary.md"
-    assert re.findall(r"!\[.*\]\((.*)\)", page.read_text(encoding="utf-8")) == ["overview.png", "alignment.png"]
+    assert re.findall(r"!\[.*\]\((.*)\)", page.read_text(encoding="utf-8")) == [
+        "paths.png",
+        "overview.png",
+        "alignment.png",
+    ]
     text = page.read_text(encoding="utf-8").replace("40 runs of Status", "50 runs of Status", 1)
     of_another_version, n_stamps = re.subn(r"pactsim \d.* inputs \w+", "pactsim 0.1.0, inputs 0123abcd", text)
     assert n_stamps == 1
