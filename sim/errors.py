@@ -7,7 +7,7 @@ import re
 import sys
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import contextmanager
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from importlib.util import find_spec
 from pathlib import Path
 
@@ -47,12 +47,14 @@ class InputProblem:
         path: The invalid entry, such as `policies[0].strength`; empty if the error concerns the whole file.
         sentence: The error message.
         nearest: A valid name to suggest instead of the one that was written.
+        examples: Valid sections of a scenario file, as YAML, if the error concerns the structure of one.
     """
 
     address: SourceLocation
     path: str
     sentence: str
     nearest: str | None = None
+    examples: tuple[str, ...] = field(default=(), compare=False)
 
     def __str__(self) -> str:
         prefix = f"{self.address}: {self.path}" if self.path else str(self.address)
@@ -91,7 +93,20 @@ class InputError(PactsimError):
 
     def __init__(self, problems: Iterable[InputProblem]) -> None:
         self.problems: tuple[InputProblem, ...] = sort_input_problems(problems)
-        super().__init__("\n".join(map(str, self.problems)))
+        super().__init__("\n".join(self.format_lines()))
+
+    def format_lines(self) -> list[str]:
+        """Return a line for each problem, followed by one example of each section that a file got wrong."""
+        lines = [str(problem) for problem in self.problems]
+        sections: dict[str, str] = {}
+        for problem in self.problems:
+            if problem.address.line:  # an option or a Python mapping is no file
+                for example in problem.examples:
+                    sections.setdefault(example.partition(":")[0], example)
+        if sections:
+            lines += ["A valid example:", "", *"\n".join(sections.values()).splitlines(), ""]
+            lines.append("For a complete file to edit: pactsim new mine.yaml")
+        return lines
 
     @classmethod
     def at(cls, place: str | Path, sentence: str, close: str | None = None) -> InputError:

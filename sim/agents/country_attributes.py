@@ -379,11 +379,11 @@ class CountryAttributes(Agent):  # type: ignore[misc]
         observed = unchecked.get(parameter)
         if not observed:
             return
-        value = float(self._assigned[name].max())
+        value = float(max(self._assigned[name].min(), self._assigned[name].max(), key=abs))
         code = self._batch.inputs.evidence.countries[self.index]
-        if value >= 1:  # the user knows the unit, so later values may be small
+        if abs(value) >= 1:  # the user knows the unit, so later values may be small
             del unchecked[parameter]
-        elif observed[code] >= 1 and looks_like_fraction(value, observed.values()):
+        elif abs(observed[code]) >= 1 and looks_like_fraction(value, observed.values()):
             message = f"{code}.{to_display_parameter_name(name)} {describe_fraction(value)}"
             warn_once_per_caller(self.model, message, topic=f"unit of {parameter}")
 

@@ -21,6 +21,7 @@ from sim.evidence.region_builder import MAP_PARAMETERS
 from sim.evidence.what_if import split_what_ifs_from_definitions
 from sim.policy.base import list_displaced_fields
 from sim.policy.builtin import find_policy_class, list_replaced_types
+from sim.scenario.files.examples import WHOLE_FILE
 from sim.scenario.files.lost_entries import MergeStep, describe_lost_entries
 from sim.scenario.files.search import is_built_in_scenario_file, locate_scenario_file
 from sim.scenario.files.shortened_horizon import mark_policies_within_horizon
@@ -103,7 +104,7 @@ def _collect_ancestor_scenarios(
     """
     if not tree.is_mapping:
         message = advise_space_after_colon(str(tree.value)) or "a scenario must be a mapping of keys to values"
-        raise InputError([InputProblem(tree.value_location, "", message)])
+        raise InputError([InputProblem(tree.value_location, "", message, examples=WHOLE_FILE)])
 
     # Ignore keys without a value, such as `policies:` above lines that are all commented out.
     empty_keys = [key for key, entry in tree.get_mapping().items() if entry.children is None and entry.value is None]

@@ -52,6 +52,7 @@ _KEY_SYNONYMS = {
     **dict.fromkeys(("agents", "actors", "states", "nations", "players"), "countries"),
     **dict.fromkeys(("levers", "policy", "interventions"), "policies"),
     **dict.fromkeys(("parent", "inherits"), "extends"),
+    **dict.fromkeys(("pars", "params"), "parameters"),
 }
 """Keys that authors expect in a scenario, and the actual keys."""
 
@@ -78,6 +79,8 @@ _OTHER_NAME_FIELDS = frozenset({"exempt", "institution", "flashpoint", "flashpoi
 """Fields of policies that name something other than countries."""
 
 _LAST_YEAR_KEYS = ("end", "end_year", "last_year", "final_year", "until")
+
+_DURATION_KEYS = ("years", "n_years", "steps", "n_steps", "num_steps", "max_steps", "ticks")
 
 _MAX_YEARS = 175
 """A last year below this is taken for a number of years."""
@@ -256,6 +259,10 @@ class ScenarioErrorConverter(ValidationErrorConverter):
             problem = replace(problem, sentence=f"{problem.sentence}; lower it, as with --set {setting}")
         if path == ("horizon", "end") and self._is_number_of_years(path):
             problem = replace(problem, sentence=f"is a calendar year; {self._advise_on_last_year(path)}")
+        if path == ("step",) and self._is_number_of_years(path):
+            problem = replace(problem, sentence=f"{problem.sentence}; {self._advise_on_last_year(path)}")
+        if path == ("name",) and " " in (self.root.get_text("name") or "") and "title" in self.get_fields(()):
+            problem = replace(problem, sentence=f"{problem.sentence}; for free text, write 'title' instead of 'name'")
         written_path = problem.path.replace(f".{WHAT_IF}.", ".")
         if not missing_key and (alias := self.get_node(path).alias):
             written_path = f"{written_path.rpartition('.')[0]}.{alias}"
@@ -339,7 +346,7 @@ class ScenarioErrorConverter(ValidationErrorConverter):
         nested_keys = _map_misplaced_keys_to_paths(self.model) if self.model and not parent else {}
         if is_override and not parent and key in _LAST_YEAR_KEYS and "horizon" in fields:
             return ErrorWithSuggestion("unknown key; --until YEAR also sets the last year", "horizon.end")
-        if path == ("years",) and "horizon" in fields:
+        if not parent and key in _DURATION_KEYS and "horizon" in fields:
             return ErrorWithSuggestion(f"unknown key; {self._advise_on_last_year(path)}")
         if key in nested_keys:
             return ErrorWithSuggestion("unknown key", nested_keys[key])
@@ -374,6 +381,8 @@ class ScenarioErrorConverter(ValidationErrorConverter):
             if path[0] in ("powers", "flashpoints") and len(path) == 3:
                 return f"a range must be written under the key {WHAT_IF}"
             return "only the parameters of a country that the scenario adds may have a range"
+        if path == ("countries",) and any(entry.children is None for entry in self.get_node(path).child_nodes()):
+            return "to choose the countries that are simulated, write 'include' instead"
         if path == ("policies",):
             return ""  # a list of words would not be valid either
         return super().advise_on_type(path, expected)

@@ -71,8 +71,8 @@ def find_likely_unit_mistakes(tree: YamlNode, evidence: Evidence) -> Iterator[In
         if section not in ("countries", "powers") or group in given_in_percent:
             continue
         actor = getattr(evidence.without_custom_actors, section).get(code)
-        is_small_in_evidence = actor and name in actor.parameters and actor.parameters[name].value < 1
-        if not is_small_in_evidence and is_too_small_for_percent(abs(value), name, evidence):
+        is_small_in_evidence = actor and name in actor.parameters and abs(actor.parameters[name].value) < 1
+        if not is_small_in_evidence and is_too_small_for_percent(value, name, evidence):
             yield InputNote(NoteKind.DOUBTFUL_UNIT, path, describe_fraction(value, unit), to_display_path(path))
 
     for path, value, declaration, *_ in _iter_policy_fields(tree):
@@ -110,7 +110,7 @@ def describe_doubtful_shift(path: Sequence[str], symbol: str, operand: object, e
         factor = 1 + amount / 100 if symbol == "+" else 1 - amount / 100
         is_large = abs(amount) > max(LARGE_PERCENTAGE, 2 * median(map(abs, observed.values())))
         return f"{reading}; to change the value by {amount:g}% of itself, write *={factor:g}" if is_large else ""
-    if is_too_small_for_percent(abs(amount), name, evidence) and observed.get(code, 1) >= 1:
+    if is_too_small_for_percent(amount, name, evidence) and abs(observed.get(code, 1)) >= 1:
         return f"{reading}; write {100 * amount:g} for {100 * amount:g} points (the unit is not a fraction)"
     return ""
 
@@ -163,8 +163,10 @@ def read_percentages(parameter: str, evidence: Evidence) -> dict[str, float]:
 
 
 def looks_like_fraction(value: float, observed: Collection[float]) -> bool:
-    """Return whether a value is implausibly small beside some observed percentages."""
-    if not observed or not 0 < value < 1 or min(observed) < 0:
+    """Return whether a value is implausibly small beside some observed percentages, whatever their signs."""
+    size = abs(value)
+    sizes = [abs(percentage) for percentage in observed]
+    if not sizes or not 0 < size < 1:
         return False
-    fits_as_fraction = value < min(observed) <= 100 * value <= max(observed)
-    return fits_as_fraction or median(observed) >= LARGE_PERCENTAGE
+    fits_as_fraction = size < min(sizes) <= 100 * size <= max(sizes)
+    return fits_as_fraction or median(sizes) >= LARGE_PERCENTAGE
