@@ -42,9 +42,8 @@ def test_bundled_scenario_is_valid_and_documented(path: Path, evidence: Evidence
     assert scenario.title != scenario.name
     assert len(scenario.description) > 20
     assert scenario_from_resolved_dict(json.loads(json.dumps(scenario.resolved())), evidence) == scenario
-    first = path.read_text(encoding="utf-8").splitlines()[0]
-    assert re.fullmatch(r"# Claims: C\d{3}(, C\d{3})*", first)
-    assert set(re.findall(r"C\d{3}", first)) <= set(evidence.claims)
+    (claims,) = re.findall(r"(?m)^# Claims: C\d{3}(?:, C\d{3})*$", path.read_text(encoding="utf-8"))
+    assert set(re.findall(r"C\d{3}", claims)) <= set(evidence.claims)
 
 
 @each
