@@ -11,7 +11,6 @@ from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
 from sim.pipeline.answer import StageCallback
-from sim.policy.builtin import BUILTIN_TYPES
 from sim.studies.explanation.counterfactuals import list_first_offer_steps, tabulate_pact_flips
 from sim.studies.explanation.pact_terms import (
     PACT_EFFECT_TABLES,
@@ -19,7 +18,6 @@ from sim.studies.explanation.pact_terms import (
     Offers,
     OtherTerms,
     simulate_imposed_pacts,
-    simulate_offers,
     simulate_other_terms,
     tabulate_imposed_pacts,
     tabulate_other_terms,
@@ -54,11 +52,8 @@ class PactReruns:
 
     @property
     def answer_shows_effects(self) -> bool:
-        """Whether the screen and the figures may read the effects: not if all compared scenarios offer a pact.
-
-        With a user's code they never wait, because computing them later would call that code more often.
-        """
-        return self._has_user_code() or not 1 < len(self.offers) == len(self.factory.scenarios)
+        """Whether the screen and the figures may read the effects: not if all compared scenarios offer a pact."""
+        return not 1 < len(self.offers) == len(self.factory.scenarios)
 
     def list_missing_tables(self) -> tuple[str, ...]:
         """Return the names of the tables that a study lacks until the remaining stages have finished."""
@@ -79,17 +74,10 @@ class PactReruns:
         """Simulate each offered pact in force, and return the `PACT_EFFECT_TABLES`."""
         if set(PACT_EFFECT_TABLES) <= set(self.skipped_tables):
             return {}
-        offers = self.offers
-        if self._has_user_code():  # it is called as often as in 0.11.0, which made each offer twice
-            offers = simulate_offers(self.factory, self.ids, recorded)
-        pacts = simulate_imposed_pacts(self.factory, self.ids, offers, recorded)
+        pacts = simulate_imposed_pacts(self.factory, self.ids, self.offers, recorded)
         tables: dict[str, TableData] = {**tabulate_imposed_pacts(self.factory, pacts)}
         self.pacts = pacts
         return tables
-
-    def _has_user_code(self) -> bool:
-        policy_types = {type(policy) for scenario in self.factory.scenarios for policy in scenario.policies}
-        return self.factory.agent is not None or not policy_types.issubset(BUILTIN_TYPES)
 
     def tabulate_slow_tables(
         self, progress: StageCallback = lambda *_: None, job: Callable[[], SlowRuns] | None = None
