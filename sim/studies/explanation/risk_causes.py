@@ -170,12 +170,14 @@ class RiskTracker:
             "attack_risk": {cause: self._sum_for_targets(part) for cause, part in wars.items()},
             "conquest_risk": self._split_defeats(wars, attack, defeat, self.before.in_war, self.after.in_war),
         }
+        # In only one of the scenarios, a dispute may be over the country's existence.
+        has_other_dispute = (self.before.is_target != self.after.is_target).any(0)
         for column, current in columns.items():
             previous = self._yearly_risks.get(column, current)
             parts = {cause: np.where(self.is_free, part, previous[cause]) for cause, part in current.items()}
             rest = getattr(new, column) - getattr(old, column) - sum(parts.values())
             parts["conquest"] += rest * ~self.is_free
-            parts["pressure"] += rest * self.is_free  # a dispute has become one over the country's existence
+            parts["pressure"] += rest * self.is_free * has_other_dispute
             self._yearly_risks[column] = parts
 
     def _split_conquests(self, wars: Parts) -> Parts:
