@@ -32,6 +32,7 @@ RELEASES = (
     "5191af7",
     "e57a91f",
     "b692c30",
+    "14e033f",
 )
 Program = Callable[..., str]
 

@@ -1,0 +1,91 @@
+"""Every released study can be shown, drawn, exported, copied and explained, and not only opened."""
+
+import json
+import tarfile
+from pathlib import Path
+
+import pandas as pd
+import pytest
+import yaml
+from archives import extract_archive
+
+import sim
+from sim.cli import main
+
+pytestmark = pytest.mark.slow
+
+HERE = Path(__file__).parent
+LAST_TWO_RELEASES = ("b692c30", "14e033f")
+FIRST_REPEATABLE_MODEL = 10
+
+
+def list_studies():
+    """List the archive and the folder of each finished study."""
+    cases = []
+    for archive in sorted([*HERE.glob("*/*studies.tar.xz"), *HERE.glob("format_*.tar.xz")]):
+        marks = () if archive.parent.name in LAST_TWO_RELEASES else pytest.mark.release
+        with tarfile.open(archive) as tar:
+            folders = [Path(name).parent for name in tar.getnames() if name.endswith("/manifest.json")]
+        for folder in sorted(folders):
+            if folder.parent.name != "finished":  # these repeat a sweep
+                cases.append(pytest.param(archive, folder, id=folder.name, marks=marks))
+    return cases
+
+
+@pytest.fixture
+def study(archive, folder, tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    extract_archive(archive, tmp_path)
+    return sim.open_study(folder)
+
+
+for_each_study = pytest.mark.parametrize(("archive", "folder"), list_studies())
+
+
+@for_each_study
+def test_study_is_shown_drawn_and_exported(study, pactsim):
+    path = str(study.path)
+    assert study.path.name in pactsim("results", path)
+    pactsim("plot", path, "--format", "svg", "-o", "drawn")
+    assert list(Path("drawn").glob("*.svg"))
+    pactsim("export", path, "-o", "out")
+    assert list(Path("out").glob("*.csv"))
+
+
+@for_each_study
+def test_study_is_copied_to_csv_and_back(study):
+    as_csv = sim.open_study(study.to_folder("csv", format="csv", figures=False))
+    copy = sim.open_study(as_csv.to_folder("parquet", figures=False))
+    assert study.tables
+    for name in study.tables:
+        numbers = study.table(name).select_dtypes("number")
+        pd.testing.assert_frame_equal(copy.table(name)[list(numbers)], numbers, check_dtype=False)
+
+
+@for_each_study
+def test_study_is_explained_or_clearly_refused(study, capsys):
+    code = main(["explain", str(study.path), "--no-figures", "--json"])
+    out, err = capsys.readouterr()
+    kind = study.manifest.kind
+    if kind not in ("compare", "ranking", "sweep", "tipping"):
+        assert code == 2
+        assert "is not a comparison" in err or "has no scenario" in err or "custom rule" in err
+    elif study.manifest.law >= FIRST_REPEATABLE_MODEL:
+        assert code == 0, err
+        assert len(sim.open_study(json.loads(out)["path"]).table("effect_parts"))
+    else:
+        assert code == 2
+        assert f"was made by version {study.manifest.law} of the model" in err
+
+
+@pytest.mark.parametrize("name", ["tipping-status_quo-aaaa4ff9", "sweep-asian_nato-fcb14da4"])
+def test_study_is_refused_if_other_evidence_changes_its_results(name, tmp_path, monkeypatch, capsys):
+    monkeypatch.chdir(tmp_path)
+    for archive in ("studies", "seeds"):  # the copy of the evidence has another trust for Japan
+        extract_archive(HERE / "14e033f" / f"{archive}.tar.xz", tmp_path)
+    vietnam = Path("my_seeds/countries/VNM.yaml")
+    country = yaml.safe_load(vietnam.read_text(encoding="utf-8"))
+    country["parameters"]["hub_trust"] |= {"low": 0.8, "value": 0.85, "high": 0.9}
+    vietnam.write_text(yaml.safe_dump(country), encoding="utf-8")
+    assert main(["explain", name, "--evidence", "my_seeds", "--no-figures"]) == 2
+    assert "repeat it first" in capsys.readouterr().err
