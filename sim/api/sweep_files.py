@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
+from datetime import date
 from pathlib import Path
 from typing import Any
 
@@ -34,7 +35,7 @@ def format_vary_arguments(vary: VariedParameters) -> list[str]:
         else:
             data = to_builtin_types(list(values) if isinstance(values, range) else values)
             try:
-                arguments.append(f"{path}={json.dumps(data, separators=(',', ': '))}")
+                arguments.append(f"{path}={json.dumps(data, separators=(',', ': '), default=date.isoformat)}")
             except TypeError:
                 message = f'the values of {path} must be a list, an array or a range such as "0:50"'
                 raise InputError.at("vary", message) from None

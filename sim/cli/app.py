@@ -51,11 +51,36 @@ class LazyCommandGroup(TyperGroup):
         if name not in _list_command_names():
             suggestion = COMMAND_SUGGESTIONS.get(name) or suggest_similar_name(name, self.list_commands(ctx))
             raise InputError.at(PROGRAM, f"unknown command '{name}'", suggestion)
+        if name in ("run", "sweep") and not ctx.resilient_parsing and _is_comparison(args[1:]):
+            print_warnings([f"several scenarios are compared, so this is '{PROGRAM} compare'"])
+            args = ["compare", *args[1:]]
         return super().resolve_command(ctx, args)
 
     def format_help(self, ctx: Any, formatter: Any) -> None:
         """Write the program's help without importing any command."""
         formatter.write(format_top_level_help())
+
+
+def _is_comparison(args: Sequence[str]) -> bool:
+    """Return whether arguments name several scenarios, and have only options of `compare`, which excludes `--vary`."""
+    try:
+        values = load_cli_command("compare").make_context("compare", list(args), help_option_names=[]).params
+    except _UsageError:
+        return False
+
+    from sim.scenario.comparison.collection import is_collection
+
+    sources = values["scenarios"] or ()
+    if values["all_scenarios"] or any(map(is_collection, sources)):
+        return True
+    return len(sources) > 1 and not _names_sweep(sources)
+
+
+def _names_sweep(sources: Sequence[str]) -> bool:
+    """Return whether a built-in sweep is among some names. `compare` itself recognises the file of a sweep."""
+    from sim.scenario.files.search import find_scenario_files
+
+    return not find_scenario_files("sweeps").keys().isdisjoint(sources)
 
 
 def _list_command_names() -> list[str]:

@@ -55,6 +55,8 @@ def run_or_repeat_scenario(
     the finished runs are saved. Outcomes are based on all runs; the yearly tables
     contain the first 1,000, or the number given by --keep.
 
+    Several scenarios, a folder or a pattern are passed to `pactsim compare`.
+
     --from repeats a study made by run, compare or explain, as recorded in its
     manifest, and reports whether the tables agree within 1e-9. They do unless the
     program or the evidence has changed. The original is kept.
@@ -64,7 +66,7 @@ def run_or_repeat_scenario(
     scenarios; B:path=value changes only one.
     """
     from sim.pipeline.commands.dispatch import answer_request
-    from sim.scenario.comparison.collection import is_collection, point_to_compare
+    from sim.scenario.comparison.collection import is_collection
     from sim.studies.simulation.request import RunRequest
 
     if source is not None:
@@ -74,7 +76,9 @@ def run_or_repeat_scenario(
     if scenario is None:
         raise InputError.at("run", "needs a scenario, or --from and a manifest")
     if is_collection(scenario):
-        raise point_to_compare(scenario, "run takes one scenario")
+        raise InputError.at(
+            scenario, f"stands for several scenarios; to simulate them, call sim.compare({str(scenario)!r})"
+        )
     scenarios = session.load_scenarios(scenario, replicates=replicates)
     return answer_request(session, RunRequest("run", scenarios, options=RunOptions(**run_options)))
 

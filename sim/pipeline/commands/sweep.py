@@ -33,6 +33,7 @@ def _complete_scenario_and_sweep_names(incomplete: str) -> list[str]:
     "pactsim sweep asian_nato --vary tariff=0:50 \\",
     "    --vary all.trust_in_us=0.2,0.5,0.8",
     "pactsim sweep status_quo asian_nato --vary tariff=0:50:25 --outcome crises",
+    "pactsim sweep status_quo asian_nato tariffs_rise",
     "pactsim sweep tariff_and_commitment",
     "pactsim sweep coefficients --points 64",
     "pactsim sweep --resume results/sweep-coefficients-1a2b3c4d",
@@ -82,7 +83,8 @@ def run_parameter_sweep(
     """Vary parameters and show how the outcomes respond.
 
     Simulates the scenarios at every combination of the values of --vary. All
-    points use the same random draws.
+    points use the same random draws. Without --vary, several scenarios, a folder
+    or a pattern are passed to `pactsim compare`.
 
     \b
     VALUES is one of
@@ -129,7 +131,7 @@ def run_parameter_sweep(
         )
     elif not sources:
         raise InputError.at("sweep", f"needs a scenario, a sweep or --resume; for example: {_format_example()}")
-    path = _locate_sweep_file(sources, has_vary=bool(vary))
+    path = _locate_sweep_file(session, sources, has_vary=bool(vary))
     cluster_context = connect_dask_cluster(session, executor, scheduler)
     evidence = session.evidence
 
@@ -198,12 +200,7 @@ def _to_list(values: str | Sequence[Any] | None) -> list[Any]:
 
 def _expand_collections(session: QuestionSession, sources: Sequence[Any], *, has_vary: bool) -> list[Any]:
     """Replace each folder or pattern with the scenarios in it."""
-    from sim.scenario.comparison.collection import (
-        describe_skipped_scenarios,
-        expand_collection,
-        is_collection,
-        point_to_compare,
-    )
+    from sim.scenario.comparison.collection import describe_skipped_scenarios, expand_collection, is_collection
     from sim.scenario.files.kinds import infer_file_kind
 
     expanded = []
@@ -212,7 +209,7 @@ def _expand_collections(session: QuestionSession, sources: Sequence[Any], *, has
             expanded.append(source)
             continue
         if not has_vary:
-            raise point_to_compare(source, "sweep needs one sweep file, or --vary")
+            raise _ask_what_to_vary(session, sources)
         skipped: dict[str, str] = {}
         scenarios = expand_collection(source, skipped)
         session.warn(describe_skipped_scenarios(skipped))
@@ -230,7 +227,7 @@ def _format_example(scenarios: Sequence[str] = ("asian_nato",)) -> str:
     return format_shell_command(["pactsim", "sweep", *scenarios, "--vary", "tariff=0:50"])
 
 
-def _locate_sweep_file(sources: Sequence[Any], *, has_vary: bool) -> Path | None:
+def _locate_sweep_file(session: QuestionSession, sources: Sequence[Any], *, has_vary: bool) -> Path | None:
     """Return the sweep file that the positional arguments name, or None if they are scenarios to be varied."""
     from sim.scenario.files.search import find_scenario_files, locate_scenario_file
     from sim.studies.sweeps.reading.file_schema import refers_to_sweep
@@ -243,10 +240,18 @@ def _locate_sweep_file(sources: Sequence[Any], *, has_vary: bool) -> Path | None
     if has_vary or not sources:
         return None
 
-    first = str(sources[0])
-    if first not in find_scenario_files() and not Path(first).is_file():
-        return locate_scenario_file(first, kind="sweep")  # reports a misspelt name
-    raise InputError.at(first, f"is a scenario, so say what to vary; for example: {_format_example(sources)}")
+    first = sources[0]
+    if isinstance(first, str | Path) and first not in find_scenario_files() and not Path(first).is_file():
+        return locate_scenario_file(str(first), kind="sweep")  # reports a misspelt name
+    raise _ask_what_to_vary(session, sources)
+
+
+def _ask_what_to_vary(session: QuestionSession, sources: Sequence[Any]) -> InputError:
+    """Return the error for scenarios without `vary`, in the words of the command line or of Python."""
+    if session.command:
+        return InputError.at(sources[0], f"is a scenario, so say what to vary; for example: {_format_example(sources)}")
+    advice = "to compare scenarios as they are, pass them to sim.compare"
+    return InputError.at("sweep", f'needs something to vary, such as vary={{"tariff": "0:50"}}; {advice}')
 
 
 def _reject_overrides_on_resume(session: QuestionSession, own_options: Mapping[str, object]) -> None:

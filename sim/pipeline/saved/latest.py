@@ -9,6 +9,7 @@ from typing import NamedTuple
 from sim.common.schema.manifest import Manifest
 from sim.common.storage.layout import LATEST_STUDY
 from sim.common.storage.studies import find_study_folder, list_latest_study_folders, read_manifest
+from sim.common.utils.quoting import format_shell_command
 from sim.errors import InputError
 
 _KINDS_WITH_OUTCOMES = ("compare", "run", "ranking", "sweep")
@@ -31,12 +32,29 @@ class StudyNeed(NamedTuple):
 OUTCOMES = StudyNeed("outcomes", lambda manifest: manifest.kind in _KINDS_WITH_OUTCOMES, _KINDS_WITH_OUTCOMES)
 
 
+def find_named_study(name: Path, results: Path) -> Path:
+    """Return a study's folder like `find_study_folder`. If the name is a scenario's, say how to make a study of it."""
+    from sim.scenario.files.search import find_scenario_files, is_scenario_file_name
+
+    try:
+        folder = find_study_folder(name, results)
+    except InputError:
+        if str(name) not in find_scenario_files():
+            raise
+    else:
+        if folder.is_dir() or not is_scenario_file_name(folder.name):
+            return folder
+    command = format_shell_command(["pactsim", "run", str(name)])
+    message = f"is not a saved study ('pactsim results' lists them); to simulate and plot a scenario: {command}"
+    raise InputError.at(name, message)
+
+
 def choose_study(name: Path, results: Path, need: StudyNeed | None, warn: Callable[[Iterable[str]], None]) -> Path:
     """Return a study's folder, with a note if `latest` passes over a study or is an explanation.
 
     If no study meets the need, the latest is returned, so that the command can say what it lacks.
     """
-    latest = find_study_folder(name, results)
+    latest = find_named_study(name, results)
     if name != Path(LATEST_STUDY) or latest.name == LATEST_STUDY:
         return latest
 

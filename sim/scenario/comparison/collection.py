@@ -12,7 +12,6 @@ from pathlib import Path
 
 from sim.common.parsing.files import display_path
 from sim.common.utils.formatting import join_words
-from sim.common.utils.quoting import format_shell_command
 from sim.errors import InputError
 from sim.scenario.files.kinds import infer_file_kind
 from sim.scenario.files.search import (
@@ -130,13 +129,6 @@ def describe_skipped_scenarios(skipped: Mapping[str, str]) -> list[str]:
     for name, reason in skipped.items():
         names_by_reason.setdefault(reason, []).append(name)
     return [f"skipped {', '.join(names)} ({reason})" for reason, names in names_by_reason.items()]
-
-
-def point_to_compare(source: ScenarioSource, objection: str) -> InputError:
-    """Return the error for a folder or pattern that a command cannot take, with the command that can."""
-    kind = "a folder" if is_folder(source) else "a pattern"
-    command = format_shell_command(["pactsim", "compare", str(source)])
-    return InputError.at(str(source), f"is {kind}, but {objection}; to simulate and rank its scenarios: {command}")
 
 
 def _is_alphabetical(names: Sequence[str]) -> bool:

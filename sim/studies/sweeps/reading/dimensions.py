@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
+from datetime import date
 from functools import cached_property
 from itertools import compress
 from typing import Any, Literal
@@ -458,6 +459,8 @@ class SweepDimensionReader:
 def _read_listed_dimension_values(entry: _RawSweepDimension) -> dict[str, Any]:
     """Return the `SweepDimension` fields of an entry that lists its values."""
     values = [tuple(item.data) if item.is_list else item.data for item in entry.node.child_nodes()]
+    kinds = {_classify_value_type(value) for value in values if not isinstance(value, date)}  # dates mix with years
+    values = [value.isoformat() if isinstance(value, date) else value for value in values]
     if not values or not all(isinstance(value, bool | int | float | str | tuple) for value in values):
         raise entry.make_error("must contain numbers, strings or lists of names")
     for value in values:
@@ -466,7 +469,7 @@ def _read_listed_dimension_values(entry: _RawSweepDimension) -> dict[str, Any]:
     distinct_values = {(isinstance(value, bool), value) for value in values}  # keeps True apart from 1
     if len(distinct_values) < len(values):
         raise entry.make_error("contains a duplicate value")
-    if len({_classify_value_type(value) for value in values}) > 1:
+    if len(kinds) > 1:
         raise entry.make_error("must not mix numbers, strings and lists")
     return {"distribution": "listed", "values": tuple(values)}
 
