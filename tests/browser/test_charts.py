@@ -43,7 +43,7 @@ def list_outcomes(explorer: Any) -> list[str]:
 
 @pytest.mark.smoke
 def test_charts_show_each_stored_scenario(open_explorer: Open, study: sim.Comparison) -> None:
-    explorer = open_explorer(view="country=KOR")
+    explorer = open_explorer(view="country=KOR&charts=,alignment")
     pact, alignment = evaluate(explorer, "chartData().charts")
     assert pact["scenario"] == pytest.approx(read_path(study, "asian_nato", "theatre.pact_in_force"), abs=1e-4)
     assert alignment["baseline"] == pytest.approx(
@@ -67,21 +67,59 @@ def test_outcomes_are_chosen_and_read_by_keyboard(open_explorer: Open, study: si
     menu = explorer.get_by_label("Outcome in chart 1")
     menu.focus()
     explorer.keyboard.press("End")
-    countries = sorted(set(study.table("countries")["country"]))
-    assert list_outcomes(explorer) == [f"alignment.{code}" for code in countries]
-    assert explorer.locator(".chart:visible [data-line=scenario]").count() == len(countries)
+    assert list_outcomes(explorer) == ["alignment.JPN", "crises"]
 
-    for key in ("Tab", "Home", "ArrowRight", "ArrowDown", "ArrowDown"):
+    for key in ("Tab", "Home", "ArrowRight"):
         explorer.keyboard.press(key)
-    name = study.manifest.country(countries[2])
-    value = read_path(study, "asian_nato", "countries.alignment", countries[2])[1]
+    value = read_path(study, "asian_nato", "countries.alignment", "JPN")[1]
     readout = explorer.locator(".chart-readout").first
-    assert readout.text_content().startswith(f"2027 {name}An Asian NATO {value:.2f}")
+    assert readout.text_content().startswith(f"2027 An Asian NATO {value:.2f}")
 
-    explorer.wait_for_function("location.hash.includes('charts=all')")
+    explorer.wait_for_function("location.hash.includes('charts=alignment')")
     explorer.reload()
     explorer.wait_for_function("document.documentElement.dataset.ready")
-    assert menu.input_value() == "all"
+    assert menu.input_value() == "alignment"
+
+
+@pytest.mark.smoke
+def test_main_chart_draws_the_mean_alignment_of_every_country(open_explorer: Open, study: sim.Comparison) -> None:
+    explorer = open_explorer(view="scenario=us_retreat")
+    top, zero = (float(explorer.locator(f".main-chart > text:text-is('{tick}')").get_attribute("y")) for tick in "10")
+    effects = {}
+    for code in set(study.table("countries")["country"]):
+        points = explorer.locator(f".move[data-code={code}] .scenario").get_attribute("d").split("L")
+        drawn = [(float(point.split(",")[1]) - zero) / (top - zero) for point in points]
+        assert drawn == pytest.approx(read_path(study, "us_retreat", "countries.alignment", code), abs=1e-3)
+        effects[code] = drawn[-1] - read_path(study, "status_quo", "countries.alignment", code)[-1]
+
+    away = [move.get_attribute("data-code") for move in explorer.locator(".move.away").all()]
+    assert max(effects[code] for code in away) < 0
+    highlighted = explorer.locator(".move.highlighted").get_attribute("data-code")
+    assert effects[highlighted] == pytest.approx(min(effects[code] for code in away), abs=0.01)
+    assert explorer.locator(".move:not(.still)", has_text="?").count() == 0
+
+
+@pytest.mark.parametrize(("view", "tab", "other"), [("charts=all", "Chart", "Map"), ("map=first", "Map", "Chart")])
+def test_earlier_link_opens_its_view_and_a_new_link_keeps_the_tab(
+    open_explorer: Open, view: str, tab: str, other: str
+) -> None:
+    countries = {"Chart": ".main-chart .move", "Map": ".move-map .move"}
+    explorer = open_explorer(view=view)
+    assert explorer.locator(countries[tab]).count() == 12
+    explorer.get_by_role("radio", name=other).check()
+    reopened = open_explorer(view=evaluate(explorer, "formatFragment().slice(1)"))
+    assert reopened.locator(countries[other]).count() == 12
+    assert reopened.get_by_role("radio", name=other).is_checked()
+
+
+def test_picture_does_not_depend_on_the_size_of_the_screen(open_explorer: Open) -> None:
+    pictures = []
+    for explorer in (open_explorer(390), open_explorer(1280), open_explorer(1280, "tab=map")):
+        with explorer.expect_download() as download:
+            explorer.locator("#picture").click()
+        pictures.append(Path(download.value.path()).read_bytes())
+    phone, desktop, with_map = pictures
+    assert phone == desktop != with_map
 
 
 def test_first_chart_marks_the_chance_of_the_pact(open_explorer: Open) -> None:
@@ -96,22 +134,24 @@ def test_link_that_chose_a_third_and_fourth_chart_shows_them(open_explorer: Open
     assert list_outcomes(open_explorer(view="charts=,,crises,trust")) == ["crises", "trust"]
 
 
-def test_charts_and_pictures_name_the_scenarios(open_explorer: Open) -> None:
+def test_charts_name_the_scenarios(open_explorer: Open) -> None:
     explorer = open_explorer()
     assert explorer.locator("#chart-legend li").all_text_contents() == ["An Asian NATO", "Nothing changes"]
-    exported = evaluate(explorer, "drawChartsForExport(900, 300).textContent")
-    assert all(text in exported for text in ("An Asian NATO", "Nothing changes", "Alignment: Japan"))
-    assert not any(word in exported + explorer.locator("#charts").text_content() for word in ("Scenario", "Baseline"))
+    assert explorer.locator("#main-caption small").text_content() == "“An Asian NATO” against “Nothing changes”"
+    assert not any(word in explorer.locator("#charts").text_content() for word in ("Scenario", "Baseline"))
 
 
-def test_map_and_table_have_every_country(open_explorer: Open, study: sim.Comparison) -> None:
+def test_chart_map_and_table_have_every_country(open_explorer: Open, study: sim.Comparison) -> None:
     explorer = open_explorer()
+    chart_labels = explorer.locator(".main-chart .move").all_text_contents()
+    explorer.get_by_role("radio", name="Map").check()
+    assert sorted(explorer.locator(".move-map .move").all_text_contents()) == sorted(chart_labels)
     selection = "outcome == 'alignment.end' and kind == 'country'"
     offered = study.table("comparison").query(f"b == 'asian_nato' and {selection}")
     all_join = study.table("pact_effects").query(selection).set_index("scope")["in_force"]
-    titles = explorer.locator("#move-maps figcaption b").all_text_contents()
-    assert titles == ["Effect as offered", "Willing to sign in 2027"]
-    notes = explorer.locator("#move-maps ~ .borders, .canvas + .borders").all_inner_texts()
+    titles = explorer.locator("#main-panel figcaption b").all_text_contents()
+    assert titles == ["Willing to sign in 2027", "Effect as offered"]
+    notes = explorer.locator("#main-plot, .canvas + .borders").all_text_contents()
     assert ["no position on any claim" in note for note in notes] == [True, True]
     assert explorer.locator(".move").count() == len(offered) == 12
     for row in offered.itertuples():
@@ -120,12 +160,12 @@ def test_map_and_table_have_every_country(open_explorer: Open, study: sim.Compar
         cells = explorer.locator("#outcomes tr", has_text=study.manifest.country(row.scope)).locator("td")
         assert cells.all_text_contents()[2:] == [format_fixed_decimals(all_join[row.scope]), text]
 
-    explorer.locator("#move-maps path[data-code=AUS]").dispatch_event("click")
+    explorer.locator("#main-panel path[data-code=AUS]").dispatch_event("click")
     assert explorer.locator("#slider-country").input_value() == "AUS"
     explorer.locator("#willingness [data-code=PHL]").click()
     assert explorer.locator("#slider-country").input_value() == "PHL"
     explorer.locator("[name=scenario][value='2']").check()
-    assert explorer.locator("#move-maps figcaption b").all_text_contents() == ["Effect of the scenario"]
+    assert explorer.locator("#main-panel figcaption b").all_text_contents() == ["Effect of the scenario"]
 
 
 def test_country_panel_opens_on_the_largest_change_of_posture(open_explorer: Open, study: sim.Comparison) -> None:

@@ -22,7 +22,7 @@ SLIDERS = {
 }
 """The minimum, maximum and initial value text of each main slider, by its accessible name."""
 
-CONTROLS = "#main-controls :is(input, select), #move-maps, #more-controls > summary"
+CONTROLS = "#main-controls :is(input, select), #main-tabs, #more-controls > summary"
 
 LIST_BOXES = """(selector) => [...document.querySelectorAll(selector)]
   .filter((node) => node.checkVisibility())
@@ -49,11 +49,11 @@ def list_pacts(explorer: Any) -> list[dict[str, Any]]:
 
 
 @pytest.mark.smoke
-def test_headline_controls_changes_maps_and_charts_fit_the_first_screen(open_explorer: Open) -> None:
+def test_headline_controls_changes_and_charts_fit_the_first_screen(open_explorer: Open) -> None:
     explorer = open_explorer(1366, 768)
-    parts = ".headline, #main-controls :is(input, select), #open, #save, .changes, #move-maps figure, .chart-plot > svg"
-    boxes = explorer.evaluate(LIST_BOXES, parts)
-    assert len(boxes) == 1 + 6 + 2 + 1 + 2 + 2
+    controls = "#main-controls :is(input, select), .toolbar :is(select, button)"
+    boxes = explorer.evaluate(LIST_BOXES, f".headline, {controls}, .changes h2, #main-panel figure, .chart-plot > svg")
+    assert len(boxes) == 1 + 7 + 7 + 1 + 2 + 2
     assert all(top >= 0 and bottom <= 768 for top, bottom in boxes)
 
     for name, expected in SLIDERS.items():
@@ -86,21 +86,22 @@ def test_controls_keep_position_and_focus_after_a_change_in_any_language(open_ex
         assert explorer.evaluate(f"{overflowing}.map((box) => box.id)") == [], language
 
 
-def test_on_a_phone_the_map_and_the_bars_stay_in_view_above_each_slider(open_explorer: Open) -> None:
+def test_on_a_phone_the_chart_and_the_bars_stay_in_view_above_each_slider(open_explorer: Open) -> None:
     explorer = open_explorer(390, 660)
     explorer.locator("#slider-hub_trust").press("PageDown")
     wait_until_refined(explorer)
-    figures = explorer.locator("#move-maps")
-    assert figures.locator("figcaption b").all_text_contents() == ["Effect as offered", "Willing to sign in 2027"]
-    (_, map_bottom), (key_top, _) = explorer.evaluate(LIST_BOXES, "#move-maps svg, #move-key")
-    assert key_top == map_bottom
+    figures = explorer.locator("#main-panel")
+    assert figures.locator("figcaption b").all_text_contents() == [
+        "Willing to sign in 2027",
+        "Alignment: all countries",
+    ]
 
     explorer.evaluate("scrollTo(0, 2000)")
     for name in SLIDERS:
         explorer.get_by_role("slider", name=name).focus()
         box = figures.bounding_box()
-        (_, note_bottom), (top, bottom) = explorer.evaluate(LIST_BOXES, "#moves .borders, :focus")
-        assert 0 <= box["y"] < box["y"] + box["height"] < note_bottom <= top < bottom <= 660, name
+        ((top, bottom),) = explorer.evaluate(LIST_BOXES, ":focus")
+        assert 0 <= box["y"] < box["y"] + box["height"] <= top < bottom <= 660, name
         assert 0 <= box["x"] < box["x"] + box["width"] <= 390
     assert explorer.evaluate("document.documentElement.scrollWidth") == 390
 
@@ -115,7 +116,7 @@ def test_map_selects_the_country_of_the_sliders_and_names_its_year(open_explorer
     assert explorer.locator("#slider-country").input_value() == "VNM"
     assert explorer.locator("#slider-hub_trust").get_attribute("aria-valuetext") == "38%"
     assert explorer.locator("#sit").text_content() == "Decide for Vietnam"
-    assert "alignment.VNM" in evaluate(explorer, "chartData().charts.map((chart) => chart.outcome)")
+    assert explorer.locator(".move.highlighted").get_attribute("data-code") == "VNM"
 
     explorer.locator("#slider-country").press("Home")
     assert explorer.locator("#country h2").text_content() == "Australia"
@@ -140,6 +141,18 @@ def test_pact_switch_restores_the_pact_or_adds_the_default_one(open_explorer: Op
     wait_until_refined(explorer)
     assert list_pacts(explorer) == [pact]
     assert "pact" in explorer.locator(".headline").text_content()
+
+
+def test_countries_are_invited_beside_the_headline_even_without_a_pact(open_explorer: Open) -> None:
+    explorer = open_explorer()
+    explorer.locator("[name=scenario]").last.check()
+    explorer.get_by_text("Not offered").click()
+    for name in ("India", "South Korea"):
+        explorer.get_by_role("checkbox", name=name).check()
+        wait_until_refined(explorer)
+    assert [pact["invited"] for pact in list_pacts(explorer)] == [["IND", "KOR"]]
+    assert explorer.locator("#invited").text_content() == "Offered to India and South Korea"
+    assert explorer.evaluate("[scrollY, document.activeElement.value]") == [0, "KOR"]
 
 
 def test_search_finds_parameters_by_everyday_words(open_explorer: Open) -> None:

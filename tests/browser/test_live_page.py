@@ -155,7 +155,7 @@ def test_without_a_network_the_headline_is_dimmed_and_says_why(live_html: str, c
             explorer.locator(name).bounding_box() for name in ("#failure", "#answer", "#charts")
         )
         assert headline["y"] < message["y"] < message["y"] + message["height"] <= charts["y"]
-        for stale in ("#answer", "#move-maps", ".chart-plot", "#overview"):
+        for stale in ("#answer", "#main-plot", "#bars", ".chart-plot", "#overview"):
             explorer.wait_for_function(f"getComputedStyle(document.querySelector('{stale}')).filter !== 'none'")
 
         explorer.locator("#restart").click()

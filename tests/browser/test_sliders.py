@@ -93,14 +93,13 @@ def test_tariff_on_china_has_its_own_slider(address, page):
         ]
 
     explorer = load_explorer(page(), address)
-    open_tab(explorer, "The US")
     slider = explorer.get_by_label("US tariff on China", exact=True)
     assert slider.get_attribute("aria-valuetext") == "22.8%"
     slider.fill("60")
     explorer.locator("#slider-tariff").fill("10")
     wait_until_refined(explorer)
     assert read_tariffs() == [(["CHN"], 60, None), (None, None, 10)]
-    assert explorer.locator("#tariff-scope").text_content() == "From 2027, on all countries; another on China"
+    assert explorer.locator("#tariff-scope").text_content() == "From 2027, on the region; another on China"
     assert "winners probably gain more" in explorer.locator("body").text_content()
     explorer.locator("#slider-challenger-tariff").fill("23")
     assert read_tariffs() == [(None, None, 10)]

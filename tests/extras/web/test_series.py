@@ -59,10 +59,10 @@ def test_every_year_equals_the_paths_table(study: sim.Comparison, series: dict[s
     paths = study.table("paths").sort_values("year")
     for scenario, values in zip(study.scenarios, series["scenarios"], strict=True):
         rows = paths[paths["scenario"] == scenario]
-        expected = {
-            f"alignment.{country}": country_rows["mean"]
-            for country, country_rows in rows[rows["quantity"] == "countries.alignment"].groupby("scope", observed=True)
-        }
+        expected = {}
+        for name, quantity in [("alignment", "countries.alignment"), ("country_trust", "countries.trust")]:
+            for country, country_rows in rows[rows["quantity"] == quantity].groupby("scope", observed=True):
+                expected[f"{name}.{country}"] = country_rows["mean"]
         assert set(expected) == set(values) - set(REGIONAL_SERIES)
         for name, quantity in [
             ("pact_in_force", "theatre.pact_in_force"),
@@ -83,12 +83,12 @@ def test_live_answer_equals_the_stored_study(series: dict[str, Any]) -> None:
 
 
 def test_series_without_values_are_left_out(study: sim.Comparison) -> None:
-    panels = build_panels(study, alignment=np.nan, gdp=np.nan)
+    panels = build_panels(study, alignment=np.nan, trust=np.nan, gdp=np.nan)
     del panels["theatre"]
     baseline, _ = build_yearly_series(panels)["scenarios"]
-    assert set(baseline) == {"crises", "wars", "expected_wars", "defenders_prevail", "trust", "nuclear"}
+    assert set(baseline) == {"crises", "wars", "expected_wars", "defenders_prevail", "nuclear"}
 
 
 def test_alignment_can_be_left_out(study: sim.Comparison) -> None:
     baseline, _ = build_yearly_series(build_panels(study), include_alignment=False)["scenarios"]
-    assert set(baseline) == set(REGIONAL_SERIES)
+    assert {name.partition(".")[0] for name in baseline} == {*REGIONAL_SERIES, "country_trust"}

@@ -21,7 +21,7 @@ import { translate } from "./translation.js";
 /** Sizes in pixels of the badge that holds a country's number, and of a step of the key. */
 const BADGE = { width: 36, previewWidth: 43, height: 13.5 };
 const KEY_STEP = { width: 28, height: 9 };
-const KEY_HEIGHT = 50;
+const KEY_HEIGHT = 54;
 
 /**
  * Return whether a colour is so dark that text on it must be white.

@@ -1,4 +1,4 @@
-"""After a change, the map and the bars have the numbers of `pactsim compare` with it in the scenario alone."""
+"""After a change, the main panel and the bars have the numbers of `pactsim compare` with it in the scenario alone."""
 
 from __future__ import annotations
 
@@ -21,17 +21,17 @@ Open = Callable[..., Any]
 NEUTRAL = "rgb(226, 224, 219)"
 
 RECORD_MAPS = """() => {
-  const strip = document.getElementById("move-maps");
-  const readMap = (figure) => ({
+  const figure = document.getElementById("main-figure");
+  const readMap = () => ({
     title: figure.querySelector("b").textContent,
     moves: Object.fromEntries([...figure.querySelectorAll(".move")].map((label) => [label.dataset.code, [
       label.querySelector(".value").textContent,
       figure.querySelector(`path[data-code=${label.dataset.code}]`).style.fill,
     ]])),
   });
-  const record = () => window.displays.push(readMap(strip.firstElementChild));
+  const record = () => window.displays.push(readMap());
   window.displays = [];
-  new MutationObserver(record).observe(strip, { childList: true });
+  new MutationObserver(record).observe(figure.querySelector("figcaption"), { childList: true });
   record();
 }"""
 """Records the map on display and all later ones: its title, and each country's text and colour."""
@@ -86,7 +86,7 @@ def assert_bars_show(explorer: Any, votes: pd.DataFrame) -> None:
 
 @pytest.mark.smoke
 def test_lower_trust_colours_japan_away_from_the_us(address: str, page: Open, tmp_path: Path) -> None:
-    explorer = load_explorer(page(1366, 768), address)
+    explorer = load_explorer(page(1366, 768), f"{address}#tab=map")
     explorer.evaluate(RECORD_MAPS)
     explorer.locator("#slider-hub_trust").fill("0.3")
     wait_until_refined(explorer)
@@ -114,6 +114,7 @@ def test_fixed_value_is_compared_like_with_like(address: str, page: Open) -> Non
     change = json.dumps({**scenario, "countries": {"JPN": {"hub_trust": 0.48}}})
     explorer = load_explorer(page(), f"{address}#change={quote(change)}&only=countries.JPN.hub_trust&format=2")
     wait_until_refined(explorer)
+    explorer.get_by_role("radio", name="Map").check()
     explorer.evaluate(RECORD_MAPS)
     (effect,) = explorer.evaluate("displays")
     assert list(effect["moves"].values()) == [["0.00", NEUTRAL]] * 12
@@ -127,9 +128,51 @@ def test_page_marks_noise_and_conquests_as_the_summary_does(address: str, page: 
         code: {"text": answer["say"]["cells"][row][1], "colour": answer["say"]["colours"][0][row]}
         for row, code in enumerate(answer["overview"]["countries"])
     }
-    assert evaluate(explorer, "shiftMap({}, arg, arg)", answer) == expected
+    assert evaluate(explorer, "previewMoves({}, arg, arg)", answer) == expected
     assert expected["TWN"]["colour"] == evaluate(explorer, "data.moveMap.colours.length - 1")
     assert any(move["text"].endswith("?") for move in expected.values())
+
+
+def test_conquered_country_is_marked_and_its_mean_is_explained(address: str, page: Open) -> None:
+    explorer = load_explorer(page(), address)
+    assert "two fates" not in explorer.locator("#main-note").text_content()
+    explorer.get_by_label("Begin with another scenario").select_option("taiwan_attacked")
+    wait_until_refined(explorer)
+    assert explorer.locator(".move.conquered").get_attribute("data-code") == "TWN"
+    assert "two fates" in explorer.locator("#main-note").text_content()
+
+
+@pytest.mark.parametrize(
+    ("change", "second_chart"),
+    [
+        ("countries: {India: {trust_in_us: 0.15}}", "country_trust.IND"),
+        ("policies: [{type: tariff, start: 2027, change: 30, countries: [India]}]", "crises"),
+    ],
+)
+def test_page_opens_on_the_country_that_a_file_changes(
+    address: str, page: Open, tmp_path: Path, change: str, second_chart: str
+) -> None:
+    file = tmp_path / "india.yaml"
+    file.write_text(f"extends: status_quo\nhorizon: {{end: {LAST_YEAR}}}\n{change}\n", encoding="utf-8")
+    explorer = load_explorer(page(), f"{address}#country=KOR")
+    explorer.locator("#scenario-file").set_input_files(file)
+    explorer.wait_for_selector("html.opened")
+    wait_until_refined(explorer)
+    assert explorer.locator("#slider-country").input_value() == "IND"
+    assert explorer.locator(".move.highlighted").get_attribute("data-code") == "IND"
+    assert evaluate(explorer, "chartData().charts[1].outcome") == second_chart
+
+
+def test_comparison_is_omitted_if_its_values_are_equal(address: str, page: Open) -> None:
+    explorer = load_explorer(page(), address)
+
+    def describe(**levels: str) -> str:
+        live = {name: {"votes": [], "levels": {"flashpoint_deterrence.mean": text}} for name, text in levels.items()}
+        return str(evaluate(explorer, "(data.live = arg, toEnglish(describeComparison()))", live))
+
+    assert describe(current="48%", unchanged="48%") == ""
+    assert "47% now, 48% without" in describe(current="47%", unchanged="48%")
+    assert "45% before your last change" in describe(current="48%", previous="45%", unchanged="48%")
 
 
 def test_preview_takes_no_more_from_a_chance_than_it_has(address: str, page: Open) -> None:
