@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+from sim.common.schema.outcomes import ALL
+from sim.common.schema.outcomes.resolver import ScopedOutcome
 from sim.common.schema.risk_causes import is_risk
 from sim.common.utils.formatting import ZERO_MARK, format_outcome_difference
 from sim.common.utils.messages import Message, join_list, translatable
@@ -24,17 +26,29 @@ _MAX_CAUSES = 3
 _MIN_SHARE = 0.15  # of the largest cause
 
 
+def covers_all_flashpoints(selected: ScopedOutcome) -> bool:
+    """Return whether an outcome is measured by flashpoint, and is taken for the whole region."""
+    return selected.outcome.table == "flashpoints" and selected.scope == ALL
+
+
+def add_region(results: StudyResults, effect: SplitEffect, text: str) -> str:
+    """Append "in the region" to a text about all flashpoints, if the user has asked about one country."""
+    names_country = results.manifest.options.get("country", ALL) != ALL
+    return f"{text} in the region" if names_country and covers_all_flashpoints(effect.selected) else text
+
+
 def state_count(results: StudyResults, effect: SplitEffect) -> str:
     """State a clear effect on the number of crises or wars. Empty for any other."""
     outcome = effect.outcome
     if not is_risk(outcome) or outcome.column not in _COUNTS or outcome.when != "sum" or not is_finding(effect.total):
         return ""  # such as counted wars, which read the same column as crises
     template = _COUNTS[outcome.column][effect.total.size > 0]
-    finding = Message(
+    finding: str = Message(
         template, size=_format_size(effect, effect.total.size), year=find_last_year(results, effect.selected)
     )
     if effect.selected.members:
         return Message("{label} ({details})", label=finding, details=effect.selected.scope_name)
+    finding = add_region(results, effect, finding)
     scenario, baseline = _order_scenarios(results)
     if has_pact(results, scenario) and not find_offered_pact(results, scenario) and not has_pact(results, baseline):
         return Message("if all join, {finding}", finding=finding)

@@ -21,6 +21,7 @@ from sim.common.storage.tables import TableData
 from sim.common.utils.formatting import format_count
 from sim.errors import InputError, RunFailed, SourceLocation
 from sim.model.numerics import Floats
+from sim.output.explanation.risk_words import covers_all_flashpoints
 from sim.output.explanation.split_effects import find_last_year, find_pact_chance, is_alignment, is_pact_chance
 from sim.output.explanation.step_labels import StepLabeller
 from sim.output.summary.rows import sort_countries
@@ -237,7 +238,22 @@ class _SplitJob:
         if len(void) == len(rows):
             raise InputError.at(OUTCOME_OPTION, reason)
         self.session.warn(f"{key} {reason}" for key in void)
+        if self.request.country != ALL:
+            self.session.warn(self._offer_flashpoint(row) for row in rows.values() if covers_all_flashpoints(row))
         return [row for key, row in rows.items() if key not in void]
+
+    def _offer_flashpoint(self, selected: ScopedOutcome) -> str:
+        """Say that an outcome is not that of the explained country, and name the flashpoint that concerns it most."""
+        code = str(self.request.country)
+        exposures = {}
+        for name in self.resolver.flashpoints:
+            exposure = self.factory.evidence.flashpoints[name].exposure.get(code)
+            exposures[name] = exposure.value if exposure else 0.0
+        name = selected.outcome.name
+        note = f"{name} is not measured by country, so this explains the region"
+        if not exposures:
+            return note
+        return f"{note}; for one flashpoint, use {OUTCOME_OPTION} {name}.{max(exposures, key=exposures.__getitem__)}"
 
     def _resolve_rows(self, name: str) -> list[ScopedOutcome]:
         """Return an outcome for the explained country, or else for all in the order of `compare`."""

@@ -77,12 +77,13 @@ def explain_point(
             subject = focus.selected.key
 
     shared = build_context(results).join_values()
+    heading = "Changed" if "against" in study.manifest.options else "Also in the baseline"
 
     def split_effect(compared: Sequence[Scenario], **fields: Any) -> Answer:
         n_worlds = study.manifest.replicates
         split = SplitRequest.for_comparison(compared, n_worlds, RunOptions(keep=n_worlds))
         split = replace(split, outcomes=list(outcomes), is_dated=year is not None, explains_choices=False, **fields)
-        split = replace(split, subject=subject, shared=f"Also in the baseline: {shared}." if shared else "")
+        split = replace(split, subject=subject, shared=f"{heading}: {shared}." if shared else "")
         return answer_with_split(
             session, RunRequest("explain", (compared[1], compared[0]), country=code, year=year, split=split)
         )

@@ -148,22 +148,20 @@ def iter_pact_parts(
                 cause, direction = _find_main_cause(holdouts, actor)
                 row |= {"cause": cause, "phrase": describe_cause(cause, direction, facts)}
                 if cause in ("needed", "invitees"):
-                    row["phrase"] = _describe_invitees(holdouts, np.sign(row["difference"]), countries, facts)
+                    row["phrase"] = _describe_invitees(holdouts, actor, countries, facts)
             rows.append(row)
     yield _summarise_part("total", "Total", holdouts.shares.sum(0).round(), n_runs)
     yield from sorted(rows, key=lambda row: -abs(row["difference"]))
 
 
-def _describe_invitees(holdouts: Holdouts, sign: float, countries: Sequence[str], facts: StudyReferenceData) -> str:
-    """Name who signs in one scenario but is not invited in the other, and who has to sign there instead."""
-
-    def name_main(weights: Floats) -> str:
-        totals = np.maximum(sign * weights[: len(countries)], 0).sum(-1)
-        main = [code for code, total in zip(countries, totals, strict=True) if total > _MIN_SHARE * totals.max()]
-        return join_list([add_article_to_country_name(facts.countries[code].name) for code in main]) if main else ""
-
-    left_out = name_main(holdouts.left_out)
-    needed = name_main(holdouts.causes[list(PACT_CAUSES).index("needed")])
+def _describe_invitees(holdouts: Holdouts, actor: int, countries: Sequence[str], facts: StudyReferenceData) -> str:
+    """Name who signs in one scenario but is not invited in the other, and the actor if it has to sign there."""
+    names = [add_article_to_country_name(facts.countries[code].name) for code in countries]
+    sign = np.sign(holdouts.shares[actor].sum())
+    totals = np.maximum(sign * holdouts.left_out[: len(names)], 0).sum(-1)
+    main = [name for name, total in zip(names, totals, strict=True) if total > _MIN_SHARE * totals.max()]
+    left_out = join_list(main) if main else ""
+    needed = names[actor] if actor < len(names) else ""
     return Message(_INVITEE_PHRASES[bool(left_out), bool(needed)][int(sign > 0)], left_out=left_out, needed=needed)
 
 
