@@ -51,7 +51,7 @@ C020: {document: rust, actor: [allies, USA], kind: prediction, bears_on: [trust,
   text: "Lost confidence and the search for other partners will not end when Trump goes, and may not end at all."}
 C021: {document: rust, actor: [JPN], kind: figure, bears_on: [domestic, government_spread],
   text: "A far-right newcomer, Sanseito, emerged from the vote of July 2025 with 15 members of the upper chamber.",
-  note: "It won 14 seats at that election; 15 is its whole group in the chamber with the one it held before."}
+  note: "It won 14 seats and held one. The input, how much governments differ, is an estimate."}
 C022: {document: rust, speaker: Sanseito, actor: [JPN], kind: institution, bears_on: [domestic, hub_troops],
   text: "Under the constitution Sanseito has drafted, no foreign troops could stay in Japan."}
 C023: {document: rust, actor: [JPN], kind: claim, bears_on: [autonomy],
@@ -148,18 +148,21 @@ C065: {document: walt, actor: [KOR], kind: prediction, bears_on: [domestic, gove
   text: "The next president could be Lee Jae-myung, who doubts America more and would be gentler with Beijing and Pyongyang.",
   note: "Lee won the election of 3 June 2025."}
 C066: {document: walt, actor: [TWN], kind: figure, bears_on: [median_age],
-  text: "Taiwan's median age is 44.", note: "The UN has 43.5 for 2023."}
+  text: "Taiwan's median age is 44.",
+  note: "The input is of 2026; the UN has 43.5 for 2023."}
 C067: {document: walt, actor: [KOR], kind: figure, bears_on: [median_age],
-  text: "South Korea's median age is just under 45.", note: "The UN has 44.5 for 2023."}
+  text: "South Korea's median age is just under 45.",
+  note: "The input is of 2026; the UN has 44.5 for 2023."}
 C068: {document: walt, actor: [JPN], kind: figure, bears_on: [median_age],
-  text: "Japan's median age is just under 50.", note: "The UN has 49.0 for 2023."}
+  text: "Japan's median age is just under 50.",
+  note: "The input is of 2026; the UN has 49.0 for 2023."}
 C069: {document: walt, actor: [USA], kind: figure, bears_on: [demography],
   text: "The US median age is about 38.", note: "39.5 in the CIA World Factbook of 2025."}
 C070: {document: walt, actor: [CHN], kind: figure, bears_on: [demography],
   text: "China's median age is just over 40.", note: "Confirmed: 40.8 in the CIA World Factbook of 2025."}
 C071: {document: walt, actor: [IND, IDN, PHL], kind: figure, bears_on: [median_age],
   text: "Indians, Indonesians and Filipinos are far younger, most of them not yet 30.",
-  note: "The UN has 29.8 for Indonesia in 2023, and 30.7 in 2026."}
+  note: "The inputs are of 2026; the UN has 29.8 for Indonesia in 2023."}
 C072: {document: walt, actor: [JPN, KOR, TWN, CHN], kind: mechanism, bears_on: [demography, burden, working_age_change, median_age],
   text: "A greying, dwindling people can spare fewer workers for the barracks, so rearming gets dearer."}
 C073: {document: walt, actor: [allies], kind: mechanism, bears_on: [burden, defence_effort],
@@ -216,10 +219,10 @@ C097: {document: economist, actor: [asia, CHN, JPN], kind: claim, bears_on: [aff
   text: "For a good part of Asia, China has replaced Japan as the state to be afraid of."}
 C098: {document: economist, actor: [JPN], kind: figure, bears_on: [defence_effort],
   text: "In two years, to 2024, Japan's military outlays went up by half.",
-  note: "Budgets bear it out in yen: 5.4 trillion for fiscal 2022, 7.95 trillion for 2024, a rise of 47%."}
+  note: "In yen, budgets rose by 47%, from 5.4 to 7.95 trillion. The input is the level of 2025."}
 C099: {document: economist, actor: [JPN], kind: figure, bears_on: [defence_effort],
   text: "By 2027 security spending in Tokyo is to make up 2 per cent of GDP, against 1.2 before the build-up.",
-  note: "The goal counts defence-related items such as the coast guard; SIPRI's narrower figure for 2024 is 1.37%."}
+  note: "The goal is a spending plan, and counts items such as the coast guard. The input is SIPRI's narrower figure for 2025."}
 C100: {document: economist, actor: [JPN], kind: claim, bears_on: [duty_ceiling, defence_effort],
   text: "During Abe's long rule the legal curbs on Japanese arms were eased and outlays raised."}
 C101: {document: economist, actor: [allies, partners], kind: mechanism, bears_on: [support, security_guarantee, guarantee],
@@ -261,11 +264,12 @@ C118: {document: economist, actor: [USA, allies], kind: prediction, bears_on: [b
   text: "A second Trump term would bring new calls on partners to raise military budgets."}
 C119: {document: economist, actor: [TWN], kind: figure, bears_on: [defence_effort],
   text: "Taiwan's military share of GDP climbed from 1.8 to 2.5 per cent within eight years to 2024; the aim is 3.",
-  note: "SIPRI has 2.1% for 2024 and the CIA World Factbook 2.4%: the government counts special budgets."}
+  note: "The government counts special budgets. The input is SIPRI's figure for 2025."}
 C120: {document: economist, actor: [USA, TWN], kind: mechanism, bears_on: [crisis, crises, taiwan_strait, security_guarantee],
   text: "Making a show of military help to Taipei, rather than giving it quietly, brings a clash nearer."}
 C121: {document: economist, actor: [KOR], kind: claim, bears_on: [trust, hub_trust, korea],
-  text: "Of the treaty allies, Seoul has the most to fear from a Trump return."}
+  text: "Of the treaty allies, Seoul has the most to fear from a Trump return.",
+  note: "Japan's trust is put lower, because fewer Japanese tell polls that the US would defend them."}
 C122: {document: economist, actor: [KOR, USA, PRK], kind: claim, bears_on: [credibility_shock, troop_change, korea],
   text: "Big drills were called off once before, as a favour to Pyongyang while summits lasted."}
 C123: {document: economist, actor: [KOR, USA], kind: figure, bears_on: [hub_troops],
@@ -274,7 +278,8 @@ C123: {document: economist, actor: [KOR, USA], kind: figure, bears_on: [hub_troo
 C124: {document: economist, actor: [KOR], kind: mechanism, bears_on: [nuclear, troop_change, nuclear_latency],
   text: "A drawdown of those forces might lead Korea to build a bomb."}
 C125: {document: economist, actor: [KOR], kind: figure, bears_on: [nuclear_support, nuclear],
-  text: "More than 70 per cent of South Koreans favour a national nuclear weapon."}
+  text: "More than 70 per cent of South Koreans favour a national nuclear weapon.",
+  note: "The input agrees."}
 C126: {document: economist, actor: [USA], kind: claim, bears_on: [credibility_shock, commitment],
   text: "Europe is likelier than Asia to be left by America."}
 C127: {document: economist, actor: [nato], kind: figure, bears_on: [context],
@@ -315,10 +320,10 @@ C142: {document: doc004, actor: [USA, KOR, TWN], kind: claim, bears_on: [regime,
   text: "Washington helped Seoul and Taipei on the way from dictatorship to free elections late in the century."}
 C143: {document: doc004, actor: [TWN, JPN, KOR], kind: figure, bears_on: [regime],
   text: "The EIU's democracy index puts Taiwan 10th, Japan 16th and South Korea 22nd.",
-  note: "The ranking of 2023; in the 2024 edition Taiwan is 12th, Japan 16th, and Korea 32nd and down a class."}
+  note: "The ranks are of 2023; in 2024 they were 12th, 16th and 32nd. The inputs are V-Dem's, which puts Japan above Taiwan."}
 C144: {document: doc004, actor: [USA], kind: figure, bears_on: [regime, affinity],
   text: "The EIU's democracy index puts the US 28th.",
-  note: "28th is its place in the 2024 edition, with an unchanged score of 7.85."}
+  note: "The rank is of 2024. The input is V-Dem's, which puts the US above all three partners."}
 C145: {document: doc004, actor: [TWN, USA], kind: institution, bears_on: [taiwan_relations_act, guarantee, usa_twn],
   text: "When Washington recognised Beijing in 1979 it kept a link to Taipei by statute, weapons included."}
 C146: {document: doc004, speaker: Washington, actor: [USA, TWN, CHN], kind: mechanism, bears_on: [deterrence, security_guarantee, taiwan_strait],

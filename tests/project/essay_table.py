@@ -1,4 +1,4 @@
-"""Regenerate the table of values and essays in sim/docs/evidence.md: `python tests/project/essay_table.py`."""
+"""Regenerate the table of statements and values in sim/docs/evidence.md: `python tests/project/essay_table.py`."""
 
 from __future__ import annotations
 
@@ -8,14 +8,14 @@ from odd import BLOCK, ROOT, format_table
 
 from sim.common.schema.parameter_names import to_display_parameter_name
 from sim.evidence.loader import Evidence, load_evidence
-from sim.evidence.provenance import ESTIMATED
-from sim.evidence.records import ALLIES, EssayClaim, SourcedParameter
+from sim.evidence.records import EssayClaim
 from sim.output.text.evidence_lookup import find_claims_about_value
-from sim.scenario.loader import load_scenario
 
 DOCUMENT = ROOT / "sim" / "docs" / "evidence.md"
 PARAMETERS = ("hub_trust", "export_share_challenger", "working_age_change", "median_age")
-HEADER = ("country", "trust", "trade dependence", "workforce; age", "the essays")
+"""Every statement about these is listed. For other parameters, only figures are."""
+
+HEADER = ("the essay's statement", "parameter", "value used", "how they compare")
 ESSAYS = {
     "rust": "Rust",
     "walt": "Walt",
@@ -23,76 +23,45 @@ ESSAYS = {
     "doc004": "unsigned",
     "jimbo-ratner": "Jimbo/Ratner",
 }
+VALUE_FORMATS = {
+    "percent": "{:g}%",
+    "percent_change": "{:+g}%",
+    "percent_of_gdp": "{:g}% of GDP",
+    "thousand_persons": "{:g} thousand",
+    "billion_usd": "{:,g}bn USD",
+}
 
 
-def _format_source(*parameters: SourcedParameter) -> str:
-    """Name the sources of values. Those of an estimate are only background, so they are left out."""
-    sources: list[str] = []
-    for parameter in parameters:
-        sources += ["estimate"] if parameter.provenance == ESTIMATED else parameter.source
-    return f"({', '.join(dict.fromkeys(sources))})"
-
-
-def _format_values(evidence: Evidence, code: str) -> list[str]:
-    trust, trade, workforce, age = (evidence.countries[code].parameters[name] for name in PARAMETERS)
-    return [
-        f"{trust.value:.2f} {_format_source(trust)}",
-        f"{trade.value:.1f}% {_format_source(trade)}",
-        f"{workforce.value:+.1f}%; {age.value:.1f} {_format_source(workforce, age)}",
-    ]
-
-
-def _format_claims(claims: dict[str, EssayClaim], shown: set[str]) -> str:
-    """Give each claim's text, or only its number if an earlier row has the text."""
-    parts = []
-    for name, claim in sorted(claims.items()):
-        parts.append(f"{name}." if name in shown else f"{name} ({ESSAYS[claim.document]}): {claim.text}")
-        shown.add(name)
-    return " ".join(parts) or "nothing"
+def _format_values(evidence: Evidence, claim: EssayClaim, name: str) -> str:
+    """Format a parameter's value for each country that a claim is about; empty if there is none."""
+    values = []
+    for code, owner in {**evidence.countries, **evidence.powers}.items():
+        if name in owner.parameters and claim in find_claims_about_value(evidence, code, name):
+            parameter = owner.parameters[name]
+            number = VALUE_FORMATS.get(parameter.unit, "{:g}").format(parameter.value)
+            values.append(f"{code} {number}")
+    return ", ".join(values)
 
 
 def format_essay_table(evidence: Evidence) -> str:
-    """Format a row for each country of the status quo, and one for the claims about all allies."""
-    rows = []
-    shown: set[str] = set()
-    about_allies: dict[str, EssayClaim] = {}
-    codes = load_scenario("status_quo", (), evidence).include
-    for code in sorted(codes, key=lambda code: evidence.countries[code].name):
-        own: dict[str, EssayClaim] = {}
-        shared: dict[str, EssayClaim] = {}
-        for name in PARAMETERS:
-            for claim in find_claims_about_value(evidence, code, name):
-                (shared if ALLIES in claim.actor else own)[claim.id] = claim
-        about_allies |= shared
-        label = evidence.countries[code].name + ("\\*" if shared else "")
-        rows.append((label, *_format_values(evidence, code), _format_claims(own, shown)))
-    rows.append(("\\*US allies", "", "", "", _format_claims(about_allies, shown)))
-    return format_table(HEADER, rows)
-
-
-def format_figure_table(evidence: Evidence) -> str:
-    """Format a row for each figure of the essays that concerns a parameter."""
-    owners = {**evidence.countries, **evidence.powers}
-    rows = []
+    """Format a row for each statement of the essays that concerns a value. Rows that are otherwise equal are merged."""
+    statements: dict[tuple[str, ...], list[str]] = {}
     for claim in evidence.claims.values():
-        if claim.kind != "figure":
-            continue
-        values = [
-            f"`{code}.{to_display_parameter_name(name)}` {owner.parameters[name].value:g}"
-            for code, owner in owners.items()
-            for name in claim.bears_on
-            if name in owner.parameters and claim in find_claims_about_value(evidence, code, name)
-        ]
+        values = {}
+        for name in claim.bears_on:
+            is_listed = claim.kind == "figure" or name in PARAMETERS
+            if is_listed and (text := _format_values(evidence, claim, name)):
+                values[f"`{to_display_parameter_name(name)}`"] = text
         if values:
-            rows.append((f"{claim.id} ({ESSAYS[claim.document]}): {claim.text}", ", ".join(values)))
-    return format_table(("the essay's figure", "the model's value"), rows)
+            cells = ("; ".join(values), "; ".join(values.values()), claim.note or "No figure.")
+            statements.setdefault(cells, []).append(f"{claim.id} ({ESSAYS[claim.document]}): {claim.text}")
+    return format_table(HEADER, [(" ".join(texts), *cells) for cells, texts in statements.items()])
 
 
 def regenerate_table(text: str, evidence: Evidence) -> str:
-    """Return the document with its generated tables rebuilt from the evidence."""
-    tables = {"essays": format_essay_table(evidence), "figures": format_figure_table(evidence)}
-    blocks = {name: f"<!-- generated: {name} -->\n{table}\n<!-- end of {name} -->" for name, table in tables.items()}
-    return BLOCK.sub(lambda match: blocks[match["name"]], text)
+    """Return the document with its generated table rebuilt from the evidence."""
+    block = f"<!-- generated: essays -->\n{format_essay_table(evidence)}\n<!-- end of essays -->"
+    return BLOCK.sub(lambda _: block, text)
 
 
 if __name__ == "__main__":
