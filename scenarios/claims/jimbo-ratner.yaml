@@ -33,7 +33,15 @@ C038:
   expect:
     - {outcome: members.ever, countries: [AUS], change: higher}
 C039: {untested: history, why: "It describes how Australian forces are changing."}
-C040: {untested: outside, why: "How ready forces are to fight side by side is not part of the model beyond the depth of ties."}
+C040:
+  question: Is the pact less likely if the Philippines is not ready for joint operations?
+  because: >-
+    The pact is offered with half its joint planning. This shows what would follow, not whether Philippine forces are ready.
+  assumption: the least ready member sets the pace for all, and halves the pact's preparedness
+  without: asian_nato
+  with: pact_unready
+  expect:
+    - {outcome: pact_in_force.ten_years, change: lower}
 C041:
   question: Do non-aligned states accept loose ties that bind them to nothing?
   because: >-

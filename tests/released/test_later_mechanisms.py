@@ -90,9 +90,11 @@ def test_own_tariff_type_that_names_china_is_applied_once_and_only_by_its_own_ru
     assert not levers.challenger_tariff.any()
 
 
-def test_pickled_model_without_the_later_inputs_continues():
+def test_pickled_model_without_the_later_inputs_continues(monkeypatch):
     older, expected = (sim.PactModel("asian_nato", world=0, sets={"horizon.end": 2028}) for _ in range(2))
     del vars(older.levers)["challenger_tariff"], vars(older.coefficients)["crisis_foresight"]
+    del vars(older.coefficients)["emboldening"]
+    monkeypatch.setattr("sim.api.model.MODEL_VERSION", 11)
     loaded = pickle.loads(pickle.dumps(older))
     for model in (loaded, expected):
         model.run_model()

@@ -27,6 +27,7 @@ class Headquarters(Policy):
     example: ClassVar[str] = "{type: headquarters, start: 2027}"
     type: Literal["headquarters"]
     command: float = 0.3
+    emboldening: float = 0.0
 
     def apply(self, levers, grid):
         levers.coercion *= 1 - self.command * grid.cover(self.span)
@@ -61,6 +62,8 @@ PACT = {"start": 2027, "invited": ["JPN", "AUS", "PHL"], "in_force": True}
 TRUST = {"start": 2027, "parameter": "countries.JPN.hub_trust", "value": 0.1}
 BOMB = {"start": 2027, "parameter": "countries.JPN.nuclear_armed", "value": 1}
 LATER_SCENARIOS = [
+    "cha_view",
+    "pact_unready",
     "japan_says_no",
     "network_alone",
     "nuclear_threats",
@@ -106,6 +109,20 @@ def test_bare_name_still_means_the_field_of_a_custom_policy():
     mine = {"extends": "asian_nato", "policies": [{"type": "headquarters", "start": 2028}]}
     pact, headquarters = sim.load_scenario(mine, sets=["command=0.5"]).policies
     assert (pact.command, headquarters.command) == (None, 0.5)
+
+
+def test_later_coefficient_leaves_its_bare_name_to_the_field_of_a_custom_policy(evidence):
+    mine = {"extends": "asian_nato", "policies": [{"type": "headquarters", "start": 2028}]}
+    baseline, changed = load_and_harmonise_scenarios(["asian_nato", mine], ["emboldening=0.5"], evidence)
+    assert (baseline.parameters, changed.parameters, changed.policies[1].emboldening) == ({}, {}, 0.5)
+    assert sim.load_scenario(mine, sets=["parameters.emboldening=0.5"]).parameters == {"emboldening": 0.5}
+
+
+def test_own_scenario_with_a_later_name_wins_but_is_no_parent_of_a_built_in_one():
+    Path("scenarios").mkdir()
+    Path("scenarios/treaty_fails_test.yaml").write_text("title: MINE\nextends: status_quo", encoding="utf-8")
+    assert sim.load_scenario("treaty_fails_test").title == "MINE"
+    assert {policy.id for policy in sim.load_scenario("pact_fails_test").policies} == {"pact", "test", "blow"}
 
 
 def test_bare_name_means_the_later_field_if_no_other_type_has_it(monkeypatch):

@@ -1,6 +1,6 @@
 """A structural alternative: a bilateral treaty lets the hub restrain a claimant, and other backing emboldens it.
 
-This is Victor Cha's account of the hub and spokes. Countries do not foresee it.
+This assumes Victor Cha's account of the hub and spokes. It is off by default, and countries do not foresee it.
 """
 
 from __future__ import annotations
@@ -17,26 +17,35 @@ if TYPE_CHECKING:
 
 
 def compute_emboldening_factor(batch: WorldBatch, posture: Ints) -> Floats:
-    """Return the factor by which claimants' boldness multiplies the crises at each flashpoint; 1 in the base year."""
+    """Return the factor by which claimants' boldness multiplies the crisis rate; shape (flashpoints, worlds).
+
+    Only a change since the base year counts. At an `emboldening` of 0.44, full backing for the holders of half the
+    claims gives `1.44 ** 0.5 = 1.2`.
+    """
     emboldening = batch.coefficients.emboldening
     if is_zero(emboldening):
         return np.ones(1)
-    evidence = batch.inputs.evidence
-    in_base_year = batch.base_conditions.guarantee * ~np.array(evidence.treaty)[:, None]
-    added_backing = (compute_unchecked_backing(batch, posture) - in_base_year) * ~batch.state.fallen
-    return np.asarray((1 + emboldening) ** weighted_sum(batch.claim_weights, added_backing))
+    had_treaty = np.array(batch.inputs.evidence.treaty)[:, None]
+    base_backing = batch.base_conditions.guarantee * ~had_treaty
+    added_backing = compute_unchecked_backing(batch, posture) - base_backing
+    mean_added_backing = weighted_sum(batch.claim_weights, added_backing * ~batch.state.fallen)
+    return np.asarray((1 + emboldening) ** mean_added_backing)
 
 
 def compute_unchecked_backing(batch: WorldBatch, posture: Ints) -> Floats:
-    """Return the backing that gives the hub no hold over a country, 0 to 1: a promise without a treaty, or a pact."""
-    pact = batch.pact
-    promised = batch.conditions.guarantee * (1 + batch.levers.guarantee[batch.t].clip(-1, 0)) * ~batch.state.treaty
-    if pact is None:
-        return np.asarray(promised)
+    """Return the backing that gives the hub no hold over a country, 0 to 1; shape (countries, worlds).
 
-    # The hub's command gives it the same hold as a treaty. A pact that it leads usually comes with one.
-    hub_commands = pact.command == "us"
-    if hub_commands or (pact.led and not pact.replaces):
-        promised = promised * (posture != batch.inputs.evidence.member)
-    by_pact = 0.0 if hub_commands else batch.pact_duty * is_defended_by_pact(batch, posture)
-    return np.asarray(np.maximum(promised, by_pact))
+    It is the larger of the hub's promise without a treaty, and the duty of a pact that the hub does not command.
+    """
+    withdrawn_share = -batch.levers.guarantee[batch.t].clip(-1, 0)
+    promise: Floats = batch.conditions.guarantee * (1 - withdrawn_share) * ~batch.state.treaty
+    pact = batch.pact
+    if pact is None:
+        return promise
+
+    is_outsider = posture != batch.inputs.evidence.member
+    if pact.command == "us":  # this gives the hub the same hold over members as a treaty
+        return np.asarray(promise * is_outsider)
+    if pact.led and not pact.replaces:  # membership comes with a treaty
+        promise = promise * is_outsider
+    return np.asarray(np.maximum(promise, batch.pact_duty * is_defended_by_pact(batch, posture)))

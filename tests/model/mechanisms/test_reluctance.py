@@ -7,7 +7,7 @@ import pytest
 from model_runs import IMPOSED_PACT, build_model, get_row, run_until
 
 import sim
-from sim.model.mechanisms.offers import negotiate_pact, offer_treaties
+from sim.model.mechanisms.offers import compute_reluctance, negotiate_pact, offer_treaties
 
 PACT = IMPOSED_PACT | {"in_force": False, "invited": ["JPN", "VNM"], "quorum": 2}
 TREATY = {"type": "treaty_offer", "start": 2027, "countries": ["VNM", "TWN"]}
@@ -38,6 +38,18 @@ def test_residual_counts_only_against_a_pact_with_the_us(led, cost):
     without_residual, with_residual = model.state.signing_gain[row]
     assert without_residual - with_residual == pytest.approx(cost)
     assert model.signing_terms[:, row].sum(0) == pytest.approx(model.state.signing_gain[row])
+
+
+@pytest.mark.parametrize(
+    ("parameters", "cost"), [({}, 0.2878), ({"heed": 4}, 0.5756), ({"further_rung": 1}, 0), ({"heed": 0}, 10)]
+)
+def test_each_skipped_posture_has_a_cost(parameters, cost):
+    """A country that accommodates China skips two postures, a hedger one, and a partner or an ally none."""
+    model = build_model(PACT, worlds=4, parameters=parameters)
+    model.residual = np.zeros_like(model.residual)
+    postures = np.broadcast_to(np.arange(4), model.state.posture.shape)
+    for offered in (model.inputs.evidence.ally, model.inputs.evidence.member):
+        assert compute_reluctance(model, offered, postures)[0] == pytest.approx([2 * cost, cost, 0, 0], abs=1e-3)
 
 
 def make_scenario(policy):
