@@ -10,7 +10,7 @@ import numpy as np
 
 from sim.common.schema.outcomes import ALL
 from sim.common.utils.formatting import format_percent
-from sim.common.utils.messages import Message, join_commas, join_sentences
+from sim.common.utils.messages import Message, join_commas
 from sim.common.utils.statistics import CONFIDENCE_LEVEL, MIN_RUNS_FOR_SHARE, student_t_quantile, wilson_interval
 from sim.output.summary.assumptions import describe_assumption
 from sim.output.summary.parts import ChanceRange, Change, Pact
@@ -71,7 +71,7 @@ def build_pact(results: StudyResults, scenario: str) -> Pact | None:
     is_always_imposed = terms.is_imposed and not has_conditional_pact(results, scenario)
     chance_sentence: str = Message("All invited countries join the pact; none is asked.")
     if not is_always_imposed:
-        chance_sentence = _describe_chance(results, deadline, chance_text, change)
+        chance_sentence = _describe_chance(results, scenario, deadline, chance_text, change)
 
     rows = _list_examined_assumptions(results, scenario, outcome)
     chance_range = _find_chance_range(results, rows)
@@ -89,7 +89,7 @@ def build_pact(results: StudyResults, scenario: str) -> Pact | None:
         has_new_votes=has_new_votes(results, scenario),
         offer_year=offer_year,
         chance_sentence=chance_sentence,
-        chance_details="" if is_always_imposed else _describe_chance_details(results, scenario, chance, change),
+        chance_details="" if is_always_imposed else _describe_chance_details(results, deadline, chance, change),
         quorum_sentence="" if is_always_imposed else _describe_who_must_agree(results, scenario, terms),
         range_sentence=_describe_range(chance_range, rows[0], deadline) if rows else "",
         votes_sentence=describe_votes(votes, offer_year) or _describe_members(results, scenario, terms),
@@ -140,8 +140,19 @@ def _describe_who_must_agree(results: StudyResults, scenario: str, terms: _Terms
     )
 
 
-def _describe_chance(results: StudyResults, deadline: str, chance_text: str, change: Change | None) -> str:
-    """State the chance of a pact, and that of the baseline if it offers one too."""
+def _describe_chance(
+    results: StudyResults, scenario: str, deadline: str, chance_text: str, change: Change | None
+) -> str:
+    """State the chance of a pact, and that of the baseline if it offers one too, or else that by the last year."""
+    ever = results.level_rows(scenario, _EVER_IN_FORCE).get(ALL)
+    if change is None and ever is not None and int(deadline) != results.last_year:
+        return Message(
+            "The pact forms by {year} in {runs}, and by {last_year} in {share}.",
+            year=deadline,
+            runs=chance_text,
+            last_year=results.last_year,
+            share=format_share(ever["mean"], results.world_count),
+        )
     if change is None:
         return Message("The pact forms by {year} in {runs}.", year=deadline, runs=chance_text)
     return Message(
@@ -154,22 +165,15 @@ def _describe_chance(results: StudyResults, deadline: str, chance_text: str, cha
     )
 
 
-def _describe_chance_details(results: StudyResults, scenario: str, chance: float, change: Change | None) -> str:
-    """State the margin of error of a pact's chance, if that is wide, and its chance by the last year."""
-    _, deadline = get_pact_formation_outcome(results, scenario)
-    sentences = []
+def _describe_chance_details(results: StudyResults, deadline: str, chance: float, change: Change | None) -> str:
+    """State the margin of error of a pact's chance, if that is wide."""
     # A paired change can be clear although the interval includes the baseline's chance, which would confuse.
     has_changed = change is not None and change.is_clear
     if MIN_RUNS_FOR_SHARE <= results.world_count < _MIN_RUNS_WITHOUT_MARGIN and not has_changed:
         low, high = wilson_interval(np.array(chance * results.world_count), results.world_count)
         interval = format_share_interval(float(low), float(high))
-        sentences.append(Message("Chance by {year}: {interval}.", year=deadline, interval=interval))
-
-    ever = results.level_rows(scenario, _EVER_IN_FORCE).get(ALL)
-    if change is None and ever is not None and int(deadline) != results.last_year:
-        runs = format_share_of_runs(ever["mean"], results.world_count)
-        sentences.append(Message("By {year}, the pact forms in {runs}.", year=results.last_year, runs=runs))
-    return join_sentences(sentences)
+        return Message("Chance by {year}: {interval}.", year=deadline, interval=interval)
+    return ""
 
 
 def _list_examined_assumptions(results: StudyResults, scenario: str, outcome: str) -> list[Row]:

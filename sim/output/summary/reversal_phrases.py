@@ -127,6 +127,14 @@ class Conclusion:
         return rounded if low < rounded < high else point
 
     @property
+    def relative_turning_point(self) -> float:
+        """The turning point as a share of the assumption's central value. NaN if that is 0, or if a policy sets it."""
+        for number in self.results.scenario_rows("numbers", self.row["scenario"]):
+            if number["path"] == self.row["parameter"] and number["value"] and not number["set_for"]:
+                return self.turning_point / float(number["value"])
+        return math.nan
+
+    @property
     def phrase(self) -> str:
         """The direction and its condition, such as "more crises, unless provocation is below 0.6"."""
         parts = {"direction": self.direction, "condition": self.condition}

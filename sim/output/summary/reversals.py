@@ -32,6 +32,8 @@ def build_reversals(
     for outcome, row in examined:
         if row["verdict"] != "reverses" or rounds_to_zero(outcome, row["reversed_difference"]):
             continue
+        if rounds_to_zero(outcome, row["difference"]):  # there is nothing to reverse
+            continue
         if Conclusion(results, row).is_changed(row["parameter"]):  # an older study may name the change itself
             continue
         if not is_ended_by_conquest(results.manifest, outcome, scenario, row["sign"]):
@@ -78,7 +80,8 @@ def _build_reversal(results: StudyResults, rows: Sequence[Row]) -> Reversal:
     )
 
 
-def _describe_threshold(reversal: Reversal) -> str:
+def describe_threshold(reversal: Reversal) -> str:
+    """Return a phrase such as "below about 0.4"."""
     template = translatable("below about {value}" if reversal.side == "below" else "above about {value}")
     return Message(template, value=reversal.turning_point)
 
@@ -92,11 +95,11 @@ def _describe_reversals(reversals: Sequence[Reversal]) -> str:
         else "{effects} if “{meaning}” is {threshold}",
         effects=first.effects,
         meaning=first.assumption.meaning,
-        threshold=_describe_threshold(first),
+        threshold=describe_threshold(first),
         span=first.assumption.span,
     )
     template = translatable("{effects} if it is {threshold}")
-    rest = [Message(template, effects=end.effects, threshold=_describe_threshold(end)) for end in others]
+    rest = [Message(template, effects=end.effects, threshold=describe_threshold(end)) for end in others]
     return join_semicolons([clause, *rest])
 
 

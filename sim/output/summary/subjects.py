@@ -70,6 +70,8 @@ def state_posture(results: StudyResults, before: Mapping[str, float], after: Map
     (old, _), (new, share) = find_usual_posture(results, before), find_usual_posture(results, after)
     words = {"posture": results.posture_label(new), "share": format_percent(share)}
     if old == new:
+        if after.get(MEMBER) and any(map(results.manifest.has_hubless_pact, results.scenarios)):
+            return Message(_KEPT_POSTURES[""], **words)  # members may stay allies too, but are not counted
         return Message(_KEPT_POSTURES.get(new, _KEPT_POSTURES[""]), **words)
     return Message(
         "Its likeliest posture changes from “{old}” to “{posture}”, in {share} of runs.",

@@ -11,6 +11,7 @@ from sim.output.summary.country_rows import (
     CAPABILITY,
     MIN_POSTURE_SHARE,
     MIN_REGIONAL_CHANGE,
+    PROFILE,
     WILLING_LABEL,
     label_alignment,
     list_country_rows,
@@ -27,13 +28,14 @@ from sim.studies.analysis.results import StudyResults
 from sim.studies.sweeps.overview import WILLING
 
 
-def read_country_rows(reader: SweepRowReader, code: str) -> list[tuple[SweepRow, str]]:
+def read_country_rows(reader: SweepRowReader, code: str, *, with_trust: bool = False) -> list[tuple[SweepRow, str]]:
     """Return the rows of a country that a grid has measured, each with its posture if it is the share of one."""
     member = SweptOutcome.from_scoped(scope_outcome(reader.results, f"posture.{MEMBER}.end", code))
     has_members = bool((reader.read(member, "").means > 0).any())
     rows = []
     conquests = _find_conquest_outcome(reader, code)
-    for selected, label, posture in list_country_rows(reader.results, code, conquests, has_members=has_members):
+    listed = list_country_rows(reader.results, code, conquests, has_members=has_members, with_trust=with_trust)
+    for selected, label, posture in listed:
         rows.append((reader.read(SweptOutcome.from_scoped(selected), label), posture))
     willing = replace(member, outcome=replace(member.outcome, name=WILLING, decimals=0))
     rows.append((reader.read(willing, WILLING_LABEL), ""))
@@ -49,19 +51,21 @@ def _find_conquest_outcome(reader: SweepRowReader, code: str) -> str:
     return EXPECTED_CONQUESTS.name
 
 
-def narrow_to_country(results: StudyResults, summary: SweepSummary, code: str, *, with_others: bool) -> SweepSummary:
+def narrow_to_country(
+    results: StudyResults, summary: SweepSummary, code: str, *, with_others: bool, with_profile: bool = False
+) -> SweepSummary:
     """Keep a country's alignment and postures, and its other rows that move; then also those of others."""
     reader = SweepRowReader(results)
     finder = EffectFinder(results, reader.factors)
     rows: list[SweepRow] = []
-    for row, posture in read_country_rows(reader, code):
+    for row, posture in read_country_rows(reader, code, with_trust=with_profile):
         name = row.selected.outcome.name
         if name in (CAPABILITY, ECONOMIC_LOSS):
             row = row.relate_to_baseline(as_index=name == CAPABILITY)
         effect = finder.locate(row) if finder.axes else None
         moves = effect and effect.change.is_clear and not rounds_to_zero(row.selected.outcome, effect.size)
         is_held = posture and (row.means >= MIN_POSTURE_SHARE).any()
-        if not rows or moves or is_held or name == WILLING:
+        if not rows or moves or is_held or name == WILLING or (with_profile and name in PROFILE):
             rows.append(row)
 
     if with_others:

@@ -166,6 +166,7 @@ def _request_split_of_study(
     """Return the request that splits a scenario's effects in a saved comparison's runs, and what `--set` changed."""
     from sim.pipeline.saved.rerun import apply_cli_overrides_to_request, build_rerun_request
     from sim.pipeline.saved.saved_comparison import restore_baseline
+    from sim.scenario.comparison.held_values import hold_by_row
     from sim.studies.analysis.tables.ranking import get_ranked_outcome, list_outcomes_for_ranking
 
     manifest = study.manifest
@@ -177,6 +178,8 @@ def _request_split_of_study(
         varied, changes = apply_cli_overrides_to_request(session, saved, None, {})
         if changes:
             baseline, scenario = varied.scenarios[0], varied.scenarios[manifest.names.index(scenario.name)]
+            if manifest.kind == "ranking":
+                baseline, scenario = hold_by_row((baseline, scenario))
             varies = ParentStudyLink(study=manifest.study, changes=changes)
 
     run_options = RunOptions.from_manifest(manifest.options)
