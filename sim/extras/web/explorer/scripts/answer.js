@@ -18,6 +18,7 @@ const TOO_FEW_WORLDS = {
     joinSentences("The charts and the dots show all runs.", "Simulate more runs to get an answer."),
   ],
   number: [0, 0],
+  allJoin: "",
   cells: [],
   levels: [],
   colours: [],
@@ -31,7 +32,7 @@ export function currentSummary() {
 }
 
 /**
- * Show the headline, with its number emphasised.
+ * Show the headline, with its number emphasised, and what a pact would change.
  * @param {Summary} summary
  */
 function renderHeadline(summary) {
@@ -46,6 +47,7 @@ function renderHeadline(summary) {
       new Text(headline.slice(end)),
     ),
   );
+  if (summary.allJoin) byId("answer").append(element("p", { id: "all-join" }, summary.allJoin));
 }
 
 /** Withdraw the headline while a preview is on display, because it would describe the previous setting. */
