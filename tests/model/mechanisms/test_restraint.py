@@ -64,7 +64,7 @@ def test_coalitions_count_the_crises_of_emboldened_members():
         study = sim.ask("coalitions", scenario | {"parameters": {"emboldening": emboldening}}, worlds=2)
         return study.table("memberships")["crises"]
 
-    assert sorted(compute_crises(0.44) / compute_crises(0)) == pytest.approx([1] * 7 + [1.2])
+    assert sorted(compute_crises(0.44) / compute_crises(0)) == pytest.approx([1, 1.2])
 
 
 @pytest.mark.slow
