@@ -5,9 +5,8 @@ from __future__ import annotations
 from sim.common.storage.sheets import Sheet, SheetCell
 from sim.errors import SourceLocation
 from sim.output.sheets.cells import EFFECT_HEADINGS, convert_change, convert_level
+from sim.output.sheets.headings import head_selected_outcome
 from sim.output.summary.rows import build_change
-from sim.output.summary.shown_outcomes import show_outcome
-from sim.output.wording.outcome_headings import label_places
 from sim.studies.analysis.results import SELECTION_OPTION
 from sim.studies.analysis.stored_outcomes import StoredOutcomeLookup
 
@@ -23,7 +22,7 @@ def build_selection_sheet(lookup: StoredOutcomeLookup) -> Sheet:
     for key in results.manifest.options.get(SELECTION_OPTION, ()):
         selected = results.outcome_resolver.resolve(key, SourceLocation(SELECTION_OPTION))
         outcome = selected.outcome
-        labels = [show_outcome(results, selected, with_place=False).label, *label_places(results, [selected])]
+        labels = head_selected_outcome(results, selected)
         for scenario, row in lookup.read_by_scenario(selected).items():
             cells: list[SheetCell] = [*labels, results.manifest.title(scenario), row["worlds"]]
             cells += [convert_level(outcome, row[column]) for column in levels]

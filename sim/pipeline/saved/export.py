@@ -55,7 +55,6 @@ def export_tables(
 def _build_main_sheets(study: StoredStudy) -> list[Sheet]:
     # These imports are slow, and other exports do not need them.
     from sim.output.sections.ranking import shows_ranking
-    from sim.output.sheets.former_headings import restore_power_labels_in_sheet
     from sim.output.sheets.scenarios import build_ranking_sheets, build_summary_sheets
     from sim.output.sheets.selection import build_selection_sheet
     from sim.output.sheets.sweeps import build_sweep_sheets
@@ -75,4 +74,4 @@ def _build_main_sheets(study: StoredStudy) -> list[Sheet]:
             sheets.append(build_selection_sheet(StoredOutcomeLookup(study, results, warns=False)))
         except InputError as error:  # it may need the user's own outcome, or tables that have been deleted
             log_warning(f"the selected outcomes are left out: {error.problems[0].sentence}")
-    return [restore_power_labels_in_sheet(results, sheet).drop_empty_columns() for sheet in sheets if sheet.rows]
+    return [sheet.drop_empty_columns() for sheet in sheets if sheet.rows]

@@ -1,4 +1,4 @@
-"""The labels of 0.12.0, kept where scripts select by them: in generated titles and in exported headings."""
+"""Name settings in generated titles and exported headings. Scripts select by these texts, so never reword them."""
 
 from __future__ import annotations
 
@@ -10,28 +10,33 @@ from sim.common.parsing.country_groups import GROUPS
 from sim.common.schema.labels import replace_roles_with_power_names
 from sim.common.schema.manifest import Manifest
 from sim.common.schema.metadata import StudyReferenceData
-from sim.common.utils.formatting import COEFFICIENT_LABELS, humanize_setting_path, join_words
+from sim.common.schema.stored_policies import get_builtin_type
+from sim.common.utils.formatting import humanize_setting_path, join_words
+from sim.common.utils.released_words import COEFFICIENTS, COUNTRY_PARAMETERS, POLICY_FIELDS
 from sim.evidence.records import ALL_COUNTRIES
 from sim.policy.base import DisplayNames
 from sim.policy.builtin import find_stored_policy_class
-from sim.scenario.wording import setting_labels
-from sim.scenario.wording.setting_labels import COUNTRY_PARAMETER_LABELS, find_policy_entry
+from sim.scenario.wording.setting_labels import find_policy_entry, find_reach, find_varied_scenario, list_places
 
 _RELATIVE_LABELS = {"*": "factor on", "/": "divisor of", "+": "increase in", "-": "decrease in"}
 _LIST_LABELS = {"+": "added to", "-": "removed from"}
 
 
-def label_former_dimension(manifest: Manifest, row: Mapping[str, Any]) -> str:
+def label_released_dimension(manifest: Manifest, row: Mapping[str, Any]) -> str:
     """Return the label of a row of the table `dimensions`."""
-    path, possessives = row["path"], build_possessive_names(setting_labels.list_places(manifest.facts))
-    scenario = setting_labels.find_varied_scenario(manifest, path)
-    label = label_former_setting(path, scenario, manifest.facts, possessives, str(row["meaning"]))
+    path, possessives = row["path"], build_possessive_names(list_places(manifest.facts))
+    scenario = find_varied_scenario(manifest, path)
+    label = label_released_setting(path, scenario, manifest.facts, possessives, str(row["meaning"]))
     if operator := manifest.options.get("operators", {}).get(path):
         label = f"{(_RELATIVE_LABELS if row['central'] in (0, 1) else _LIST_LABELS)[operator]} {label}"
-    return label + setting_labels.describe_reach(manifest, path)
+    titles, left_out, differs = find_reach(manifest, path)
+    if left_out:
+        countries = join_words(left_out, "or") if len(left_out) <= 2 else f"{len(left_out)} countries"
+        label += f" ({'in some scenarios ' if differs else ''}not {countries})"
+    return f"{label} in {join_words(titles)}" if titles else label
 
 
-def label_former_setting(
+def label_released_setting(
     path: str, scenario: Mapping[str, Any], metadata: StudyReferenceData, possessives: DisplayNames, meaning: str = ""
 ) -> str:
     """Return a label such as `Japan's trust in the US`. A coefficient without one is named by its `meaning`."""
@@ -45,10 +50,11 @@ def label_former_setting(
     if section == "policies":
         entry = find_policy_entry(scenario, owner)
         if entry.get("type") == "set_parameter" and field == "value":
-            return label_former_setting(entry["parameter"], scenario, metadata, possessives)
+            return label_released_setting(entry["parameter"], scenario, metadata, possessives)
         policy_class = find_stored_policy_class(entry)
         if policy_class and field in policy_class.numbers:
-            label = replace_roles_with_power_names(policy_class.numbers[field], metadata)
+            label = POLICY_FIELDS.get(f"{get_builtin_type(entry)}.{field}", policy_class.numbers[field])
+            label = replace_roles_with_power_names(label, metadata)
             payer = _name_tariff_payers(entry, possessives)
             return f"{label} on {payer} exports" if payer else label
         return fallback
@@ -56,7 +62,7 @@ def label_former_setting(
     possessive = possessives.get(owner, GROUPS[owner].possessive if owner in GROUPS else None)
     if possessive is None or not field:
         return fallback
-    label = COUNTRY_PARAMETER_LABELS.get(field, field.replace("_", " "))
+    label = COUNTRY_PARAMETERS.get(field, field.replace("_", " "))
     return f"{possessive} {replace_roles_with_power_names(label, metadata)}"
 
 
@@ -75,7 +81,7 @@ def _name_tariff_payers(entry: Mapping[str, Any], possessives: DisplayNames) -> 
 
 def _label_coefficient(name: str, meaning: str) -> str:
     """Return a coefficient's label with a lower-case initial, or else the main clause of its meaning."""
-    if label := COEFFICIENT_LABELS.get(f"law.{name}"):
+    if label := COEFFICIENTS.get(f"law.{name}"):
         return label[:1].lower() + label[1:]
     return re.sub(r"^\w+: |; .*", "", meaning)
 

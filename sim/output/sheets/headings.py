@@ -1,0 +1,270 @@
+"""The headings and row labels of exported sheets.
+
+Scripts select by them, so never reword one. They are built from the keys of outcomes and settings, and from
+`released_words`, but never from the text of a screen.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from sim.common.schema.labels import replace_roles_with_power_names
+from sim.common.schema.outcomes import ALL, YEAR_SEPARATOR, Outcome, define_for_scope, strip_suffix
+from sim.common.schema.outcomes.on_request import find_power_role
+from sim.common.schema.outcomes.resolver import ScopedOutcome
+from sim.common.utils.formatting import MINUS, append_unit_to_label, format_number, format_unit
+from sim.common.utils.messages import capitalize_first
+from sim.common.utils.released_words import OUTCOMES
+from sim.output.sweeps.summary_parts import SweepRow
+from sim.output.wording.outcome_headings import find_outcome_years
+from sim.scenario.wording.released_labels import label_released_dimension
+from sim.studies.analysis.results import Row, StudyResults
+from sim.studies.sweeps.results.grid_axes import label_numbers
+
+_MAIN_OUTCOMES = {
+    "hub_countries.end": "Countries with {hub}",
+    "challenger_countries.end": "Countries with {challenger}",
+    "members.end": "Pact members",
+    "flashpoint_deterrence.mean": "Defenders win a clash",
+    "crises.sum": "Crises",
+    "expected_wars.sum": "Expected wars",
+    "wars.sum": "Wars",
+    "effort.mean": "Mean defence spending",
+    "nuclear.end": "Nuclear-armed countries",
+    "economic_loss.sum": "Economic loss",
+    "trade_loss.mean": "Peacetime trade loss",
+    "pact_in_force.ten_years": "Pact forms",
+    "pact_in_force.ever": "Pact forms",
+}
+_POSITIONS = {"alignment.end": "Mean alignment", "side.end": "Mean side"}
+_REGIONAL_OUTCOMES = _MAIN_OUTCOMES | _POSITIONS | {"war_loss.sum": "First-year war losses"}
+_CONQUESTS = {"conquered.end": "{} conquered", "expected_conquests.sum": "Expected conquest of {}"}
+_MAIN_UNITS = {
+    "effort.mean": "% of GDP",
+    "economic_loss.sum": "% of a year's GDP",
+    "trade_loss.mean": "% of GDP a year",
+}
+_REGIONS = {
+    "only": "",
+    "mean": ", mean",
+    "sum": ", total",
+    "gdp": ", weighted by GDP",
+    "capability": ", weighted by forces",
+}
+_PREPOSITIONS = {"end": "in", "mean": "mean to"}
+_AGGREGATIONS = {"mean": "mean of", "sum": "total of"}
+
+_WITH_ONE_HEADING = (
+    *_POSITIONS,
+    "hub_countries.end",
+    "flashpoint_deterrence.mean",
+    "crises.sum",
+    "expected_wars.sum",
+    "wars.sum",
+    "war_loss.sum",
+)
+"""The columns of a ranking that have no second, hidden heading."""
+
+
+# --- Parts of headings ---
+
+
+def name_period(results: StudyResults, outcome: Outcome) -> str:
+    """Return an outcome's years, such as `mean of 2026-2030`."""
+    if outcome.when == "end":
+        return f"in {_name_last_year(results, outcome)}"
+    if years := find_outcome_years(results, outcome):
+        span = f"{years[0]}-{years[1]}"
+    elif outcome.when == "first_ten_years":
+        span = "the first ten years"
+    else:
+        span = f"the years up to {_name_last_year(results, outcome)}"
+    extreme = "at any time in" if define_for_scope(outcome).is_fraction else "highest of"
+    return f"{_AGGREGATIONS.get(outcome.when, extreme)} {span}"
+
+
+def _name_last_year(results: StudyResults, outcome: Outcome) -> str:
+    if years := find_outcome_years(results, outcome):
+        return str(years[1])
+    return "the tenth year" if outcome.when == "first_ten_years" else str(outcome.until or "the last year")
+
+
+def _name_deadline(results: StudyResults, outcome: Outcome) -> str:
+    return f"{_PREPOSITIONS.get(outcome.when, 'by')} {_name_last_year(results, outcome)}"
+
+
+def _define_undated(results: StudyResults, selected: ScopedOutcome) -> Outcome:
+    """Return an outcome without `@YEAR`, and with its released label."""
+    outcome = results.outcomes[selected.outcome.name.partition(YEAR_SEPARATOR)[0]]
+    name = results.get_builtin_name(outcome.name)
+    if label := OUTCOMES.get(name) or OUTCOMES.get(strip_suffix(name)):
+        label = label.format(year=_name_last_year(results, outcome)) + (", end" if outcome.when == "end" else "")
+        outcome = replace(outcome, label=replace_roles_with_power_names(label, results.manifest.facts))
+    return outcome if selected.scope == ALL else define_for_scope(outcome)
+
+
+def _add_place(name: str, selected: ScopedOutcome) -> str:
+    return f"{name} ({selected.scope_name})" if selected.scope_name else name
+
+
+def _name_unit(outcome: Outcome, members: Sequence[str]) -> str:
+    if outcome.display == "percent":
+        is_mean_of_countries = outcome.table == "countries" and outcome.across == "mean" and len(members) != 1
+        share = "% of countries" if is_mean_of_countries else "% of runs"
+        return {"share of runs": share, "per year": "% per year"}.get(outcome.unit, "%")
+    if outcome.is_index:
+        return f"{MINUS}1 to +1" if outcome.bounds[0] < 0 else "0 to 1"
+    is_implied = outcome.unit in ("countries", "crises over the horizon", "wars over the horizon")
+    return "" if is_implied else format_unit(outcome.unit)
+
+
+def _name_main_unit(results: StudyResults, outcome: Outcome) -> str:
+    if outcome.display == "percent":
+        return "%"
+    if not results.get_builtin_name(outcome.name):
+        return outcome.unit
+    if outcome.name == "hub_countries.end" and any(map(results.manifest.has_hubless_pact, results.scenarios)):
+        return results.insert_power_names("not counting members of a pact without {hub}")
+    return _MAIN_UNITS.get(outcome.name, "")
+
+
+def _name_own_outcome(results: StudyResults, outcome: Outcome) -> str:
+    return outcome.base_label + (", " if outcome.when == "mean" else " ") + _name_deadline(results, outcome)
+
+
+def _join(*parts: str) -> str:
+    return ", ".join(filter(None, parts))
+
+
+# --- Runs, comparisons and rankings ---
+
+
+def head_position(results: StudyResults, outcome: Outcome) -> str:
+    """Return the heading of the countries' alignment or side."""
+    scale = results.insert_power_names(f"{{challenger}} {MINUS}1, {{hub}} +1")
+    return f"{outcome.column.capitalize()} {name_period(results, outcome)} ({scale})"
+
+
+def head_main_outcome(results: StudyResults, outcome: Outcome, scope: str = ALL) -> str:
+    """Return the label of a row of the sheet Region, or of a cost in the sheet Countries."""
+    if not results.get_builtin_name(outcome.name):
+        name = _name_own_outcome(results, outcome)
+    elif role := find_power_role(outcome):
+        name = results.insert_power_names(f"GDP of {{{role}}}, baseline = 100")
+    elif outcome.name in _POSITIONS:
+        name = "Mean alignment of unconquered countries"
+    elif outcome.name in _CONQUESTS:
+        name = _CONQUESTS[outcome.name].format(results.manifest.country(scope))
+    else:
+        name = results.insert_power_names(_MAIN_OUTCOMES[outcome.name])
+    return _join(name, _name_main_unit(results, outcome))
+
+
+def _split_heading(results: StudyResults, selected: ScopedOutcome) -> tuple[str, str, str]:
+    """Return the name, the unit and the period of an outcome that is one column or row among others."""
+    outcome = _define_undated(results, selected)
+    builtin = results.get_builtin_name(outcome.name)
+    name = outcome.base_label
+    unit = _name_unit(outcome, selected.members).removesuffix(" over the horizon")
+    period = _name_deadline(results, selected.outcome)
+    year = _name_last_year(results, selected.outcome)
+    if selected.kind != "country" and builtin in _REGIONAL_OUTCOMES:
+        name = results.insert_power_names(_REGIONAL_OUTCOMES[builtin])
+        if builtin == "effort.mean":
+            period = f"to {year}"
+    if selected.scope == ALL and builtin in _POSITIONS:
+        return name + (" of unconquered countries" if outcome.omits_conquered else ""), "", period
+    if builtin in _CONQUESTS and selected.scope in selected.members:
+        return _CONQUESTS[builtin].format(results.manifest.country(selected.scope)), unit, f"by {year}"
+    return _add_place(name, selected), unit, period
+
+
+def head_selected_outcome(results: StudyResults, selected: ScopedOutcome) -> tuple[str, str]:
+    """Return the cells Outcome and Place of the sheet Selected."""
+    name, unit, period = _split_heading(results, replace(selected, scope_name=""))
+    label = _join(name + (", " if selected.outcome.when == "mean" else " ") + period, unit)
+    if selected.scope != ALL:
+        return label, capitalize_first(selected.scope_name) if selected.is_group else selected.scope_name
+    if role := find_power_role(selected.outcome):
+        return label, capitalize_first(results.insert_power_names(f"{{{role}}}"))
+    return label, "Region" + _REGIONS[selected.outcome.across]
+
+
+def head_ranked_outcome(results: StudyResults, selected: ScopedOutcome) -> str:
+    """Return the heading of a column of a ranking."""
+    return _join(*_split_heading(results, selected))
+
+
+def find_former_heading(results: StudyResults, selected: ScopedOutcome) -> str | None:
+    """Return the heading that such a column had in 0.10.0, or None if it was the same."""
+    outcome = _define_undated(results, selected)
+    builtin = results.get_builtin_name(outcome.name)
+    is_conquest = builtin == "conquered.end" and selected.scope in selected.members
+    if is_conquest or (builtin and selected.key in _WITH_ONE_HEADING):
+        return None
+    period = "" if outcome.when == "first_ten_years" else _name_deadline(results, selected.outcome)
+    return _join(_add_place(outcome.base_label, selected), _name_unit(outcome, selected.members), period)
+
+
+# --- Sweeps ---
+
+
+def _name_swept_outcome(results: StudyResults, selected: ScopedOutcome) -> str:
+    outcome = selected.outcome
+    builtin = results.get_builtin_name(outcome.name)
+    undated = _define_undated(results, selected)
+    if YEAR_SEPARATOR in outcome.name and outcome.until:
+        name = undated.by(outcome.until).label
+    elif builtin == "alignment.end":
+        name = f"Alignment {_name_deadline(results, outcome)}"
+    elif builtin in _MAIN_OUTCOMES and selected.scope == ALL:
+        name = results.insert_power_names(_MAIN_OUTCOMES[builtin])
+        if outcome.when != "mean":
+            name += f" {_name_deadline(results, outcome)}"
+    else:
+        name = undated.label
+    return _add_place(name, selected)
+
+
+def head_swept_outcome(results: StudyResults, selected: ScopedOutcome) -> str:
+    """Return the name and the unit of an outcome that a sweep was asked to measure."""
+    return append_unit_to_label(_name_swept_outcome(results, selected), _name_unit(selected.outcome, selected.members))
+
+
+def head_grid_row(results: StudyResults, row: SweepRow) -> str:
+    """Return the heading of an outcome of a grid."""
+    selected, outcome = row.selected, row.selected.outcome
+    is_own = not results.get_builtin_name(outcome.name)
+    if row.is_additional:
+        heading = head_swept_outcome(results, selected)
+    elif selected.scope != ALL:
+        heading = f"Extra GDP lost ({selected.scope_name}), %"
+    elif find_power_role(outcome) and not is_own:
+        heading = head_main_outcome(results, outcome)
+    else:
+        is_dated = is_own and find_outcome_years(results, outcome)
+        name = _name_own_outcome(results, outcome) if is_dated else _name_swept_outcome(results, selected)
+        heading = append_unit_to_label(name, _name_main_unit(results, outcome))
+    return f"{heading}, {name_period(results, outcome)}" if outcome.when == "mean" or row.is_listed else heading
+
+
+def head_dimension(results: StudyResults, dimension: Row) -> str:
+    """Return the heading of a varied setting, with its unit."""
+    label = label_released_dimension(results.manifest, dimension)
+    return capitalize_first(append_unit_to_label(label, _name_dimension_unit(dimension)))
+
+
+def head_levels(results: StudyResults, dimension: Row, values: Sequence[float]) -> tuple[str, list[str]]:
+    """Return the heading and the cells of a varied number in the sheet Effects, where a cell has its per cent sign."""
+    labels = label_numbers(results, dimension, values, format_number)
+    if _name_dimension_unit(dimension) == "%":
+        return head_dimension(results, {**dimension, "unit": ""}), [f"{label}%" for label in labels]
+    return head_dimension(results, dimension), labels
+
+
+def _name_dimension_unit(dimension: Row) -> str:
+    if dimension["path"].startswith("parameters."):
+        return ""
+    unit = format_unit(str(dimension["unit"]))
+    return "%" if unit == "% change" else unit
