@@ -83,8 +83,9 @@ def measure_commands(*, is_trial: bool) -> dict[str, ResourceUsage]:
 
 
 def measure_mesa(runs: int) -> float:
-    """Return the runs per CPU second of `mesa.batch_run`."""
-    return runs / float(subprocess.check_output([sys.executable, str(HERE / "mesa_batch_run.py"), str(runs)]))
+    """Return the runs per CPU second of the reference model."""
+    command = [sys.executable, "-m", "tests.benchmarks.reference_model", str(runs)]
+    return runs / float(subprocess.check_output(command, cwd=HERE.parents[1]))
 
 
 def describe_machine() -> str:
@@ -119,7 +120,7 @@ A pattern or list reruns each offered pact, imposed and on other terms, which ta
 `{MANY_COUNTRIES}` has ten copies of each country. Countries interact in pairs, so part of the cost grows with the square of their number.
 
 On one core, `run` simulates {engine_speed:,.0f} runs per CPU second, including start-up and saving, because it steps hundreds of runs at once as arrays.
-`mesa.batch_run` steps one model per run, and simulates {mesa_speed:,.0f}, without start-up.
+The [reference model](../tests/reference/README.md), which has the same rules in plain, unoptimised Mesa, simulates {mesa_speed:,.1f}, without start-up or saving.
 """  # noqa: E501
 
 
