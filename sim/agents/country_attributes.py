@@ -27,7 +27,7 @@ from sim.agents.reserved_names import (
     list_unreserved_state,
 )
 from sim.agents.rule_warnings import warn_once_per_rule
-from sim.agents.stages import STAGES
+from sim.agents.stages import TRUST_STAGE
 from sim.agents.world_array import WorldArray, unwrap_rule_result
 from sim.common.parsing.country_resolver import CountryResolver
 from sim.common.schema.parameter_names import to_display_parameter_name, to_stored_parameter_name
@@ -99,6 +99,16 @@ class CountryAttributes(Agent):  # type: ignore[misc]
         """Act before the first stage of a year. As in `mesa.Agent`, it is empty until a subclass defines it."""
         if not self.model.rule_context.is_active:
             warn_once_per_rule(type(self), "Country.step() does nothing; call model.step() to simulate a year")
+
+    def __repr__(self) -> str:
+        """Return the country's name, year, posture, alignment and trust."""
+        describe = _find_method_of_later_mixin(self, "__repr__") or _describe_country
+        return describe(self)
+
+    def __str__(self) -> str:
+        """Return the same as `repr`, where Mesa 3.5 would give only the agent's ID."""
+        describe = _find_method_of_later_mixin(self, "__str__") or repr
+        return describe(self)
 
     # --- Observable values ----------------------------------------------------------------------------------------
     @property
@@ -284,7 +294,8 @@ class CountryAttributes(Agent):  # type: ignore[misc]
     def __dir__(self) -> list[str]:
         """List the parameters and recorded columns too, unless a custom rule may have taken their names."""
         names = set(super().__dir__())
-        names -= {name for name in STAGES if not hasattr(self, name)}
+        if not hasattr(self, TRUST_STAGE):
+            names.discard(TRUST_STAGE)
         if self._is_initialised and type(self).__base__ is CountryAttributes:
             parameters = set(self._parameter_names) - self._sim_unreserved_parameters
             names.update(parameters, map(to_display_parameter_name, parameters), RECORDED_ATTRIBUTES)
@@ -481,3 +492,29 @@ class CountryAttributes(Agent):  # type: ignore[misc]
     @worth.setter
     def worth(self, utility: Any) -> None:
         self.model.rule_context.scratch["utility", self.name] = utility
+
+
+def _describe_country(country: CountryAttributes) -> str:
+    """Describe a country as its last row in the table `countries` does."""
+    rule = type(country).__name__
+    if not country._is_initialised:
+        return f"<{rule}>"
+    batch = country._batch
+    evidence = batch.inputs.evidence
+    name = evidence.country_names[evidence.countries[country.index]]
+    if batch.t == 0 or not batch.is_single_world:  # there is no row yet, or one for each of many runs
+        return f"<{rule} {name}>"
+    row = RecordedRow(batch, country.index)
+    posture, alignment, trust = (np.asarray(row[column]).item() for column in ("posture", "alignment", "trust"))
+    year = batch.inputs.grid.starts[batch.t - 1]
+    return f"<{rule} {name} in {year:g}: posture {posture}, alignment {alignment:z.2f}, trust {trust:.2f}>"
+
+
+def _find_method_of_later_mixin(country: CountryAttributes, name: str) -> Callable[[CountryAttributes], str] | None:
+    """Return the method that a user's `Mixin` defines in `class Rule(Country, Mixin)`, which must not be hidden."""
+    bases = type(country).__mro__
+    for cls in bases[bases.index(CountryAttributes) + 1 :]:
+        if name in vars(cls) and cls not in Agent.__mro__:
+            method: Callable[[CountryAttributes], str] = vars(cls)[name]
+            return method
+    return None

@@ -1,25 +1,34 @@
-"""Methods that `Country` gained after its first release. A subclass overrides one only if it says so.
+"""`@sim.stage`, with which a subclass of `Country` says that it overrides `update_trust`.
 
-An older rule may have a method of the same name for a purpose of its own. The model must neither call nor hide it.
+`Country` gained that method after its first release. An older rule may have one of the same name for a purpose of its
+own, which the model must neither call nor hide.
 """
 
 from __future__ import annotations
 
-from collections.abc import Callable
+import inspect
+from collections.abc import Callable, Collection
 from typing import Any, TypeVar, cast
 
-Method = TypeVar("Method", bound=Callable[..., Any])
+TrustMethod = Callable[[Any, Any], object]
+"""An `update_trust`, which takes the country and its signals."""
 
-STAGES = ("update_trust",)
+Method = TypeVar("Method", bound=TrustMethod)
+
+TRUST_STAGE = "update_trust"
 _BUILTIN_MODULE = "sim.agents.country"
 _MARK = "_sim_is_stage"
+
+
+class StageResultError(ValueError):
+    """A custom `update_trust` did not return a probability."""
 
 
 def stage(method: Method) -> Method:
     """Mark a country's `update_trust` as the method that the model calls every year.
 
     Args:
-        method: The method, in a subclass of `Country`.
+        method: The method, in a subclass of `Country`. It takes `signals` and returns a probability.
 
     Example:
         >>> import sim
@@ -29,42 +38,62 @@ def stage(method: Method) -> Method:
         ...         return min(self.trust, super().update_trust(signals))
         >>> sim.PactModel("tariffs_rise", country=Unforgiving).step()
     """
-    if method.__name__ not in STAGES:
-        raise TypeError(f"@sim.stage is for {' and '.join(STAGES)}, not {method.__name__}")
+    name = getattr(method, "__name__", repr(method))
+    if name != TRUST_STAGE:
+        raise TypeError(f"@sim.stage is only for {TRUST_STAGE}, not {name}; step, see, weigh and choose need no mark")
+    try:
+        inspect.signature(method, follow_wrapped=False).bind("self", "signals")
+    except TypeError:
+        raise TypeError(f"{method.__qualname__} must take the arguments (self, signals)") from None
     if method.__module__ == _BUILTIN_MODULE:
         return cast(Method, _BuiltinStage(method))
     setattr(method, _MARK, True)
     return method
 
 
-def overrides_stage(rule: type, name: str) -> bool:
-    """Return whether a rule, or a class that it inherits from, has marked its method of a name."""
-    return any(hasattr(vars(cls).get(name), _MARK) for cls in rule.__mro__)
+def find_marked_trust_method(rule: type) -> TrustMethod | None:
+    """Return the first `update_trust` with the mark in a rule and its base classes, if there is one."""
+    for cls in rule.__mro__:
+        method: TrustMethod | None = vars(cls).get(TRUST_STAGE)
+        if hasattr(method, _MARK):
+            return method
+    return None
 
 
-def list_unmarked_stage_warnings(rule: type, names_read: set[str]) -> list[str]:
-    """Return a warning for each unmarked method that looks like an override, or that the user's classes never call."""
-    warnings = []
-    for name in STAGES:
-        code = getattr(getattr(rule, name, None), "__code__", None)
-        if code is None or rule.__module__ == _BUILTIN_MODULE or overrides_stage(rule, name):
-            continue
-        if name not in names_read or {"super", name} <= set(code.co_names):
-            warnings.append(f"the model does not call {rule.__name__}.{name}; if it should, mark it with @sim.stage")
-    return warnings
+def list_unmarked_stage_warnings(rule: type, names_read: Collection[str]) -> list[str]:
+    """Return a warning if a rule's `update_trust` probably lacks the mark by mistake.
+
+    Args:
+        rule: a subclass of `Country`.
+        names_read: the names that the user's classes read. A method that they call has a purpose of its own.
+    """
+    method = getattr(rule, TRUST_STAGE, None)
+    if not inspect.isfunction(method) or rule.__module__ == _BUILTIN_MODULE:
+        return []
+    marked = find_marked_trust_method(rule)
+    if marked is None:
+        calls_super = {"super", TRUST_STAGE} <= set(method.__code__.co_names)
+        is_mistake = calls_super or TRUST_STAGE not in names_read
+    else:
+        is_mistake = method is not marked and method.__module__ != _BUILTIN_MODULE
+    if not is_mistake:
+        return []
+    return [f"the model does not call {rule.__name__}.{TRUST_STAGE}; if it should, mark it with @sim.stage"]
 
 
 class _BuiltinStage:
-    """A method of `Country` that a subclass has only if it overrides that stage."""
+    """The method of `Country`. A subclass inherits it only if it has a marked method, which may call `super()`."""
 
-    def __init__(self, method: Any) -> None:
+    def __init__(self, method: TrustMethod) -> None:
         self.method = method
 
     def __set_name__(self, owner: type, name: str) -> None:
         self.owner = owner
-        self.name = name
 
-    def __get__(self, country: Any, rule: type) -> Any:
-        if rule is self.owner or overrides_stage(rule, self.name):
+    def __get__(self, country: object, rule: type) -> Any:
+        if rule is self.owner or find_marked_trust_method(rule):
             return self.method.__get__(country, rule)
-        return getattr(super(self.owner, rule if country is None else country), self.name)
+        later_bases = super(self.owner, rule if country is None else country)
+        if not hasattr(later_bases, TRUST_STAGE):
+            raise AttributeError(f"{rule.__name__} inherits {TRUST_STAGE} only if it marks its own with @sim.stage")
+        return getattr(later_bases, TRUST_STAGE)

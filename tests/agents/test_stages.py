@@ -1,99 +1,167 @@
-"""The methods of `Country` are what `PactModel` runs, and they equal the arrays to the last bit."""
+"""A marked `update_trust` replaces the equation of trust, and an unmarked one remains the user's own."""
 
 from __future__ import annotations
 
+import importlib
+import inspect
+import math
+from dataclasses import fields
+from pathlib import Path
+
 import numpy as np
+import pandas as pd
 import pytest
 
 import sim
-from sim.agents import activation, rule_warnings
+from sim.agents.custom_rules import hash_rule
+from sim.errors import RunFailed
+from sim.model.mechanisms.trust import TrustSignals
+from sim.studies.simulation import runner
+
+CALM = {"policies.calm": {"type": "dialogue", "strength": 1}}
+"""No crisis shifts trust."""
 
 
-def run_years(scenario="tariffs_rise", years=3, **arguments):
-    model = sim.PactModel(scenario, world=1, **arguments)
+class Unforgiving(sim.Country):
+    @sim.stage
+    def update_trust(self, signals):
+        return np.minimum(self.trust, super().update_trust(signals))
+
+
+def make_rule(compute):
+    """Return a rule whose trust is `compute(country, signals)`."""
+
+    class Mine(sim.Country):
+        @sim.stage
+        def update_trust(self, signals):
+            return compute(self, signals)
+
+    return Mine
+
+
+def run_years(rule, years=1, **arguments):
+    model = sim.PactModel("tariffs_rise", world=1, country=rule, **arguments)
     for _ in range(years):
         model.step()
     return model
 
 
-@pytest.mark.parametrize("scenario", ["asian_nato", "tariffs_rise", "us_retreat", "taiwan_attacked_asian_nato"])
-def test_agents_equal_the_arrays(factory, scenario):
-    (batch,) = factory(scenario).build_models(range(2))
-    model = run_years(scenario, years=0)
-    batch.step()
-    while batch.t < batch.inputs.steps:
-        batch.step()
-        model.step()
-        np.testing.assert_array_equal(model.probabilities[..., 0], batch.probabilities[..., 1])
-    np.testing.assert_array_equal(model.record.countries[..., 0], batch.record.countries[..., 1])
+def simulate(rule, **arguments):
+    return sim.run("tariffs_rise", country=rule, replicates=3, until=2030, **arguments).table("countries")
 
 
-@pytest.mark.parametrize(
-    ("name", "change"),
-    [
-        ("update_trust", lambda trust: trust / 2),
-        ("see", lambda view: view.replace(credibility=0 * view.credibility)),
-        ("weigh", lambda utility: 2 * utility),
-        ("adjust_cooperation", lambda drift: drift - 1),
-        ("choose", lambda posture: "hedge"),
-    ],
-)
-def test_every_edit_moves_alignment_and_is_reported(monkeypatch, caplog, name, change):
-    monkeypatch.setattr(rule_warnings, "_shown", {})
-    before = run_years().country("Japan").alignment
-    assert not caplog.text
-    owner = activation if name == "adjust_cooperation" else sim.Country
-    method = getattr(owner, name)
-    monkeypatch.setattr(owner, name, lambda *arguments: change(method(*arguments)))
-    assert run_years().country("Japan").alignment != before
-    assert ("country.py differs" in caplog.text) == (name != "choose")  # only its probabilities are compared
+# --- The marked method --------------------------------------------------------------------------------------------
+def test_trust_follows_the_new_equation():
+    def follow_neighbour(country, signals):
+        target = country.neighbours[0].trust * (1 - signals.tariff / 100)
+        return country.trust + 0.2 * (target - country.trust)
+
+    model = run_years(make_rule(follow_neighbour), sets={"all.trust_in_us": 0.5, **CALM})
+    # The target is 0.5 x 0.85 = 0.425, and trust moves a fifth of the way.
+    assert model.agents.get("trust") == pytest.approx([0.485] * 12)
+
+
+@pytest.mark.parametrize(("result", "expected"), [(0, 0.001), (1, 0.999)])
+def test_certainty_is_clipped(result, expected):
+    model = run_years(make_rule(lambda *_: result), sets=CALM)
+    assert model.country("Japan").trust == pytest.approx(expected)
 
 
 def test_returning_the_builtin_trust_changes_no_bit():
-    class Same(sim.Country):
-        @sim.stage
-        def update_trust(self, signals):
-            return super().update_trust(signals)
-
-    np.testing.assert_array_equal(run_years(country=Same).state.trust, run_years().state.trust)
+    same = make_rule(sim.Country.update_trust)
+    np.testing.assert_array_equal(run_years(same, 3).state.trust, run_years(sim.Country, 3).state.trust)
 
 
-@pytest.mark.parametrize(
-    ("compute", "message"),
-    [(lambda country: 90, "from 0 to 1"), (lambda country: setattr(country, "trust", 0.9), "instead of assigning")],
-)
-def test_mistaken_trust_is_refused(compute, message):
-    class Mistaken(sim.Country):
-        @sim.stage
-        def update_trust(self, signals):
-            return compute(self)
-
-    with pytest.raises(ValueError, match=message):
-        run_years(country=Mistaken)
+@pytest.mark.slow
+def test_every_way_to_evaluate_a_rule_gives_the_same_run():
+    branching = make_rule(lambda country, signals: min(country.trust, sim.Country.update_trust(country, signals)))
+    table = simulate(Unforgiving)
+    assert not table.equals(simulate(None))
+    pd.testing.assert_frame_equal(simulate(branching), table, check_exact=True)
+    last_year = table.query("replicate == 1 and year == 2030")
+    assert run_years(Unforgiving, 4).agents.get("trust") == pytest.approx(list(last_year["trust"]))
 
 
-def test_marked_method_replaces_the_equation():
-    class Confident(sim.Country):
-        @sim.stage
-        def update_trust(self, signals):
-            return 0.9
+@pytest.mark.end_to_end
+def test_results_do_not_depend_on_batch_size_or_workers(tmp_path, monkeypatch, caplog):
+    source = f"import numpy as np\nimport sim\n{inspect.getsource(Unforgiving)}"
+    (tmp_path / "unforgiving_rule.py").write_text(source, encoding="utf-8")
+    monkeypatch.syspath_prepend(tmp_path)
+    rule = importlib.import_module("unforgiving_rule").Unforgiving
+    whole = simulate(rule, workers=1)
+    monkeypatch.setattr(runner, "MAX_BATCH_SIZE", 2)
+    pd.testing.assert_frame_equal(simulate(rule, workers=2), whole, check_exact=True)
+    assert not caplog.text
 
-    assert run_years(years=1, country=Confident).conditions.credibility == pytest.approx(0.9)
+
+def test_separate_reliability_takes_effect_without_a_warning(caplog):
+    rule = make_rule(lambda *_: 0.05)
+    sets = {"parameters.separate_reliability": 0}
+    assert run_years(rule, sets=sets).country("Japan").deterrence < run_years(rule).country("Japan").deterrence
+    sim.run("status_quo", country=rule, replicates=2, until=2027, sets=sets)
+    assert "no effect" not in caplog.text
+    run_years(type("Plain", (sim.Country,), {}), sets=sets)
+    assert "separate_reliability has no effect" in caplog.text
 
 
-def test_unmarked_method_is_not_called(caplog):
-    class Forgetful(sim.Country):
+def test_manual_lists_the_signals():
+    page = (Path(sim.__file__).parent / "docs" / "rules.md").read_text(encoding="utf-8")
+    assert [field.name for field in fields(TrustSignals) if f"| `{field.name}` |" not in page] == []
+
+
+# --- Mistakes -----------------------------------------------------------------------------------------------------
+@pytest.mark.parametrize("result", [90, -0.1, math.nan, None, True, "0.5", [0.1, [0.2]], np.full(2, 0.5), np.zeros(0)])
+def test_anything_but_a_probability_is_refused(result):
+    with pytest.raises(ValueError, match=r"Mine\.update_trust must return one probability from 0 to 1, not "):
+        run_years(make_rule(lambda *_: result))
+
+
+def test_study_stops_even_if_only_some_runs_have_no_probability():
+    """Leaving those runs out would bias the results."""
+    highest = max(sim.PactModel(world=world).country("Japan").trust for world in range(3))
+    rule = make_rule(lambda country, _: np.where(country.trust == highest, 1.5, 0.5))
+    with pytest.raises(RunFailed, match=r"test_stages.py:\d+: in .*Mine.update_trust, JPN in 2027: .*not 1.5"):
+        simulate(rule)
+
+
+def test_assigned_trust_is_refused():
+    with pytest.raises(ValueError, match=r"Mine\.update_trust must return the new trust instead of assigning"):
+        run_years(make_rule(lambda country, _: setattr(country, "trust", 0.9)))
+
+
+def test_mark_refuses_another_name_or_other_arguments():
+    def update_trust(self):
+        return 0.5
+
+    with pytest.raises(TypeError, match=r"update_trust must take the arguments \(self, signals\)"):
+        sim.stage(update_trust)
+    with pytest.raises(TypeError, match="only for update_trust, not choose"):
+        sim.stage(sim.Country.choose)
+
+
+# --- The unmarked method ------------------------------------------------------------------------------------------
+@pytest.mark.parametrize("base", [sim.Country, Unforgiving])
+def test_unmarked_method_is_not_called(caplog, base):
+    class Forgetful(base):
         def update_trust(self, signals):
             raise AssertionError
 
-    run_years(country=Forgetful)
-    assert "mark it with @sim.stage" in caplog.text
+    run_years(Forgetful)
+    assert "does not call Forgetful.update_trust; if it should, mark it with @sim.stage" in caplog.text
+
+
+def test_adding_the_mark_gives_a_new_study():
+    class Mine(sim.Country):
+        def update_trust(self, signals):
+            return 0.5
+
+    unmarked = hash_rule(Mine)
+    sim.stage(Mine.update_trust)
+    assert hash_rule(Mine) != unmarked
 
 
 def test_own_members_are_not_displaced(caplog):
     class Counting:
-        worth = 0
-
         def update_trust(self):
             self.worth += 1
 
@@ -101,8 +169,7 @@ def test_own_members_are_not_displaced(caplog):
         worth = 0
 
         def step(self):
-            assert not hasattr(self, "adjust_cooperation")
             self.update_trust()
 
-    assert run_years(country=Mine).country("Japan").worth == 3
+    assert run_years(Mine, 3).country("Japan").worth == 3
     assert not caplog.text

@@ -48,6 +48,17 @@ class WithSlots(sim.PactModel):
     __slots__ = ("label",)
 
 
+class WithOwnRestore(sim.PactModel):
+    def __setstate__(self, state):
+        vars(self).update(state)
+
+
+class Sceptic(sim.Country):
+    def see(self):
+        view = super().see()
+        return view.replace(credibility=view.credibility / 2)
+
+
 def list_pickled_classes(value: object) -> set[str]:
     """Return the names of Pactsim's classes and functions that the pickle of a value needs."""
     names = set()
@@ -146,6 +157,24 @@ def test_subclass_keeps_the_usual_ways_to_customise_a_copy(duplicate):
     instances = WithMixin.instances
     assert duplicate(with_mixin).is_restored
     assert WithMixin.instances == instances + 1
+
+
+@pytest.mark.parametrize("model_class", [sim.PactModel, WithOwnRestore])
+def test_model_that_kept_its_working_values_on_itself_continues(model_class):
+    """Up to 0.12.0 they were attributes of the model. A real pickle would load only with its own version of Mesa."""
+    model = model_class("us_punishes_drift", world=0, country=Sceptic, sets={"horizon.end": 2030})
+    model.step()
+    released = copy.deepcopy(model)
+    for name in (
+        "base_hub_output", "base_security", "base_threat_per_cost", "current_security", "defeat", "hub_growth",
+        "perceived_prices", "reactions", "records_conquests", "unproven_gain", "usual_prices",
+    ):  # fmt: skip
+        vars(released)[f"_sim_{name}"] = vars(released.state).pop(name)
+
+    loaded = pickle.loads(pickle.dumps(released))
+    loaded.run_model()
+    model.run_model()
+    assert loaded.datacollector.get_agent_vars_dataframe().equals(model.datacollector.get_agent_vars_dataframe())
 
 
 def write_pickles(folder: Path) -> None:
