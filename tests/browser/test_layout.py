@@ -53,7 +53,7 @@ def test_headline_controls_changes_and_charts_fit_the_first_screen(open_explorer
     explorer = open_explorer(1366, 768)
     controls = "#main-controls :is(input, select), .toolbar :is(select, button)"
     boxes = explorer.evaluate(LIST_BOXES, f".headline, {controls}, .changes h2, #main-panel figure, .chart-plot > svg")
-    assert len(boxes) == 1 + 7 + 7 + 1 + 2 + 2
+    assert len(boxes) == 1 + 7 + 6 + 1 + 2 + 2  # no built-in scenario ends in 2036, so their menu is absent
     assert all(top >= 0 and bottom <= 768 for top, bottom in boxes)
 
     for name, expected in SLIDERS.items():

@@ -56,6 +56,15 @@ def compare_on_command_line(folder: Path, override: str, runs: int) -> pd.DataFr
     return table.query("outcome == 'alignment.end' and kind == 'country'").set_index("scope")
 
 
+def open_file(explorer: Any, content: str) -> None:
+    """Open a file that adds some lines to the status quo, and wait for its results."""
+    text = f"extends: status_quo\nhorizon: {{end: {LAST_YEAR}}}\n{content}\n"
+    file = {"name": "mine.yaml", "mimeType": "application/yaml", "buffer": text.encode()}
+    explorer.locator("#scenario-file").set_input_files(file)
+    explorer.wait_for_selector("html.opened")
+    wait_until_refined(explorer)
+
+
 def read_number(text: str) -> float:
     return float(text.replace("\N{MINUS SIGN}", "-").strip("\N{ALMOST EQUAL TO}?"))
 
@@ -136,8 +145,7 @@ def test_page_marks_noise_and_conquests_as_the_summary_does(address: str, page: 
 def test_conquered_country_is_marked_and_its_mean_is_explained(address: str, page: Open) -> None:
     explorer = load_explorer(page(), address)
     assert "two fates" not in explorer.locator("#main-note").text_content()
-    explorer.get_by_label("Begin with another scenario").select_option("taiwan_attacked")
-    wait_until_refined(explorer)
+    open_file(explorer, "policies: [{type: war, start: 2029, flashpoints: [taiwan_strait]}]")
     assert explorer.locator(".move.conquered").get_attribute("data-code") == "TWN"
     assert "two fates" in explorer.locator("#main-note").text_content()
 
@@ -150,14 +158,10 @@ def test_conquered_country_is_marked_and_its_mean_is_explained(address: str, pag
     ],
 )
 def test_page_opens_on_the_country_that_a_file_changes(
-    address: str, page: Open, tmp_path: Path, change: str, second_chart: str
+    address: str, page: Open, change: str, second_chart: str
 ) -> None:
-    file = tmp_path / "india.yaml"
-    file.write_text(f"extends: status_quo\nhorizon: {{end: {LAST_YEAR}}}\n{change}\n", encoding="utf-8")
     explorer = load_explorer(page(), f"{address}#country=KOR")
-    explorer.locator("#scenario-file").set_input_files(file)
-    explorer.wait_for_selector("html.opened")
-    wait_until_refined(explorer)
+    open_file(explorer, change)
     assert explorer.locator("#slider-country").input_value() == "IND"
     assert explorer.locator(".move.highlighted").get_attribute("data-code") == "IND"
     assert evaluate(explorer, "chartData().charts[1].outcome") == second_chart
