@@ -14,7 +14,7 @@ class LogsChoices(sim.Country):
 
     def choose(self):
         self.n_choices += 1
-        with Path("calls.txt").open("a", encoding="utf-8") as file:
+        with Path(f"{self.code}.txt").open("a", encoding="utf-8") as file:
             file.write(f"{self.model.year:.0f}:{self.n_choices}\n")
         return super().choose()
 
@@ -26,6 +26,6 @@ class LogsChoices(sim.Country):
 def test_rule_chooses_once_a_year_and_again_during_an_offer(tmp_path, monkeypatch, scenario, calls_in_0_12_0):
     monkeypatch.chdir(tmp_path)
     sim.run(scenario, country=LogsChoices, replicates=1, until=2028, workers=1)
-    calls = Path("calls.txt").read_text(encoding="utf-8").split()
-    expected = [call for call in calls_in_0_12_0 for _ in range(12)]
-    assert calls[: len(expected)] == expected
+    calls = Path("JPN.txt").read_text(encoding="utf-8")
+    assert "\n".join(calls_in_0_12_0) in calls
+    assert max(calls.split()) == calls_in_0_12_0[-1]

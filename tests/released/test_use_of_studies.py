@@ -26,9 +26,8 @@ def list_studies():
         marks = () if archive.parent.name in LAST_TWO_RELEASES else pytest.mark.release
         with tarfile.open(archive) as tar:
             folders = [Path(name).parent for name in tar.getnames() if name.endswith("/manifest.json")]
-        for folder in sorted(folders):
-            if folder.parent.name != "finished":  # these repeat a sweep
-                cases.append(pytest.param(archive, folder, id=folder.name, marks=marks))
+        folders = [folder for folder in sorted(folders) if folder.parent.name != "finished"]  # those repeat a sweep
+        cases += [pytest.param(archive, folder, id=folder.name, marks=marks) for folder in folders]
     return cases
 
 
