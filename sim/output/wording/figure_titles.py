@@ -60,6 +60,8 @@ def name_scenario(results: StudyResults, scenario: str, max_length: int = 36) ->
 def compare_with_baseline(row: Row) -> str:
     """Return the end of a title that has stated a scenario's count: the baseline's, and whether they clearly differ."""
     before, after = (format_fixed_decimals(row[level], 1) for level in ("level_a", "level_b"))
+    if before == after and is_significant_row(row) and round(row["difference"], 1):
+        return f"slightly {'more' if row['difference'] > 0 else 'fewer'} than in the baseline"
     if before == after:
         return "as in the baseline"
     return f"instead of {before}" if is_significant_row(row) else f"not clearly different from {before}"

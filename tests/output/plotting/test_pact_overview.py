@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from dataclasses import replace
 
 import pytest
@@ -116,6 +117,9 @@ def test_drawn_numbers_are_those_of_the_tables(study) -> None:
     with use_figure_style():
         rendered = RenderedFigure(figure)
     assert rendered.cut_off == rendered.covered == []
+    drawn = " ".join(text for text, _ in rendered.boxes)
+    assert len(re.findall("[A-Za-z]+", drawn)) <= 210
+    assert "_" not in drawn
 
 
 @pytest.mark.parametrize(
@@ -151,12 +155,11 @@ def test_terms_that_help_are_drawn_with_labels_that_stand_alone(study) -> None:
     }
     figure = draw(study, pact_changes=set_chances(study, 0.17, others))
     assert read_heading(figure, TERMS) == "Other terms raise the chance to as much as 84%"
-    best = "Any two can found it, and a country that refuses loses its US treaty"
-    unclear = "Any two countries can found it"
+    best = "Two are enough; refusing ends a US treaty"
+    unclear = "Two members are enough"
     assert_bars_show(figure.axes[TERMS], {"As offered": 0.17, unclear: 0.2, best: 0.84}, 100, 0.5)
     bar, texts = read_rows(figure.axes[TERMS])[unclear]
     assert (to_hex(bar.get_facecolor()), texts) == (GREY, ["20%?"])
-    assert "Not drawn: 6 sets of terms with no higher chance." in " ".join(list_texts(figure))
 
 
 def test_noise_does_not_raise_the_chance(study) -> None:
@@ -194,7 +197,7 @@ def test_reversal_is_named_below_its_number(study) -> None:
     reversal = {"verdict": "reverses", "parameter": "parameters.provocation", "side": "below", "turning_point": 0.5}
     table = study.table("pact_reversals").query("outcome == 'crises.sum' and scope == 'all'")
     figure = draw(study, pact_reversals=table.assign(**reversal, sign=1, candidates=9, reversed_difference=-1.0))
-    assert list_texts(figure.axes[TRADE_OFF])[-1] == "fewer crises if “How easily China is provoked” is low"
+    assert list_texts(figure.axes[TRADE_OFF])[-1] == "How easily China is provoked: if low, fewer crises"
 
 
 def test_panel_is_left_out_without_its_table(study) -> None:

@@ -10,6 +10,7 @@ from matplotlib.figure import Figure
 
 from sim.output.plotting.figures.comparisons.timeline import plot_scenario_timelines
 from sim.output.plotting.style import use_figure_style
+from sim.output.plotting.tooltips import collect_tooltips
 from sim.studies.analysis.loader import load_and_analyse_study
 from sim.studies.analysis.results import StudyResults
 
@@ -38,13 +39,16 @@ def draw_and_check(results: StudyResults, scenario: dict[str, Any]) -> Figure:
 def test_each_event_is_labelled_at_its_year(results: StudyResults) -> None:
     events = {2028: "tariffs rise", 2031: "tariffs fall again"}
     figure = draw_and_check(results, {"policies": [TARIFF], "events": events})
-    assert figure.texts[1].get_text().startswith("2028: Tariffs rise.\n2031: Tariffs fall again.")
+    figure.remove_headline()
+    assert figure.texts[-1].get_text().endswith("2028: Tariffs rise.\n2031: Tariffs fall again.")
     assert {line.get_xdata()[0] for line in figure.axes[0].lines if line.get_linestyle() == ":"} == {2028, 2031}
 
 
-def test_long_event_is_wrapped(results: StudyResults) -> None:
-    figure = draw_and_check(results, {"events": {2029: "a tariff is raised once more, " * 9}})
-    assert figure.texts[1].get_text().count("tariff") == 9
+def test_many_long_events_are_cut_short_and_keep_their_text_in_a_tooltip(results: StudyResults) -> None:
+    text = "A tariff is raised" + " again" * 90
+    figure = draw_and_check(results, {"events": dict.fromkeys(range(2027, 2040), text)})
+    assert len(figure.texts[-1].get_text().splitlines()) == 1 + 2 * 7  # the study ends in 2033
+    assert f"2033: {text}." in [tooltip.text for tooltip in collect_tooltips(figure)]
 
 
 def test_results_decide_neither_the_panels_nor_the_title(results: StudyResults) -> None:
@@ -52,4 +56,8 @@ def test_results_decide_neither_the_panels_nor_the_title(results: StudyResults) 
     figure = draw_and_check(StudyResults(results.manifest, tables), {})
     labels = " ".join(axes.get_title(loc="left") for axes in figure.axes)
     assert all(word in labels for word in ("Pact", "Crisis", "Trust", "Defenders", "Defence", "Peacetime trade"))
+    baseline, scenario = figure.axes[-1].lines
+    assert baseline.get_ydata()[0] == pytest.approx(-0.3)  # a loss of trade lies below zero
+    assert baseline.is_dashed()
+    assert baseline.get_zorder() > scenario.get_zorder()
     assert "what happens from 2026" in figure.texts[0].get_text().replace("\n", " ")

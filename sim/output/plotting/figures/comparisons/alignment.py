@@ -13,7 +13,7 @@ from sim.output.plotting.figures.comparisons.alignment_runs import draw_runs
 from sim.output.plotting.figures.comparisons.yearly import has_yearly_paths, plot_yearly_levels, read_yearly_paths
 from sim.output.plotting.figures.level_panels import (
     LevelPanel,
-    choose_scenario_styles,
+    choose_styles_with_baseline,
     draw_level_panels,
     select_most_changed,
 )
@@ -80,6 +80,6 @@ def _draw_alignment(
         f"{describe_compared_scenarios(results)}: each country's {quantity.label.lower()}, year by year",
         " ".join(filter(None, [*sentences, means, NOT_A_FORECAST])),
         build_year_axis(results.years),
-        list(zip(names, choose_scenario_styles(len(names)), strict=True)),
+        list(zip(names, choose_styles_with_baseline(len(names)), strict=True)),
         {f"{quantity.label} ({scale})": shown},
     )

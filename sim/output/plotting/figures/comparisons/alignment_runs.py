@@ -15,7 +15,7 @@ from matplotlib.lines import Line2D
 
 from sim.common.schema.outcomes import Array
 from sim.common.schema.tables import CONQUERED
-from sim.common.utils.formatting import MINUS, format_count, format_fixed_decimals, format_year
+from sim.common.utils.formatting import MINUS, SMALLEST_MOVE, format_count, format_fixed_decimals, format_year
 from sim.common.utils.messages import capitalize_first
 from sim.common.utils.statistics import percentiles_5_and_95
 from sim.output.plotting.colours import POSTURE_COLOURS
@@ -187,8 +187,8 @@ def _format_levels(results: StudyResults, runs: AlignmentRuns, future: Future) -
 def _describe_levels(
     results: StudyResults, runs: AlignmentRuns, future: Future, codes: Sequence[str], subject: str
 ) -> str:
-    """Say, without a baseline, where the drawn countries end in a future, or whose runs end furthest apart."""
-    (values,), (conquered,) = runs.read_last_year(future.mask)
+    """Say, without a baseline, whose runs end furthest apart, or where the country ends that tells futures apart."""
+    (values,), _ = runs.read_last_year(future.mask)
     shown = [runs.countries.index(code) for code in codes]
     if future.kind == "all":
         low, high = percentiles_5_and_95(values[shown])
@@ -198,10 +198,12 @@ def _describe_levels(
         if len(codes) == 1:
             return f"{capitalize_first(country)} ends between {span} in 90% of runs"
         return f"The runs differ most for {country}: 90% end between {span}"
-    free = values[shown][conquered[shown] == 0]
-    if not len(free):
-        return f"{subject}, it counts as {MINUS}1"
-    return f"{subject}, unconquered countries average {format_fixed_decimals(float(free.mean()))}"
+    (others,), _ = runs.read_last_year(~future.mask)
+    gaps = np.abs(values.mean(axis=1) - others.mean(axis=1))
+    spreads = values.std(axis=1) + others.std(axis=1) + SMALLEST_MOVE
+    clearest = max(shown, key=lambda index: gaps[index] / spreads[index])  # the widest gap may be noise
+    country = format_country_name(results, runs.countries[clearest])
+    return f"{subject}, {country} ends at {format_fixed_decimals(float(values[clearest].mean()))} on average"
 
 
 def _explain_lines(results: StudyResults, runs: AlignmentRuns) -> list[str]:

@@ -28,6 +28,7 @@ from sim.output.plotting.style import (
     wrap_label,
 )
 from sim.output.plotting.tooltips import add_point_tooltip
+from sim.output.summary.build import warn_of_few_runs
 from sim.output.summary.moves import MIN_RELIABLE_RUNS
 from sim.output.summary.rows import has_alignment
 from sim.studies.analysis.results import StudyResults
@@ -103,7 +104,7 @@ def _write_notes(results: StudyResults, panels: Sequence[PathsPanel], codes: Seq
         notes += f" Colours and numbers: clear differences from {baseline} in {results.last_year}."
     elif results.is_comparison and results.world_count >= MIN_RELIABLE_RUNS:
         notes += f" By {results.last_year}, no country shown has clearly moved by {SMALLEST_MOVE} or more."
-    return notes
+    return " ".join([notes, *warn_of_few_runs(results)])
 
 
 def _write_caption(panel: PathsPanel, codes: Sequence[str]) -> str:

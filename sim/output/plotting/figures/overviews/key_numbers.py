@@ -11,9 +11,10 @@ from sim.common.schema.outcomes import ALL
 from sim.common.schema.outcomes.labels import PACT_CHANCE_LABEL
 from sim.common.schema.tables import ALL_RUNS
 from sim.common.utils.formatting import format_percent
-from sim.output.plotting.style import MUTED_COLOUR, TEXT_COLOUR, count_wrapped_text_lines, wrap_label
+from sim.output.plotting.style import MUTED_COLOUR, count_wrapped_text_lines, wrap_label
 from sim.output.summary.parts import Change, Pact, ScenarioSummary, SummaryRow
 from sim.output.summary.reversals import build_reversals
+from sim.output.summary.rows import rounds_to_zero
 from sim.output.summary.shares import format_share
 from sim.studies.analysis.results import StudyResults
 
@@ -35,19 +36,28 @@ class KeyNumber(NamedTuple):
     label: str
     value: str
     remarks: Sequence[str]
-    colour: str = TEXT_COLOUR
 
 
-def list_key_numbers(results: StudyResults, summary: ScenarioSummary) -> list[KeyNumber]:
-    """List the chance of a pact on offer, the key outcomes that the study has, and the likeliest conquests."""
+def list_key_numbers(results: StudyResults, summary: ScenarioSummary) -> tuple[list[KeyNumber], list[str]]:
+    """List the chance of a pact on offer, the powers' GDP, the key outcomes and the likeliest conquests.
+
+    Returns:
+        The first few of these numbers, and the labels of the outcomes that have no clear change instead.
+    """
     numbers = []
     if summary.pact and not summary.pact.is_imposed:
         numbers.append(_describe_chance(summary.pact, summary.runs))
     conquests = sorted(summary.conquests, key=_find_highest_level, reverse=True)
-    rows = filter(None, [*map(summary.find_row, _KEY_OUTCOMES), *conquests])
-    measured = [row for row in rows if summary.baseline is None or ALL_RUNS in row.changes]
-    numbers += [_describe_outcome(results, summary, row) for row in measured]
-    return numbers[:_N_KEY_NUMBERS]
+    unchanged = []
+    for row in filter(None, [*summary.powers, *map(summary.find_row, _KEY_OUTCOMES), *conquests]):
+        change = row.changes.get(ALL_RUNS)
+        if summary.baseline is None or (
+            change and change.is_clear and not rounds_to_zero(row.outcome, change.difference)
+        ):
+            numbers.append(_describe_outcome(results, summary, row))
+        elif change:
+            unchanged.append(row.label)
+    return numbers[:_N_KEY_NUMBERS], unchanged
 
 
 def _find_highest_level(row: SummaryRow) -> float:
@@ -72,20 +82,27 @@ def _describe_outcome(results: StudyResults, summary: ScenarioSummary, row: Summ
     remarks = []
     if row in summary.conquests:
         remarks.append("share of runs")
+    elif row in summary.powers:
+        remarks.append(row.unit)
     elif row.outcome.when == "mean":
         remarks.append(f"mean of {summary.first_year}-{summary.last_year}")
     if summary.baseline is None:
         return KeyNumber(row.label, row.format_level(row.level), remarks)
 
     change = row.changes[ALL_RUNS]
-    reversals, _ = build_reversals(results, summary.scenario, ALL_RUNS, [row] if row.scope == ALL else [])
+    if row.scope == ALL:
+        remarks += describe_reversals(results, summary.scenario, ALL_RUNS, row)
+    return KeyNumber(row.label, format_level_pair(row, change), remarks)
+
+
+def describe_reversals(results: StudyResults, scenario: str, basis: str, row: SummaryRow) -> list[str]:
+    """Name each assumption that would reverse a change, as in "How easily China is provoked: if low, fewer crises"."""
+    reversals, _ = build_reversals(results, scenario, basis, [row])
+    remarks = []
     for reversal in reversals:
         end = "low" if reversal.side == "below" else "high"
-        name = reversal.assumption.name
-        remarks.append(f"reverses at {end} {name}" if change.is_clear else f"its sign depends on {name}")
-    return KeyNumber(
-        row.label, format_level_pair(row, change), remarks, TEXT_COLOUR if change.is_clear else MUTED_COLOUR
-    )
+        remarks.append(f"{reversal.assumption.meaning}: if {end}, {reversal.effects}")
+    return remarks
 
 
 def format_level_pair(row: SummaryRow, change: Change) -> str:
@@ -113,7 +130,7 @@ def draw_key_numbers(axes: Axes, numbers: Sequence[KeyNumber], width: float) -> 
         x = index * width / _N_KEY_NUMBERS
         axes.text(x, top, wrap_label(number.label, _LINE_LENGTH), size=9.5, va="bottom")
         y = top + _VALUE_HEIGHT
-        axes.text(x, y, number.value, size=13.5, color=number.colour)
+        axes.text(x, y, number.value, size=13.5)
         axes.text(x, y + 0.09, _wrap_remarks(number), va="top", linespacing=1.3, **muted)
 
 

@@ -16,6 +16,7 @@ from sim.common.schema.tables import ALL_RUNS, CONQUERED
 from sim.common.utils.formatting import (
     MINUS,
     ZERO_MARK,
+    format_count,
     format_fixed_decimals,
     format_percent,
     join_words,
@@ -30,7 +31,7 @@ from sim.output.plotting.charts import (
 from sim.output.plotting.colours import POSTURE_COLOURS, alignment_colour
 from sim.output.plotting.figures.overviews.key_numbers import draw_key_numbers, list_key_numbers, measure_key_numbers
 from sim.output.plotting.figures.overviews.overview_bars import build_bar_columns, draw_bar_column
-from sim.output.plotting.figures.overviews.overview_subtitle import describe_simulation, list_notes_on_changes
+from sim.output.plotting.figures.overviews.overview_subtitle import describe_simulation
 from sim.output.plotting.figures.overviews.pact_overview import draw_pact_overview, is_about_offered_pact
 from sim.output.plotting.style import (
     BAND_COLOUR,
@@ -47,9 +48,11 @@ from sim.output.plotting.style import (
 )
 from sim.output.plotting.tooltips import add_point_tooltip
 from sim.output.summary.build import build_summary, has_summary
+from sim.output.summary.context import build_context
+from sim.output.summary.focus import find_selected_country
 from sim.output.summary.futures import find_futures, measure_future
 from sim.output.summary.moves import is_move
-from sim.output.summary.parts import Change, ScenarioSummary
+from sim.output.summary.parts import UNCLEAR_NOTE, Change, ScenarioSummary
 from sim.output.summary.title import PACT_MOVES_NOTE, compose_figure_title, find_conquests
 from sim.studies.analysis.results import StudyResults
 
@@ -113,22 +116,34 @@ def plot_overview(results: StudyResults) -> dict[str, Figure]:
 
 
 def _draw_overview(results: StudyResults, summary: ScenarioSummary, marks: Marks) -> Figure:
-    """Draw who moves and who pays. A single scenario shows levels only."""
+    """Draw the countries that move or pay. A single scenario shows every country's levels."""
     futures = _mark_futures_of_victim(results, summary)
     rows: list[MarkedRow] = []
     spans = {}  # the top and bottom of each country's rows
+    columns = build_bar_columns(results, summary)
+    affected = {code for code, mark in marks.items() if mark.colour != MUTED_COLOUR}
+    affected.update(code for bars in columns.values() for code, bar in bars.items() if bar.value)
+    shown = {*affected, *futures, find_selected_country(results.manifest)}
     for row in sorted(summary.alignment.countries, key=lambda row: -row.level):
+        if row.scope not in shown:
+            continue
         top = len(rows)
         rows += futures.get(row.scope) or [(_shorten(row.label), marks[row.scope])]
         spans[row.scope] = (top, len(rows))
-    numbers = list_key_numbers(results, summary)
+    numbers, unchanged = list_key_numbers(results, summary)
+    notes = [f"Little or no clear change: {'; '.join(unchanged)}."] if unchanged else []
+    if len(spans) < len(marks):
+        notes.append(
+            f"Not drawn: {format_count(len(marks) - len(spans), 'country', 'countries')} with tiny or unclear effects."
+        )
+    notes += _list_notes(results, summary, marks, futures)
     inner_width = _WIDTH - 2 * FIGURE_MARGIN
-    note = wrap_to_width(" ".join(_list_notes(results, summary, marks, futures)), inner_width, char_width=0.06)
+    note = wrap_to_width(" ".join(notes), inner_width, char_width=0.06)
     details = [summary.pact.chance_details if summary.pact else "", *summary.futures, summary.faded_sentence]
 
     rule_top = measure_key_numbers(numbers)
     rows_top = rule_top + _HEADING_HEIGHT
-    note_top = rows_top + _ROW_HEIGHT * len(rows) + _AXIS_HEIGHT
+    note_top = rows_top + _ROW_HEIGHT * len(rows) + _AXIS_HEIGHT if rows else rule_top
     layout = FigureLayout(
         title=compose_figure_title(results, summary),
         subtitle=describe_simulation(results, summary, inner_width, details),
@@ -143,6 +158,8 @@ def _draw_overview(results: StudyResults, summary: ScenarioSummary, marks: Marks
     frame.set(xlim=(0, inner_width), ylim=(note_top, 0))
     frame.set_axis_off()
     draw_key_numbers(frame, numbers, inner_width)
+    if not rows:
+        return layout.figure
     frame.axhline(rule_top, color=GRID_COLOUR, linewidth=0.6)
     for top, bottom in list(spans.values())[::2]:
         frame.axhspan(rows_top + _ROW_HEIGHT * top, rows_top + _ROW_HEIGHT * bottom, color=BAND_COLOUR, linewidth=0)
@@ -157,11 +174,10 @@ def _draw_overview(results: StudyResults, summary: ScenarioSummary, marks: Marks
     # The bars, from right to left.
     right = inner_width
     centres = {code: (results.manifest.country(code), sum(span) / 2) for code, span in spans.items()}
-    for quantity, bars in reversed(build_bar_columns(results, summary).items()):
+    for quantity, bars in reversed(columns.items()):
         unit = f"change, {quantity.unit}" if summary.baseline else quantity.unit
         period = quantity.period.format(first=summary.first_year, last=summary.last_year)
-        heading = quantity.heading.format(extra="Extra " if summary.baseline else "")
-        axes = add_column(right - _BARS_WIDTH, _BARS_WIDTH, heading, f"{unit}\n{period}")
+        axes = add_column(right - _BARS_WIDTH, _BARS_WIDTH, quantity.heading, f"{unit}\n{period}")
         axes.set_axis_off()
         draw_bar_column(axes, quantity, bars, centres)
         right -= _BARS_WIDTH + _COLUMN_GAP
@@ -180,7 +196,7 @@ def _draw_overview(results: StudyResults, summary: ScenarioSummary, marks: Marks
 
 
 def _list_notes(results: StudyResults, summary: ScenarioSummary, marks: Marks, victims: Collection[str]) -> list[str]:
-    notes = list_notes_on_changes(results)
+    notes = build_context(results).state_notes()
     pact = summary.pact
     if pact and not pact.is_imposed:
         notes.append("The numbers include the runs in which no pact forms.")
@@ -198,7 +214,7 @@ def _list_notes(results: StudyResults, summary: ScenarioSummary, marks: Marks, v
         means += f", except for the alignment of {results.manifest.country(code)}"
     notes += [*summary.reactions, *summary.caveats, f"{means}; not a forecast."]
     if summary.baseline:
-        notes.append(f"A dot ({ZERO_MARK}) is a change that is tiny or may be noise.")
+        notes.append(f"A dot ({ZERO_MARK}) is about zero. {UNCLEAR_NOTE}")
     else:
         notes.append("The base year's tariffs count as no loss.")
     return notes
@@ -215,7 +231,8 @@ def _mark_moves(results: StudyResults, summary: ScenarioSummary) -> Marks:
 
 def _mark_move(change: Change, *, is_conquest: bool) -> CountryMark:
     if not is_move(change):
-        return CountryMark(change.before, change.after, ZERO_MARK, MUTED_COLOUR)
+        text = change.text if round(change.difference, 2) else ZERO_MARK
+        return CountryMark(change.before, change.after, text, MUTED_COLOUR)
     colour = GAIN_COLOUR if change.difference > 0 else darken_for_text(LOSS_COLOUR)
     return CountryMark(change.before, change.after, change.text, _CONQUERED_COLOUR if is_conquest else colour)
 

@@ -1,4 +1,4 @@
-"""The subtitle of both layouts of the `overview` figure, which says what was simulated."""
+"""The subtitle of the `overview` figure, which says what was simulated."""
 
 from __future__ import annotations
 
@@ -20,11 +20,6 @@ def name_compared_scenarios(results: StudyResults) -> str:
     if is_before_after(results):
         return f"“{first}”, before and after."
     return f"“{results.manifest.title(results.scenarios[-1])}” compared with “{first}”."
-
-
-def list_notes_on_changes(results: StudyResults) -> list[str]:
-    """List the notes on how to read the changed values, which belong below the drawing."""
-    return build_context(results).state_notes()
 
 
 def describe_simulation(results: StudyResults, summary: ScenarioSummary, width: float, closing: Sequence[str]) -> str:
