@@ -13,7 +13,6 @@ from pathlib import Path
 from typing import Any
 
 import sim
-from sim.common.parsing.country_groups import GROUPS
 from sim.common.schema.causes import CAUSE_LABELS, DIRECTED_PHRASES
 from sim.common.utils.formatting import attach_unit
 from sim.common.utils.messages import Message
@@ -24,14 +23,15 @@ from sim.extras.web.endpoint import simulate_web_request
 from sim.extras.web.explorer.page import build_explorer_and_dashboard_data, build_scenario_display_texts
 from sim.extras.web.explorer.translations import TRANSLATIONS_FILE, iter_translatable_texts
 from sim.model.utility import HOME_PARTS
-from sim.output.explanation.step_labels import POLICY_LABELS, VARIANT_LABELS, strip_format_specifications
+from sim.output.explanation.step_labels import POLICY_LABELS
 from sim.output.plotting.basemap import BORDERS_NOTE
 from sim.output.wording.limitations import describe_model_limitations
 from sim.output.wording.phrases import format_posture_as_verb_phrase
+from sim.policy.builtin import BUILTIN_TYPES, registry
 from sim.scenario.files.catalogue import list_scenarios
 from sim.scenario.loader import load_scenario
 from sim.scenario.wording.description import get_or_generate_scenario_texts
-from sim.scenario.wording.setting_labels import label_setting
+from sim.scenario.wording.setting_labels import _FIELD_LABELS, label_setting
 from sim.studies.analysis.results import StudyResults
 
 STORED_PHRASES = (
@@ -49,8 +49,8 @@ _DOUBLE_QUOTED = re.compile(r'"(?:[^"\\]|\\.)*"')
 
 def find_python_templates() -> set[str]:
     """Return the string literals in `sim/` that are passed to `Message` or `translatable`, and a split's labels."""
-    labels = [*POLICY_LABELS.values(), *(template for *_, template in VARIANT_LABELS)]
-    templates = {*map(strip_format_specifications, labels), *CAUSE_LABELS.values(), *chain(*DIRECTED_PHRASES.values())}
+    labels = [template for *_, template in POLICY_LABELS]
+    templates = {*labels, *CAUSE_LABELS.values(), *chain(*DIRECTED_PHRASES.values())}
     for path in Path(sim.__file__).parent.rglob("*.py"):
         source = path.read_text(encoding="utf-8")
         if "translatable(" not in source and "Message(" not in source:
@@ -133,8 +133,14 @@ def collect_split_phrases() -> Iterator[str]:
     evidence = load_evidence()
     for name in (*evidence.definitions, *evidence.hub.parameters, *evidence.flashpoints["taiwan_strait"].parameters):
         yield label_setting(f"countries.JPN.{name}", {}, results.manifest.facts, {"JPN": ""})
-    yield from (group.possessive for group in GROUPS.values())
-    yield from ("China's", "pact", "hub exit", "mistrust", "treaties", "veto", "us")
+    for field in _FIELD_LABELS:
+        yield label_setting(f"policies.war.{field}", {}, results.manifest.facts).removeprefix("war, ")
+    for name, kind in registry().items():
+        for field in kind.numbers if kind in BUILTIN_TYPES else ():
+            yield label_setting(f"policies.0.{field}", {"policies": [{"type": name}]}, results.manifest.facts)
+    yield from ("{number}% of exports", "{number}% in 15 years", "{number} thousands")
+    yield from ("{number} billion USD", "{number} billion PPP $", "{number} points", "{number} points a year")
+    yield from ("China's", "pact", "hub exit", "US exit", "mistrust", "tie", "treaties", "veto", "us")
 
 
 def collect_page_phrases() -> Iterator[str]:

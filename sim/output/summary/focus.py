@@ -31,6 +31,7 @@ class Focus(NamedTuple):
         year: The year in which an effect peaks that has faded by the last.
         sentence: The answer's first sentence.
         numbers: The effect that "Why:" explains, by its keys in `--json`.
+        varied: The label and the values of each setting of a sweep, without which the sentence cannot be read.
     """
 
     rule: Literal["selected", "changed", "pact", "largest"]
@@ -38,6 +39,7 @@ class Focus(NamedTuple):
     year: int | None = None
     sentence: str = ""
     numbers: Mapping[str, Any] = {}
+    varied: tuple[str, ...] = ()
 
     @property
     def country(self) -> str:

@@ -50,7 +50,7 @@ def tabulate_main_effects(results: StudyResults, outcome: SweptOutcome, max_rows
         rows = []
         for effect in effects[:max_rows]:
             means = [effect.format_mean(end).removesuffix("%") for end in ("from", "to")]
-            ends = [str(effect.row[end]).replace(" to ", "..") for end in ("from", "to")]
+            ends = [effect.levels[end].replace(" to ", "..") for end in ("from", "to")]
             change = effect.format_difference(unit="")
             rows.append([f"{capitalize_first(effect.name)}: {ends[0]} vs. {ends[1]}", *means, change])
 
@@ -97,7 +97,7 @@ def _build_strongest_effect_row(strongest: SweepDimensionEffect, delimiter: str)
     """Build the table row for the largest effect on an outcome."""
     label = SweptOutcome(strongest.outcome).label_with_unit
     dimension = Markdown(f"{delimiter}{strongest.path}{delimiter}") if delimiter else strongest.name
-    means = ", ".join(f"{strongest.format_mean(end)} at {strongest.row[end]}" for end in ("from", "to"))
+    means = ", ".join(f"{strongest.format_mean(end)} at {strongest.levels[end]}" for end in ("from", "to"))
     return [label, dimension, means, strongest.format_difference()]
 
 

@@ -17,6 +17,7 @@ from sim.output.summary.parts import UNCLEAR_MARK
 from sim.output.sweeps.labels import relabel_outcome
 from sim.scenario.wording.setting_labels import label_parameter_with_unit
 from sim.studies.analysis.results import Row, StudyResults
+from sim.studies.sweeps.results.grid_axes import name_level
 
 MIN_EFFECT_SIZE = 0.02
 """Smallest effect that is reported, in standard deviations of the outcome over worlds."""
@@ -31,12 +32,14 @@ class SweepDimensionEffect:
         path: Path of the dimension.
         name: Display name of the dimension.
         row: The row of the `effects` table.
+        levels: The names of the levels that it compares, by `from` and `to`.
     """
 
     outcome: Outcome
     path: str
     name: str
     row: Row
+    levels: dict[str, str]
 
     @property
     def size(self) -> float:
@@ -83,7 +86,8 @@ def rank_effect_rows(results: StudyResults, rows: Sequence[Row]) -> list[SweepDi
     for row in rows:
         path = str(dimensions[row["number"]]["path"])
         outcome = relabel_outcome(results.manifest, results.outcomes[row["outcome"]])
-        effects.append(SweepDimensionEffect(outcome, path, labels[row["number"]], row))
+        levels = {end: name_level(results, dimensions[row["number"]], str(row[end])) for end in ("from", "to")}
+        effects.append(SweepDimensionEffect(outcome, path, labels[row["number"]], row, levels))
     return sorted(effects, key=lambda effect: (not effect.is_significant, -effect.size))
 
 

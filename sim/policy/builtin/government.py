@@ -174,9 +174,10 @@ class Government(Policy):
     def in_words(self, names: DisplayNames) -> tuple[str, str]:
         goal = self.orientation if self.to is None else self.to
         is_neutral = abs(goal) < NEUTRAL_LEANING
+        direction = (goal - self.orientation) or goal
         arguments = {
             "country": format_country_names(self.countries, names),
-            "power": get_power_names(names)["challenger" if goal < 0 else "hub"],
+            "power": get_power_names(names)["challenger" if direction < 0 else "hub"],
         }
         if self.to is None and is_neutral:
             start = Message("governments that lean to neither side take office in {country}", **arguments)

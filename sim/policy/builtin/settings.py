@@ -251,13 +251,13 @@ class SetParameter(Policy):
             return start, Message("{country} returns to its nuclear status of the base year", country=country)
         setting = names.get(self.parameter) or humanize_setting_path(self.parameter)
         start = Message(
-            "the base-year value of {setting} is set to {value}" if self.trend else "{setting} is set to {value}",
+            "a base-year value changes ({setting}: {value})" if self.trend else "a value changes ({setting}: {value})",
             setting=setting,
             value=f"{self.value:g}",
         )
         if years := get_later_field(self, "years"):
             start = Message("{change}, gradually until {year}", change=start, year=int(self.span[0] + years))
-        return start, Message("{setting} returns to its previous value", setting=setting)
+        return start, Message("a value changes back ({setting}: as before)", setting=setting)
 
     def fixes(self) -> Fixed:
         return {f"the parameter {self.parameter}": None}

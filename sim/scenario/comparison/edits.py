@@ -6,7 +6,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any, NamedTuple
 
-from sim.evidence.records import ALL_COUNTRIES
+from sim.evidence.records import ALL_COUNTRIES, DYAD_PARAMETERS
 from sim.evidence.what_if import WHAT_IF
 from sim.policy.base import Policy
 from sim.policy.builtin import to_stored_policy
@@ -126,8 +126,9 @@ def _list_field_entries(old: Policy, new: Policy, index: int) -> list[ScenarioEd
 
 def _list_value_entries(baseline: Scenario, scenario: Scenario) -> list[ScenarioEdit]:
     """List every value that either scenario writes outside its policies. A what-if goes with its parameter."""
-    before = dict(_iter_values(baseline))
-    after = dict(_iter_values(scenario))
+    owners: dict[frozenset[str], str] = {}
+    after = _read_values(scenario, owners)
+    before = _read_values(baseline, owners)
     entries: dict[Keys, ScenarioEdit] = {}
     for keys, value in (before | after).items():
         parts = tuple(key for key in keys if key != WHAT_IF)
@@ -140,6 +141,20 @@ def _list_value_entries(baseline: Scenario, scenario: Scenario) -> list[Scenario
         if keys in after:
             entry.after[keys] = after[keys]
     return list(entries.values())
+
+
+def _read_values(scenario: Scenario, owners: dict[frozenset[str], str]) -> dict[Keys, Any]:
+    """Return a scenario's values. One between two countries goes to the first that writes it, as `owners` records."""
+    values: dict[Keys, Any] = {}
+    for keys, value in _iter_values(scenario):
+        match keys:
+            case ("countries", code, relation) if relation in DYAD_PARAMETERS and code in scenario.include:
+                for other, number in value.items():
+                    owner = owners.setdefault(frozenset((relation, code, other)), code)
+                    values.setdefault(("countries", owner, relation), {})[other if owner == code else code] = number
+            case _:
+                values[keys] = value
+    return values
 
 
 def _iter_values(scenario: Scenario) -> Iterator[tuple[Keys, Any]]:

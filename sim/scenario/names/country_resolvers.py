@@ -16,6 +16,7 @@ from sim.scenario.effective import select_allies
 
 if TYPE_CHECKING:
     from sim.common.schema.manifest import Manifest
+    from sim.common.schema.metadata import StudyReferenceData
     from sim.scenario.models import Scenario
 
 
@@ -74,7 +75,7 @@ def build_study_resolver(manifest: Manifest) -> CountryResolver:
         groups={
             ALL_COUNTRIES: list(facts.countries),
             **_list_stored_groups(manifest),
-            ALLIES: _list_stored_allies(manifest),
+            ALLIES: list_stored_allies(facts, next(iter(manifest.scenarios.values()), {})),
         },
         powers={power.code: power.name for power in powers.values()},
         roles={role: power.code for role, power in powers.items()},
@@ -93,10 +94,8 @@ def _list_stored_groups(manifest: Manifest) -> dict[str, list[str]]:
         return {}
 
 
-def _list_stored_allies(manifest: Manifest) -> list[str]:
-    """Return what `select_allies` would for a study's first scenario, without the evidence, which may have changed."""
-    facts = manifest.facts
-    scenario = next(iter(manifest.scenarios.values()), {})
+def list_stored_allies(facts: StudyReferenceData, scenario: Mapping[str, Any]) -> list[str]:
+    """Return what `select_allies` would for a stored scenario, without the evidence, which may have changed."""
     entries = resolve_country_overrides(scenario.get("countries", {}), list(facts.countries))
     allied_postures = [posture.name for posture in facts.postures if posture.treaty]
     allies = []

@@ -98,6 +98,15 @@ def is_relation(path: Sequence[str]) -> bool:
     return len(path) == 4 and path[2] in MAP_PARAMETERS.get(path[0], {})
 
 
+def is_set_from_other_side(path: str, countries: Mapping[str, Any]) -> bool:
+    """Return whether a scenario's `countries` give a value between two countries only in the reverse direction."""
+    match path.split("."):
+        case ["countries", code, relation, other]:
+            is_written = other in countries.get(code, {}).get(relation, ())
+            return not is_written and code in countries.get(other, {}).get(relation, ())
+    return False
+
+
 def find_entry_before_override(tree: YamlNode, path: Sequence[str]) -> YamlNode | None:
     """Return the entry with which a scenario sets the value under a path, or None if it has none."""
     entries = (find_node_at_override_path(tree, equivalent) for equivalent in _list_paths_by_precedence(path))

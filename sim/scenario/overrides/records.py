@@ -25,7 +25,12 @@ from sim.scenario.effective import (
     is_range_entry,
 )
 from sim.scenario.models import OVERRIDE_SECTIONS, Scenario, ScenarioOverride
-from sim.scenario.names.lookup import find_value_before_override, get_numeric_scenario_setting, is_relation
+from sim.scenario.names.lookup import (
+    find_value_before_override,
+    get_numeric_scenario_setting,
+    is_relation,
+    is_set_from_other_side,
+)
 from sim.scenario.tariffs import EffectiveTariffs
 from sim.scenario.validation.defaults import complete_scenario_tree
 
@@ -83,6 +88,10 @@ def attach_override_records(
         if effect := recorder.find_effect(override):
             effects[override.path] = effect
     notes = list(scenario.notes)
+    for override in held:
+        if is_set_from_other_side(override.path, scenario.countries):
+            note = f"two countries have one value for both directions, so a later one replaces {override.path}"
+            notes += [] if note in notes else [note]
     if replaced:
         others = f" and {len(replaced) - 1} more" if len(replaced) > 1 else ""
         notes.append(f"a later value for a group of countries replaces the change of {replaced[0]}{others}")

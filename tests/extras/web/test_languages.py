@@ -12,6 +12,7 @@ from page_texts import (
     STORED_PHRASES,
     collect_control_phrases,
     collect_page_phrases,
+    collect_split_phrases,
     compose_script_templates,
     find_python_templates,
     find_script_literals,
@@ -69,7 +70,8 @@ def test_every_template_has_a_row(keys: list[str], templates: set[str]) -> None:
 
 @pytest.mark.slow
 def test_every_control_and_stored_phrase_has_a_row(keys: list[str]) -> None:
-    needed = {normalize_translation_key(phrase) for phrase in (*collect_control_phrases(), *STORED_PHRASES)}
+    phrases = (*collect_control_phrases(), *collect_split_phrases(), *STORED_PHRASES)
+    needed = {normalize_translation_key(phrase) for phrase in phrases}
     assert sorted(needed - set(keys)) == []
 
 

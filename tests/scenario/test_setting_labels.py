@@ -1,0 +1,89 @@
+"""Every setting has one label, in words, which stands before a colon."""
+
+from __future__ import annotations
+
+import re
+
+import pytest
+
+from sim.output.explanation.step_labels import StepLabeller
+from sim.output.wording.changes import describe_values, list_scenario_changes
+from sim.policy.builtin import BUILTIN_TYPES
+from sim.scenario.comparison.steps import list_steps
+from sim.scenario.loader import load_scenario
+from sim.scenario.wording.description import describe_policies
+from sim.scenario.wording.setting_labels import label_setting
+from sim.studies.simulation.provenance import extract_evidence_for_analysis
+
+INTERNAL_TEXT = re.compile(
+    r"[_{}\[\]]|[a-z]\.[a-zA-Z]|\b(hub|challenger|None|True|False|JPN|AUS|TWN|KOR|PHL|the the)\b"
+)
+
+
+@pytest.fixture(scope="module")
+def facts(evidence):
+    return extract_evidence_for_analysis(evidence, ())
+
+
+def label_steps(facts, evidence, sets, baseline_sets=()):
+    baseline, scenario = load_scenario("status_quo", baseline_sets), load_scenario("status_quo", sets)
+    labeller = StepLabeller(baseline, scenario, facts, fits_terminal=False)
+    labels = [labeller.label_step(step.edits) for step in list_steps(baseline, scenario, evidence)]
+    return [label.replace("\N{MINUS SIGN}", "-") for label in labels]
+
+
+@pytest.mark.parametrize("kind", BUILTIN_TYPES, ids=lambda kind: kind.__name__)
+def test_every_field_of_a_policy_is_in_words(facts, evidence, kind):
+    example = (
+        load_scenario("status_quo", [f"policies=[{kind.example}]"]).policies[0].model_dump(mode="json", by_alias=True)
+    )
+    resolved = {"policies": [example]}
+    fields = [field.alias or name for name, field in kind.model_fields.items() if name != "type"]
+    labels = [label_setting(f"policies.0.{field}", resolved, facts) for field in fields]
+    values = [describe_values(facts, resolved, f"policies.0.{field}", 1, example.get(field)) for field in fields]
+    whole = label_steps(facts, evidence, [f"policies=[{kind.example}]"])
+
+    assert len(set(filter(None, labels))) == len(fields) > 3
+    assert not list(filter(INTERNAL_TEXT.search, [*labels, *values, whole[0].partition(" (")[0]]))
+
+
+def test_every_parameter_of_a_country_is_in_words(facts, evidence):
+    paths = [f"countries.JPN.{name}" for name in evidence.definitions]
+    labels = {label_setting(path, {}, facts) for path in paths}
+    values = [describe_values(facts, {}, path, 0.5, 1) for path in paths]
+
+    assert len(labels) == len(paths) >= 30
+    assert all(label.startswith("Japan, ") for label in labels)
+    assert not list(filter(INTERNAL_TEXT.search, [*labels, *values]))
+
+
+@pytest.mark.parametrize(
+    ("fields", "clause", "label"),
+    [
+        ("arms_and_technology, countries: [AUS], change: -20%", "cuts its supply of arms", "Forces from US arms: -20%"),
+        ("minilateral, members: [JPN, AUS], depth: -20%", "work together less", "Change in security ties: -20%"),
+        ("tariff, change: -5", "lowers its tariffs", "Change in US tariff: -5 points"),
+        ("trade_access, change: -20%", "closes its market", "Market access (the US): -20%"),
+        ("government, countries: [JPN], orientation: 1, to: 0.5", "turns to China", "Final leaning of the government"),
+        (
+            "set_parameter, parameter: countries.JPN.regime, value: 0.25",
+            "(Japan, democracy: 0.25)",
+            "Japan, democracy: 0.25",
+        ),
+    ],
+)
+def test_a_fall_is_not_called_a_rise(facts, evidence, fields, clause, label):
+    sets = [f"policies=[{{type: {fields}, start: 2027, end: 2035}}]"]
+
+    assert clause in describe_policies(load_scenario("status_quo", sets).resolved())
+    assert label_steps(facts, evidence, sets)[0].startswith(label)
+
+
+def test_mistrust_in_both_directions_is_one_change(facts, evidence):
+    first, second = "Japan.mistrust.Korea=0.9", "Korea.mistrust.Japan=0.1"
+    scenario = load_scenario("status_quo", [first, second])
+
+    assert list_scenario_changes(scenario, evidence) == ["Changed: Japan and South Korea, mistrust: 0.55 -> 0.10"]
+    assert sum("one value for both directions" in note for note in scenario.notes) == 1
+    assert label_steps(facts, evidence, [first, second]) == ["Japan and South Korea, mistrust: 0.55 -> 0.10"]
+    assert label_steps(facts, evidence, [second], [first]) == ["Japan and South Korea, mistrust: 0.90 -> 0.10"]
