@@ -20,11 +20,10 @@ EXAMPLES = {
         "policies:\n  - {type: tariff, rate: 25%, start: 2027}\n  - {type: formal_pact, invited: [AUS, JPN, PHL]}"
     ),
     "countries": "countries:\n  Japan: {trust_in_us: 0.3, trade_dependence: 25%}",
-    "parameters": "parameters:\n  provocation: 0.4",
 }
 """An example of each section, by its key. They are valid alone and together."""
 
-WHOLE_FILE = tuple(EXAMPLES[key] for key in ("title", "extends", "horizon", "policies", "countries"))
+WHOLE_FILE = tuple(EXAMPLES[key] for key in ("title", "extends", "horizon", "seed", "policies", "countries"))
 """Shown if it is not clear which section the author meant."""
 
 

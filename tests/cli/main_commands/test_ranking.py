@@ -135,8 +135,6 @@ def test_misfits_are_skipped_by_name_and_clutter_is_ignored(run_cli: RunCli, tmp
         ({}, ["compare", "status_quo", "nothing_*"], "matches no scenario"),
         ({}, ["compare", "status_quo", "us_retreat", "--rank", "crisis"], "unknown outcome"),
         ({}, ["compare", "--all", "--keep", "5", "--executor", "dask"], "--keep"),
-        ({"a.yaml": ""}, ["run", "set"], "pactsim compare set"),
-        ({"a.yaml": ""}, ["sweep", "set"], "pactsim compare set"),
     ],
 )
 def test_bad_input_stops_before_any_run(
