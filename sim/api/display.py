@@ -44,7 +44,9 @@ def render_split_as_html(results: StudyResults) -> str:
     from sim.output.explanation.effect_parts import EffectPage
 
     page = EffectPage(results)
-    return _render_blocks_as_html(f"{page.state_finding()}.", page.build_blocks())
+    return _render_blocks_as_html(
+        f"{page.state_finding()}.", page.build_blocks(build_context(page.results).list_changes())
+    )
 
 
 def _render_blocks_as_html(heading: str, blocks: Iterable[Block]) -> str:

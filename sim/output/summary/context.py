@@ -87,7 +87,8 @@ class StudyContext:
     def list_details(self, *, each_country: bool = True) -> list[str]:
         """Return a line for every changed value, and for the omitted policies."""
         lines = list_all_changes(self.results.manifest, each_country=each_country)
-        lines += [f"Changed: {change}" for change in describe_written_values(self.results)]
+        if not self._explains_point:
+            lines += [f"Changed: {change}" for change in describe_written_values(self.results)]
         return lines + self._list_closing_sentences()
 
     def state_changes(self) -> list[str]:
@@ -142,11 +143,15 @@ class StudyContext:
             caveats.append(Message(_TRADE_WAR, **get_great_power_names(results)))
         return caveats
 
+    @property
+    def _explains_point(self) -> bool:
+        """Whether this explains a sweep or a threshold, whose changes are stored only as the sentence `shared`."""
+        return bool(self.results.manifest.options.get("split", {}).get("point"))
+
     def _describe_values(self, *, with_ranges: bool = True) -> list[str]:
-        split = self.results.manifest.options.get("split")
-        if split and split.get("point"):
-            return []  # its scenarios have no record of the sweep's changes, so `shared` states them
-        results = _drop_split_changes(self.results) if split else self.results
+        if self._explains_point:
+            return []
+        results = _drop_split_changes(self.results) if "split" in self.results.manifest.options else self.results
         return describe_changes(results, with_ranges=with_ranges) + describe_written_values(self.results)
 
     def _list_closing_sentences(self) -> list[str]:
@@ -166,8 +171,12 @@ def _drop_split_changes(results: StudyResults) -> StudyResults:
     manifest = results.manifest
     baseline, scenario = results.scenarios
     records = list_change_records(manifest)
-    if is_before_after(results):
-        kept = [record for record in records[scenario] if record in records[baseline]]
-    else:
-        kept = [record for record in records[scenario] if record not in manifest.differences.get(scenario, ())]
+    shared_paths = {record.path for record in records[baseline]}
+    is_variant = is_before_after(results)
+    kept = []
+    for record in records[scenario]:
+        # The split gives every parameter and tariff, but not every field of a policy that the baseline lacks.
+        is_named = is_variant or record.effect or record in manifest.differences.get(scenario, ())
+        if record.path in shared_paths or not is_named:
+            kept.append(record)
     return _vary_manifest(manifest, overrides={baseline: records[baseline], scenario: kept}, differences={})

@@ -4,7 +4,7 @@ import pytest
 
 import sim
 from sim.extras.reports.question import compose_scenario_question
-from sim.output.summary.simulated import state_changes
+from sim.output.summary.context import build_context
 
 TARIFF = {"extends": "status_quo", "policies": [{"type": "tariff", "start": 2027, "rate": 25}]}
 QUESTION = "What if the United States sets its tariffs on the region at 25%"
@@ -29,4 +29,6 @@ def test_title_counts_only_the_values_that_differ(scenario, sets, question, subj
     study = sim.compare("status_quo", scenario, sets=sets, replicates=4, until=2030)
     results = study.material
     assert sim.brief(study).question == compose_scenario_question(results, results.scenarios[1]) == question
-    assert state_changes(results).startswith(f"The {subject} has Japan's trust")
+    (sentence,) = build_context(results).state_changes()
+    assert "Japan, trust in the US: 0.48 -> 0.30" in sentence
+    assert ("(in both scenarios)" in sentence) == (subject == "study")
