@@ -42,6 +42,7 @@ def render_summary_as_html(results: StudyResults, scenario: str) -> str:
 def render_split_as_html(results: StudyResults) -> str:
     """Render why a comparison came out as it did: the finding, paragraphs and tables."""
     from sim.output.explanation.effect_parts import EffectPage
+    from sim.output.summary.context import build_context
 
     page = EffectPage(results)
     return _render_blocks_as_html(
