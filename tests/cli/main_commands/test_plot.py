@@ -67,7 +67,7 @@ def test_selection_gets_its_own_files_and_leaves_the_study_valid(plot: RunCli, f
 @pytest.mark.slow
 def test_country_selects_the_figures_that_it_applies_to(plot: RunCli) -> None:
     stems = [Path(line).stem for line in plot("--country JPN --format png --dpi 50 -o paper").out.split()]
-    assert stems == ["alignment-JPN", "sides-JPN", "postures-JPN", "network-JPN", "gains-JPN"]
+    assert stems == ["paths-JPN", "alignment-JPN", "sides-JPN", "postures-JPN", "network-JPN", "gains-JPN"]
 
 
 @pytest.mark.slow

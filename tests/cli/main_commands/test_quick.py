@@ -42,7 +42,8 @@ def test_screen_and_shared_tables_are_equal(run_cli, command):
     assert set(full.tables) - set(quick.tables) == set(quick.manifest.skipped_tables) == skipped
     for table in quick.tables:
         pd.testing.assert_frame_equal(quick.table(table), full.table(table), check_exact=True)
-    assert {path.stem for path in quick.path.glob("figures/*")} == {figure}
+    expected = {figure} if figure == "story" else {"paths", figure}
+    assert {path.stem for path in quick.path.glob("figures/*")} == expected
 
 
 def test_later_commands_work_or_name_the_one_that_completes_the_study(run_cli):
