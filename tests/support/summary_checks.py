@@ -205,7 +205,7 @@ def check_pact(study: sim.Study, text: str) -> None:
     votes = select(study, "pact_votes", scenario=scenario)
     stated = re.findall(r"The pact forms by (\d+) in (\S+)% of runs", text)
     assert stated or not votes
-    for year, share in stated + re.findall(r"By (\d+), the pact forms in (\S+)% of runs", text):
+    for year, share in stated + re.findall(r"of runs, and by (\d+) in (\S+)%", text):
         years = study.table("theatre").query(f"scenario == '{scenario}' and year <= {year}")
         assert matches_share(share, (years.groupby("replicate")["pact_in_force"].max() > 0).mean())
     earlier = {row["country"]: row["signs"] for row in select(study, "pact_votes", scenario=study.scenarios[0])}

@@ -32,7 +32,8 @@ _REGION = translatable(
 
 def state_all_join(results: StudyResults, summary: ScenarioSummary) -> str:
     """Name the clear gains and then the clear losses. They need further runs, so the headline cannot have them."""
-    if not summary.baseline or summary.runs < MIN_RELIABLE_RUNS:
+    # With other changes, the level without the pact is not the baseline's, so the table would not show it.
+    if not is_pact_the_only_change(results, summary.scenario) or summary.runs < MIN_RELIABLE_RUNS:
         return ""
     gains, losses = [], []
     for row in filter(None, [*map(summary.find_row, _REGION), *summary.conquests]):
@@ -45,7 +46,8 @@ def state_all_join(results: StudyResults, summary: ScenarioSummary) -> str:
         rises = change.difference > 0
         template = _REGION.get(row.outcome.name, _CONQUEST)[rises]
         owner = "" if row.scope == ALL else make_possessive(format_country_name(results, row.scope))
-        clause = Message(template, levels=f"{before} -> {after}", year=summary.last_year, owner=owner)
+        levels = Message("{before} -> {after}", before=before, after=after)
+        clause = Message(template, levels=levels, year=summary.last_year, owner=owner)
         if rises == (row.outcome.better == "higher"):
             gains.append(clause)
         else:
@@ -56,9 +58,7 @@ def state_all_join(results: StudyResults, summary: ScenarioSummary) -> str:
         return ""
     if gains and losses:
         effects = Message("{gains}, but {losses}", gains=effects, losses=join_list(losses))
-    if is_pact_the_only_change(results, summary.scenario):
-        return Message("If all join, {effects}.", effects=effects)
-    return Message("If all join, {effects}, compared with this scenario without a pact.", effects=effects)
+    return Message("If all join, {effects}.", effects=effects)
 
 
 def state_reversal_of_crises(results: StudyResults, summary: ScenarioSummary) -> str:

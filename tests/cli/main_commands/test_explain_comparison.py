@@ -174,7 +174,7 @@ def test_the_hint_explains_a_changed_chance(run_cli):
 
 def test_a_headline_on_spending_gets_no_hint_that_would_repeat_it(run_cli):
     result = run_cli("compare", "status_quo", "--set", "burden_demand.target=6", *QUICK, "--runs", "40")
-    country, size = re.search(r"\n\nMean defence spending .* most in (.*), by (\S+)%", result.out).groups()
+    country, size = re.search(r"\n\nMean defence spending .* in (.*), by (\S+)%", result.out).groups()
     assert "Why:" not in result.out
     finding = read_screen(run_cli("explain", "latest", "--no-figures")).partition("\n")[0]
     assert f"{country}: {size} higher" in finding
