@@ -106,6 +106,12 @@ def test_on_a_phone_the_chart_and_the_bars_stay_in_view_above_each_slider(open_e
     assert explorer.evaluate("document.documentElement.scrollWidth") == 390
 
 
+def test_on_a_tablet_the_main_chart_has_room(open_explorer: Open) -> None:
+    explorer = open_explorer(900, 700)
+    assert explorer.locator(".move .scenario").first.bounding_box()["width"] > 200
+    assert explorer.evaluate("document.documentElement.scrollWidth") == 900
+
+
 def test_map_selects_the_country_of_the_sliders_and_names_its_year(open_explorer: Open) -> None:
     explorer = open_explorer()
     assert explorer.locator("#sit").text_content() == "Decide for Japan"

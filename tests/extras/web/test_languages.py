@@ -109,6 +109,13 @@ def test_older_placeholder_names_still_apply(tmp_path: Path) -> None:
     assert describe_unused_translations(table, {}) == []
 
 
+def test_translation_of_a_reworded_text_still_applies(tmp_path: Path) -> None:
+    text = "A pact's members move by definition; its effect on outsiders is assumed"
+    table = write_table(tmp_path / "mots.csv", (f"{text} (pact_alienation).", "Par définition."))
+    assert load_translations(table)["words"][f"{text}."][-1] == "Par définition."
+    assert describe_unused_translations(table, {}) == []
+
+
 def test_unused_rows_are_reported_with_their_line(tmp_path: Path) -> None:
     table = write_table(
         tmp_path / "mots.csv",

@@ -27,6 +27,13 @@ _LANGUAGE_INFO_KEYS = ("English", "Machine-translated")
 _PLACEHOLDER = re.compile(r"\{#?(?P<name>\w+)(?P<factor>\*[\d.]+)?\}")
 """A placeholder: `{year}`, or `{amount*10}` for a multiple. Older files also write `{#year}` and `{Country}`."""
 
+_REWORDED_KEYS = {
+    "a pact's members move by definition; its effect on outsiders is assumed (pact_alienation)": (
+        "a pact's members move by definition; its effect on outsiders is assumed"
+    ),
+}
+"""The current key for a released one with the same meaning, so that users' translations of it still apply."""
+
 _MAX_LISTED_ROWS = 10
 
 Catalogue = dict[str, dict[str, str]]
@@ -166,6 +173,7 @@ def _check_placeholders(english: str, translation: str) -> Iterator[str]:
 def _strip_placeholder_names(text: str) -> str:
     """Return the key of a text with empty placeholders. Texts without words, like `{policy}, {year}`, keep theirs."""
     key = normalize_translation_key(text).replace("} %", "}%")  # Older tables have a space before the sign.
+    key = _REWORDED_KEYS.get(key, key)
     wording = _PLACEHOLDER.sub("{}", key)
     return wording if any(character.isalpha() for character in wording) else key
 

@@ -1,6 +1,6 @@
 /** Find the changed parameters, and among them the reader's assumptions, which apply to the baseline too. */
 
-import { BASELINE, data } from "./data.js";
+import { BASELINE, countryNames, data } from "./data.js";
 import { getParameter } from "./scenario.js";
 import { state } from "./state.js";
 
@@ -29,9 +29,11 @@ function listNumbers(value) {
  * List the paths of the parameters whose values differ between two scenarios.
  * @param {Scenario} before
  * @param {Scenario} after
+ * @param {string} prefix The start of the paths to compare.
  */
-export function listChangedParameters(before, after) {
+export function listChangedParameters(before, after, prefix = "") {
   return Object.keys(data.controls.numbers).filter((path) => {
+    if (!path.startsWith(prefix)) return false;
     const [oldNumbers, newNumbers] = [before, after].map((scenario) => listNumbers(getParameter(scenario, path)));
     if (!newNumbers.length) return false;
     if (newNumbers.length !== oldNumbers.length) return true;
@@ -44,9 +46,9 @@ export function listChangedParameters(before, after) {
  * @param {Scenario} scenario
  */
 export function listTweakedCountries(scenario) {
-  const paths = listChangedParameters(data.files[BASELINE], scenario);
-  const codes = data.countries.map(({ code }) => code);
-  return codes.filter((code) => paths.some((path) => path.startsWith(`countries.${code}.`)));
+  const baseline = data.files[BASELINE];
+  const codes = Object.keys(countryNames()).filter((code) => scenario.countries?.[code] ?? baseline.countries?.[code]);
+  return codes.filter((code) => listChangedParameters(baseline, scenario, `countries.${code}.`).length);
 }
 
 /**
@@ -57,7 +59,7 @@ export function listTargetedCountries({ policies = [] }) {
   const shared = (data.files[BASELINE].policies ?? []).map((policy) => JSON.stringify(policy));
   const own = policies.filter((policy) => !shared.includes(JSON.stringify(policy)));
   const named = own.flatMap((policy) => policy.country ?? policy.countries ?? []);
-  return data.countries.map(({ code }) => code).filter((code) => named.includes(code));
+  return Object.keys(countryNames()).filter((code) => named.includes(code));
 }
 
 /**

@@ -23,8 +23,8 @@ import { translate } from "./translation.js";
 /** @import { DrawnPanel, Move, Moves } from "./types.js" */
 
 /** Sizes in pixels. The widths of names are those of `estimateTextWidth`, which assumes a slightly smaller font. */
-const MARGIN = { left: 30, top: 22, bottom: 20 };
-const LABEL = { indent: 14, maxNameWidth: 90, effectWidth: 62, height: 16, fontSize: 12.5 };
+const MARGIN = { left: 30, top: 22, bottom: 34 };
+const LABEL = { indent: 14, maxNameWidth: 100, effectWidth: 62, height: 16, fontSize: 12.5 };
 
 /** The axis reaches at least this far below zero, so that both sides appear. */
 const HIGHEST_AXIS_START = -0.1;
@@ -118,7 +118,7 @@ export function drawMainChart(moves, width, height) {
     ...drawValueAxis(panels[0]),
     ...drawYearAxis(panels[0]),
     drawText(message("↑ with {hub}", data.powers), box.left + 2, box.top - 9),
-    drawText(message("↓ with {challenger}", data.powers), box.left + 2, box.bottom - 8),
+    drawText(message("↓ with {challenger}", data.powers), box.left + 2, height - 9),
     drawText(heading, width, positions[0] - spacing, "text-anchor: end"),
     ...countries,
   );
