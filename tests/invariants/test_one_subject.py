@@ -118,7 +118,7 @@ def test_tweak_sweep_and_selection_have_the_same_rows(run):
     tweak = run(f"compare asian_nato --set Japan.trust_in_us=0.1 {SIZE}")
     rows = read_country_rows(tweak)
     assert {"Willing to sign, % of runs", "Defence spending, % of GDP", "Capability, baseline = 100"} <= set(rows)
-    assert "Changed: Japan's trust in the US, 0.48 -> 0.10" in tweak
+    assert "Changed: Japan, trust in the US: 0.48 -> 0.10" in tweak
     assert "Thailand" not in tweak
     assert "Thailand" in run("results --details")
     assert read_country_rows(run("results --country Japan")) == rows
@@ -142,10 +142,10 @@ def test_change_that_reaches_no_country_says_how_to_add_it(run, line):
 def test_sweep_and_its_explanation_name_the_value_and_what_the_baseline_shares(run):
     screen = run(f"sweep status_quo --set tariff=40 --vary commitment.change=0,50% {SIZE}")
     why = flatten(run(follow_why(screen)))
-    assert "At +50%, it is" in flatten(screen)
-    assert why.startswith("With the change in US forces for the region at +50%")
+    assert "Varied: US forces for the region: 0% to +50%" in flatten(screen)
+    assert "Changed: US forces for the region: +50%" in why
     for text in (flatten(screen), why):
-        assert "The baseline also has the tariff on all countries from 2027 at 40%" in text
+        assert "-> 40% from 2027, for all countries" in text
 
 
 def test_scenario_of_a_sweep_can_be_chosen(run):
@@ -161,7 +161,7 @@ def test_scenario_of_a_sweep_can_be_chosen(run):
 def test_threshold_is_explained_at_the_end_of_its_range(run):
     options = "--until 'MEAN(alignment.Vietnam) < 0' --points 2 --set horizon.end=2031 --runs 30 --no-figures"
     screen = run(f"tipping status_quo --vary tariff=0:50 {options}")
-    assert "Vietnam's alignment in 2031 is below 0 with the US tariff at" in screen
+    assert "US tariff: 0% to 50%.\nVietnam's alignment in 2031 is below 0 with this setting at" in screen
     assert not re.search(r"policies\.|VNM", screen)
     at_fifty = sim.open_study("latest").table("response").set_index("value")["estimate"][50]
     total, *_ = run(f"{follow_why(screen)} --json")["effect_parts"]

@@ -63,7 +63,7 @@ def test_an_override_shows_and_what_it_made_untrue_is_gone(told: Callable[..., S
     assert all("South Korea and the Philippines" in text for text in (changed.question, changed.sentence))
     doubted = told(OWN, "countries.JPN.hub_trust=0.3")
     assert doubted.question == "What if Asia were offered its own NATO?"
-    assert "Japan, 30%" in doubted.sentence
+    assert "Japan, trust in the US: 0.30" in doubted.sentence
     assert told(OWN, "replicates=7", "seed=1") == told(OWN)
     assert told(OWN, "horizon.end=2028").events[0][0] == 2027
     assert told(OWN, "policies.pact.start=2029", "label=Later").label == "Later"
@@ -107,9 +107,9 @@ def test_policies_give_words_and_years(told: Callable[..., ScenarioDescription])
 def test_a_figure_that_is_set_is_told_with_its_value_and_whose_it_is(told: Callable[..., ScenarioDescription]) -> None:
     made = told("title: Doubts\ncountries: {JPN: {hub_trust: 0.3, posture: hedge}}\nparameters: {heed: 3}\n")
     assert made.question == "Doubts: what would happen?"
-    assert "for Japan, 30%; " in made.sentence
-    assert "posture hedge" in made.sentence
-    assert made.sentence.endswith("choices to utility 3 per % of GDP.")
+    assert "Japan, trust in the US: 0.30; " in made.sentence
+    assert "posture: hedge" in made.sentence
+    assert made.sentence.endswith("choices to utility: 3 per % of GDP.")
 
 
 @pytest.mark.parametrize("name", registry())

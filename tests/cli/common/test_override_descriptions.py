@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import json
-import re
 
 import pytest
 
@@ -22,12 +21,21 @@ def read_text(output) -> str:
 @pytest.mark.parametrize(
     ("scenario", "override", "line"),
     [
-        ("status_quo", "Japan.tariff=10", "Tariff on Japan from 2027: 13.1% -> 10%"),
-        ("tariffs_rise", "Japan.tariff=0", "Tariff on Japan from 2027: 28.1% -> 0%"),
-        ("status_quo", "tariff-=30", "Tariff on all countries from 2027: 5.5\N{EN DASH}15.3% -> 0%"),
-        ("status_quo", "Japan.trust_in_us=0.3", "Japan trust_in_us: 0.48 -> 0.30 (replaces the range 0.15 to 0.65)"),
-        ("status_quo", "Japan.trust_in_us+=0.1", "Japan trust_in_us: 0.48 -> 0.58 (range 0.25 to 0.75)"),
-        ("status_quo", "allies.defence_effort=3.5", "Australia, Japan, South Korea and Philippines defence_effort"),
+        ("status_quo", "Japan.tariff=10", "Japan, US tariff: 13.1% -> 10% from 2027"),
+        ("tariffs_rise", "Japan.tariff=0", "Japan, US tariff: 28.1% -> 0% from 2027"),
+        (
+            "status_quo",
+            "tariff-=30",
+            "Change in US tariff: \N{MINUS SIGN}30 points from 2027, for all countries except China, "
+            "so 5.5\N{EN DASH}15.3% -> 0%",
+        ),
+        (
+            "status_quo",
+            "Japan.trust_in_us=0.3",
+            "Japan, trust in the US: 0.48 -> 0.30 (replaces the range 0.15 to 0.65)",
+        ),
+        ("status_quo", "Japan.trust_in_us+=0.1", "Japan, trust in the US: 0.48 -> 0.58 (range 0.25 to 0.75)"),
+        ("status_quo", "allies.defence_effort=3.5", "The allies, defence spending: 1.3 to 2.6 -> 3.5% of GDP"),
     ],
 )
 def test_changed_line_gives_the_old_and_the_new_value(run_cli, scenario: str, override: str, line: str) -> None:
@@ -39,13 +47,16 @@ def test_changed_line_gives_the_old_and_the_new_value(run_cli, scenario: str, ov
 @pytest.mark.parametrize(
     ("override", "lines"),
     [
-        ("Japan.trust_in_us=0.3", ["Japan trust_in_us: 0.48 -> 0.30 (replaces the range 0.15 to 0.65)"]),
+        ("Japan.trust_in_us=0.3", ["Japan, trust in the US: 0.48 -> 0.30 (replaces the range 0.15 to 0.65)"]),
         (
             "all.trust_in_us=0.3",
-            ["All countries trust_in_us: 0.22 to 0.64 -> 0.30", "Vietnam trust_in_us: 0.38 -> 0.30"],
+            ["All countries, trust in the US: 0.22 to 0.64 -> 0.30", "Vietnam, trust in the US: 0.38 -> 0.30"],
         ),
-        ("all.trust_in_us*=0.5", ["Australia trust_in_us: 0.56 -> 0.28", "Vietnam trust_in_us: 0.38 -> 0.19"]),
-        ("tariff=10", ["Tariff on Japan from 2027: 13.1% -> 10%", "Tariff on Vietnam from 2027: 13.8% -> 10%"]),
+        (
+            "all.trust_in_us*=0.5",
+            ["Australia, trust in the US: 0.56 -> 0.28", "Vietnam, trust in the US: 0.38 -> 0.19"],
+        ),
+        ("tariff=10", ["Japan, US tariff: 13.1% -> 10% from 2027", "Vietnam, US tariff: 13.8% -> 10% from 2027"]),
     ],
 )
 def test_every_output_lists_each_country_in_the_same_words(run_cli, tmp_path, override: str, lines: list[str]) -> None:
@@ -60,7 +71,9 @@ def test_every_output_lists_each_country_in_the_same_words(run_cli, tmp_path, ov
 def test_summary_and_manifest_have_the_rate_paid(run_cli, tmp_path) -> None:
     output = run_cli("run", "car_tariffs", "--set", "Japan.tariff=25", *QUICK, "--json")
     folder = tmp_path / json.loads(output.out)["path"]
-    assert "Changed: Tariff on Japan from 2027: 17.35% -> 29.25%" in (folder / "summary.md").read_text(encoding="utf-8")
+    assert "Changed: Japan, US tariff: 17.35% -> 29.25% from 2027" in (folder / "summary.md").read_text(
+        encoding="utf-8"
+    )
     overrides = json.loads((folder / "manifest.json").read_text(encoding="utf-8"))["overrides"]["car_tariffs"]
     assert overrides[0]["effect"]["values"] == {"JPN": {"before": [17.35] * 3, "after": [29.25] * 3}}
 
@@ -71,7 +84,7 @@ def test_run_and_sweep_report_the_mode_and_the_replaced_range(run_cli, tmp_path)
     for command in (("run", "mine.yaml"), ("sweep", "asian_nato", "--vary", "Japan.trust_in_us=0.2,0.5")):
         text = read_text(run_cli(*command, *QUICK, "--details"))
         assert "Treated as a what-if" in text
-        assert re.search("instead of drawn from the evidence's range: (countries.JPN.|Japan's )trust", text)
+        assert "Japan, trust in the US: the same in every run" in text
 
 
 @pytest.mark.slow
@@ -80,7 +93,7 @@ def test_repeat_with_another_value_keeps_before_and_after_apart(run_cli) -> None
     output = run_cli("run", "--from", "latest", "--set", "Japan.trust_in_us=0.1", "--no-figures")
     assert "changes only the second scenario" in output.err
     assert "before and after: 12 countries" in read_text(output)
-    assert "Japan's trust in the US, 0.48 -> 0.10" in read_text(output)
+    assert "Japan, trust in the US: 0.48 -> 0.10" in read_text(output)
 
 
 def test_countries_shows_todays_tariff(run_cli) -> None:

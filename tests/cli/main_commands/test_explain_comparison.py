@@ -83,7 +83,7 @@ def test_the_hint_follows_the_headline_on_a_fading_effect_or_a_conquest(run_cli,
     ("command", "expected"),
     [
         ("compare status_quo tariffs_rise us_retreat", "US retreat vs. Status quo"),
-        ("compare mine/", "Japan's trust in the US 0.48 -> 0.20"),
+        ("compare mine/", "Japan, trust in the US: 0.48 -> 0.20"),
         ("run us_retreat", "Japan in 2029 under US retreat"),
         ("sweep us_retreat --vary step=0.5,1", "Japan in 2029 under US retreat"),
     ],
@@ -185,7 +185,8 @@ def test_the_hint_of_a_refusal_repeats_the_comparisons_runs(run_cli, tmp_path):
     result = run_cli("compare", "base.yaml", "asian_nato", "--runs", "70", "--until", "2027", "--no-figures")
     share, cost = re.search(r"Australia +(\d+%) +(.*)", result.out).groups()
     lines = run_cli(*read_hint(result), "--no-figures").out.splitlines()
-    assert f"Australia is the least willing invitee, in {share} of runs. Its largest cost is {cost}" in " ".join(lines)
+    willing = f"Australia is the least willing: it would sign in {share} of runs"
+    assert f"{willing}. Its largest cost is {cost}" in " ".join(lines)
     assert len(lines) <= 30
 
 

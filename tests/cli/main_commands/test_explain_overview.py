@@ -55,7 +55,7 @@ def test_posture_that_is_not_the_best_is_explained_by_slow_change(run_cli) -> No
 
     screen = output.out.partition("not a forecast")[0]
     assert screen.startswith("Thailand hedges in ")
-    assert "against it is assumed" in screen
+    assert "Thailand hedges in 2026, so the model assumes" in screen
     terms = sim.open_study("latest").terms()
     (row,) = [line for line in screen.splitlines() if line.startswith("Security")]
     assert row.split() == ["Security", f"{terms.loc['security', 'network'] - terms.loc['security', 'hedge']:+.2f}"]

@@ -38,12 +38,12 @@ def count_words(text: str) -> int:
 
 def test_brief_shows_the_summary_in_order(before_after: sim.Comparison) -> None:
     brief = build_brief(before_after.material)
-    assert brief.question == "Asian NATO: what is the effect of lowering Japan's trust in the US?"
-    opening = ["2027 the United States offers", "at 0.30 instead of 0.48", "The pact forms by 2035", "Willing at"]
+    assert brief.question == "Asian NATO: what is the effect of this change?"
+    opening = ["2027 the United States offers", "0.48 -> 0.30", "The pact forms by 2035", "Willing at"]
     for text, chart in ((brief.html(), "<figure>"), (brief.markdown("a.png"), "(<a.png>)")):
         positions = [text.index(part) for part in (*opening, chart, "Expected wars by 2045", "Limitations")]
         assert positions == sorted(positions)
-        assert text.index("Nobody knows") > text.index(chart)
+        assert text.index("normally drawn from a range") > text.index(chart)
         assert "Assumed" not in text
     assert brief.markdown().count("The pact forms by") == 1
     assert brief.shown == "overview"
@@ -53,7 +53,7 @@ def test_brief_describes_a_policy_that_an_override_adds() -> None:
     study = sim.compare("status_quo", sets=["tariff=25"], replicates=3, until=2029)
     sentence, changes = build_brief(study.material).happens
     assert "sets its tariffs" in sentence
-    assert changes.startswith("Changed: Tariff on all countries")
+    assert changes.startswith("Changed: US tariff: ")
 
 
 def test_brief_says_what_reverses_a_conclusion(before_after: sim.Comparison) -> None:
@@ -134,8 +134,8 @@ def test_outcomes_of_the_region_do_not_stand_under_the_heading_of_alignment(befo
 
 def test_brief_states_its_change_once(before_after: sim.Comparison) -> None:
     text = re.sub(r"<[^>]*>", " ", build_brief(before_after.material).html())
-    assert text.count("at 0.30 instead of 0.48") == 1
-    assert "Changed:" not in text
+    assert text.count("0.48 -> 0.30") == 1
+    assert text.count("Changed:") == 1
 
 
 def test_user_text_is_escaped(tmp_path: Path) -> None:

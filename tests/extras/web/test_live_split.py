@@ -66,7 +66,7 @@ def test_headline_is_about_the_largest_mover_or_the_pact(ask):
 
 
 def test_value_of_both_scenarios_is_no_change(ask):
-    assert ask(assume={"Japan.trust_in_us": 0.3})["split"]["levels"][-1] == "Changed: US tariff 25% (2027)"
+    assert ask(assume={"Japan.trust_in_us": 0.3})["split"]["levels"][-1] == "Changed: US tariff: 25% (2027)"
 
 
 @pytest.mark.parametrize("subject", ["pact", "Atlantis", ["JPN"]])

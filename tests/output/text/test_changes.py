@@ -50,12 +50,15 @@ def halved() -> sim.Comparison:
 @pytest.mark.parametrize(
     ("override", "line"),
     [
-        (HALVED, "South Korea trade_dependence: 19.5% -> 9.75% of exports (range 9.25 to 13)"),
-        ("Japan.trust_in_us=0.3", "Japan trust_in_us: 0.48 -> 0.30"),
-        ("all.trust_in_us=0.3", "All countries trust_in_us: 0.22 to 0.64 -> 0.30"),
-        ("all.trust_in_us*=0.5", "All countries trust_in_us x0.5: 0.22 to 0.64 -> 0.11 to 0.32"),
-        ("tariff=25", "Tariff on all countries from 2027: 5.5\N{EN DASH}15.3% -> 25%"),
-        ("pact.invited+=India", "pact invited: [AUS, JPN, PHL] -> [AUS, JPN, PHL, IND]"),
+        (HALVED, "South Korea, exports to China: 19.5% -> 9.75% of exports (range 9.25 to 13)"),
+        ("Japan.trust_in_us=0.3", "Japan, trust in the US: 0.48 -> 0.30"),
+        ("all.trust_in_us=0.3", "All countries, trust in the US: 0.22 to 0.64 -> 0.30"),
+        (
+            "all.trust_in_us*=0.5",
+            "All countries, trust in the US: \N{MULTIPLICATION SIGN}0.5, 0.22 to 0.64 -> 0.11 to 0.32",
+        ),
+        ("tariff=25", "US tariff: 5.5\N{EN DASH}15.3% -> 25% from 2027, for all countries except China"),
+        ("pact.invited+=India", "Pact, invited: with India"),
     ],
 )
 def test_change_is_described_with_old_and_new_value(override: str, line: str) -> None:
@@ -65,8 +68,8 @@ def test_change_is_described_with_old_and_new_value(override: str, line: str) ->
 def test_change_names_its_scenarios_unless_it_applies_to_all() -> None:
     lines = describe(["status_quo", "asian_nato"], "Japan.median_age+=5", "pact.quorum=2")
     assert lines == [
-        "Japan median_age: 50.2 -> 55.2 years (range 54.2 to 56.2)",
-        "pact quorum: 3 -> 2 countries (only in Asian NATO)",
+        "Japan, median age: 50.2 -> 55.2 years (range 54.2 to 56.2) (in both scenarios)",
+        "Pact quorum: 3 -> 2 countries (only in Asian NATO)",
     ]
 
 
@@ -129,4 +132,4 @@ def test_range_around_the_same_value_is_not_shown_as_a_change_of_value(tmp_path:
     for name, entry in values.items():
         (tmp_path / f"{name}.yaml").write_text(f"extends: status_quo\ncountries: {{JPN: {entry}}}\n", encoding="utf-8")
     (line,) = describe([str(tmp_path / f"{name}.yaml") for name in values])
-    assert line.startswith("Japan trust_in_us: still 0.00, but drawn from 0.00 to 0.17")
+    assert line.startswith("Japan, trust in the US: still 0.00, but drawn from 0.00 to 0.17")

@@ -25,7 +25,7 @@ def dated(value):
     return {"policies": [{"type": "set_parameter", "start": 2030, "parameter": "Japan.trust_in_us", "value": value}]}
 
 
-TRUST = "Japan trust_in_us: "
+TRUST = "Japan, trust in the US: "
 CASES = [
     ({}, trust(0.45), [], [TRUST + "0.48 -> 0.45"]),
     ({}, table(0.45), [], [TRUST + "0.48 -> 0.45"]),
@@ -38,19 +38,19 @@ CASES = [
     ({}, trust(0.45), ["Japan.trust_in_us-=0.1"], [TRUST + "0.38 -> 0.35"]),
     ({}, dated(0.45), [], [TRUST + "0.48 -> 0.45 from 2030"]),
     (dated(0.45), {}, [], [TRUST + "0.45 -> 0.48 from 2030"]),
-    (dated(0.45), dated(0.35), [], ["Japan trust_in_us from 2030: 0.45 -> 0.35"]),
+    (dated(0.45), dated(0.35), [], ["Japan, trust in the US: 0.45 -> 0.35 from 2030"]),
     ({}, dated(0.3) | table(0.4), [], [TRUST + "0.48 -> 0.30 from 2030", TRUST + "0.48 -> 0.40"]),
-    ({}, {"countries": {"all": {"trust_in_us": 0.1}}}, [], ["All countries trust_in_us: 0.22 to 0.64 -> 0.10"]),
-    ({}, {"countries": {"JPN": {"mistrust": {"KOR": 0.1}}}}, [], ["Japan mistrust South Korea: 0.55 -> 0.10"]),
-    ({}, {"countries": {"KOR": {"posture": "hedge"}}}, [], ["South Korea posture: ally -> hedge"]),
-    ({}, {"postures": {"ally": {"promise": 0.7}}}, [], ["ally promise: 0.90 -> 0.70"]),
-    ({}, {"policies": [{"id": "pact", "quorum": 2}]}, [], ["pact quorum: 3 -> 2 countries"]),
-    ({}, {}, ["B:formal_pact.quorum=2"], ["formal_pact quorum: 3 -> 2 countries"]),
+    ({}, {"countries": {"all": {"trust_in_us": 0.1}}}, [], ["All countries, trust in the US: 0.22 to 0.64 -> 0.10"]),
+    ({}, {"countries": {"JPN": {"mistrust": {"KOR": 0.1}}}}, [], ["Japan and South Korea, mistrust: 0.55 -> 0.10"]),
+    ({}, {"countries": {"KOR": {"posture": "hedge"}}}, [], ["South Korea, posture: ally -> hedge"]),
+    ({}, {"postures": {"ally": {"promise": 0.7}}}, [], ["Ally, promise: 0.90 -> 0.70"]),
+    ({}, {"policies": [{"id": "pact", "quorum": 2}]}, [], ["Pact quorum: 3 -> 2 countries"]),
+    ({}, {}, ["B:formal_pact.quorum=2"], ["Pact quorum: 3 -> 2 countries"]),
     (
         {},
         {"policies": [{"type": "tariff", "rate": "25%", "countries": ["JPN"]}]},
         [],
-        ["Tariff on Japan from 2027: 13.1% -> 25%"],
+        ["Japan, US tariff: 13.1% -> 25% from 2027"],
     ),
 ]
 
@@ -61,14 +61,14 @@ def test_old_and_new_values_are_listed_once(evidence, first, second, sets, expec
     request = RunRequest("compare", load_and_harmonise_scenarios(sources, sets, evidence))
     results = StudyResults(build_simulation_manifest(request, evidence, 1), {})
     assert [line.partition(" (")[0] for line in describe_changes(results)] == expected
-    assert "Assumed" not in describe_scenarios(results, "b")[0]
+    assert "Changed" not in describe_scenarios(results, "b")[0]
 
 
 @pytest.mark.slow
 def test_sweep_does_not_list_a_value_that_it_replaces():
     mine = {"name": "mine", "extends": "status_quo", "countries": {"JPN": {"trust_in_us": 0.45, "median_age": 60}}}
     sweep = sim.sweep("status_quo", mine, vary={"JPN.trust_in_us": [0.1, 0.2]}, replicates=2, until=2027, workers=1)
-    assert describe_changes(sweep.material) == ["Japan median_age: 50.2 -> 60 years (only in mine)"]
+    assert describe_changes(sweep.material) == ["Japan, median age: 50.2 -> 60 years (only in mine)"]
 
 
 def test_list_gives_the_differences_of_the_users_scenarios_only(evidence):

@@ -61,7 +61,7 @@ def test_vary_replaces_a_countrys_value_in_a_file(evidence: Evidence, tmp_path: 
     sweep = prepare(evidence, OWN_TRUST, ALL_TRUST)
     for version in (sweep, reload_saved_file(sweep, evidence, tmp_path)):
         assert trust(version, evidence, "JPN") == [0.2, 0.8]
-        assert label(version, evidence) == "every country's trust in the US"
+        assert label(version, evidence) == "all countries, trust in the US"
 
 
 def test_value_from_a_table_is_not_listed_as_changed_if_it_is_varied(evidence: Evidence, tmp_path: Path) -> None:
@@ -76,7 +76,7 @@ def test_vary_leaves_out_and_names_a_country_that_set_names(evidence: Evidence, 
     sweep = prepare(evidence, "status_quo", ALL_TRUST, sets=("Japan.trust_in_us=0.3",))
     for version in (sweep, reload_saved_file(sweep, evidence, tmp_path)):
         assert (trust(version, evidence, "JPN"), trust(version, evidence, "KOR")) == ([0.3, 0.3], [0.2, 0.8])
-        assert label(version, evidence) == "every country's trust in the US (not Japan)"
+        assert label(version, evidence) == "all countries, trust in the US (not Japan)"
         assert any("does not vary for Japan" in note for note in version.notes)
 
 
@@ -115,10 +115,10 @@ def test_tariff_axis_names_the_countries_that_pay(evidence: Evidence) -> None:
 
     one = prepare(evidence, ON_VIETNAM, "tariff=0,50")
     assert (tariff(one, evidence, "JPN"), tariff(one, evidence, "VNM")) == ([13.1, 13.1], [0, 50])
-    assert label(one, evidence) == "US tariff on Vietnam's exports"
+    assert label(one, evidence) == "Vietnam, US tariff"
 
     both = prepare(evidence, ("status_quo", ON_VIETNAM), "tariff=0,50")
-    assert label(both, evidence) == "US tariff on Vietnam's exports in “one”"
+    assert label(both, evidence) == "Vietnam, US tariff in “one”"
 
 
 def test_general_tariff_and_a_countrys_vary_together(evidence: Evidence) -> None:

@@ -42,10 +42,10 @@ def draw_study(tmp_path: Path) -> Callable[..., FigureWithThresholds]:
 @pytest.mark.parametrize(
     ("until", "title"),
     [
-        ("MEAN(trust.end.JPN) >= 0.4", r"is at least 0.4 with Japan's trust in the US at 0\.\d+ or more"),
-        ("MEAN(trust.end.JPN) < 0.4", r"is below 0.4 with Japan's trust in the US at 0\.\d+ or less"),
+        ("MEAN(trust.end.JPN) >= 0.4", r"is at least 0.4 with this setting at 0\.\d+ or more"),
+        ("MEAN(trust.end.JPN) < 0.4", r"is below 0.4 with this setting at 0\.\d+ or less"),
         ("MEAN(trust.end.JPN) > 2", r"stays below 2: 0\.\d+ at 0.05 and 0\.\d+ at 0.95"),
-        ("P(trust.end.JPN > -1) > 0.5", "from 100% of runs to 100% of runs as Japan's trust in the US goes"),
+        ("P(trust.end.JPN > -1) > 0.5", "^Varied: Japan, trust in the US .* from 100% of runs to 100% of runs"),
     ],
 )
 def test_response_figure_shows_limit_thresholds_and_current_value(
