@@ -44,12 +44,17 @@ def test_residual_counts_only_against_a_pact_with_the_us(led, cost):
     ("parameters", "cost"), [({}, 0.2878), ({"heed": 4}, 0.5756), ({"further_rung": 1}, 0), ({"heed": 0}, 10)]
 )
 def test_each_skipped_posture_has_a_cost(parameters, cost):
-    """A country that accommodates China skips two postures, a hedger one, and a partner or an ally none."""
-    model = build_model(PACT, worlds=4, parameters=parameters)
+    """A country that accommodates China skips two postures, a hedger one, and a partner or an ally none.
+
+    Cambodia starts on China's side, Vietnam hedges and Japan is an ally. The way back to the start is free.
+    """
+    model = build_model(PACT, worlds=4, parameters=parameters, add=["KHM"])
     model.residual = np.zeros_like(model.residual)
     postures = np.broadcast_to(np.arange(4), model.state.posture.shape)
     for offered in (model.inputs.evidence.ally, model.inputs.evidence.member):
-        assert compute_reluctance(model, offered, postures)[0] == pytest.approx([2 * cost, cost, 0, 0], abs=1e-3)
+        reluctance = compute_reluctance(model, offered, postures)
+        for code, skipped in {"KHM": [2, 1, 0, 0], "VNM": [1, 1, 0, 0], "JPN": [0, 0, 0, 0]}.items():
+            assert reluctance[get_row(model, code)] == pytest.approx(cost * np.array(skipped), abs=1e-3)
 
 
 def make_scenario(policy):
