@@ -6,13 +6,14 @@ from pathlib import Path
 
 import numpy as np
 import pytest
-from sampling import slow_except
+from sampling import release_except
 
 import sim
 from sim.agents import activation, rule_warnings, situation
 from sim.model import utility
 
 SCENARIOS = sorted(path.stem for path in (Path(__file__).parents[2] / "scenarios").glob("*.yaml"))
+MAIN_SCENARIOS = ("asian_nato", "tariffs_rise", "us_retreat", "deepen_the_network", "taiwan_attacked_asian_nato")
 
 
 @pytest.fixture(autouse=True)
@@ -26,7 +27,7 @@ def run_one_year(scenario="tariffs_rise", **arguments):
     return model
 
 
-@pytest.mark.parametrize("scenario", slow_except(SCENARIOS, "asian_nato", "tariffs_rise"))
+@pytest.mark.parametrize("scenario", release_except(SCENARIOS, *MAIN_SCENARIOS))
 def test_agents_equal_the_arrays(factory, caplog, scenario):
     (batch,) = factory(scenario).build_models(range(2))
     batch.step()

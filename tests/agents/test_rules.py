@@ -119,7 +119,8 @@ def test_rule_draws_are_the_same_in_any_batch_and_scenario() -> None:
 
 
 def test_observables_are_documented_and_have_one_value_per_world(factory: MakeFactory) -> None:
-    listed = re.findall(r"^\| `(\w+)` \| (.+?) \|", RULES_MD, re.MULTILINE)
+    section = RULES_MD.partition("## What an agent observes")[2]
+    listed = re.findall(r"^\| `(\w+)` \| (.+?) \|", section, re.MULTILINE)
     members = vars(CountryAttributes).items()
     names = {name for name, entry in members if isinstance(entry, rule_readable_property)} | {"declared"}
     assert {name for name, _ in listed} == names
