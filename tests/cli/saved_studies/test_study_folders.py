@@ -52,8 +52,8 @@ def test_a_study_is_varied_in_all_its_scenarios(run_cli: RunCli, compared: Comma
     assert (result.code, result.err) == (0, "")
     made = only(tmp_path / "results")
     expected = (
-        f"Varies {compared.folder.name}: Last year: 2036 -> 2030; Provocation caused by a pact: 0.4 -> 0.8; "
-        "Runs: 6 -> 5; Seed: 2026 -> 7"
+        f"Varies {compared.folder.name}: Last year: 2036 -> 2030; Provocation caused by a pact: 0.4 -> 0.8 "
+        "(in both scenarios); Runs: 6 -> 5; Seed: 2026 -> 7"
     )
     assert expected in " ".join(result.out.split())
     assert expected in (made / "summary.md").read_text(encoding="utf-8").replace("`", "")
@@ -176,13 +176,17 @@ def test_overrides_appear_in_every_output(run_cli: RunCli, tmp_path: Path) -> No
     options = ("--replicates", "2", "--no-figures", "--details")
     result = run_cli("compare", "status_quo", "us_retreat", "asian_nato", *sets, *options)
     assert (result.code, result.err) == (0, "")
-    every = "Changed: Japan, trust in the US: 0.48 -> 0.30 (replaces the range 0.15 to 0.65)"
+    every = "Changed: Japan, trust in the US: 0.48 -> 0.30 (replaces the range 0.15 to 0.65) (in both scenarios)"
     one = "Changed: Pact quorum: 3 -> 2 countries (only in Asian NATO)"
     folder = only(tmp_path / "results")
     page = (folder / "summary.md").read_text(encoding="utf-8").split("\n## ")[0]
     listed = run_cli("results").out
     for text in (result.out, page, listed):
-        assert [text.count(line) for line in (every, one, "Changed: Last year: 2045 -> 2029")] == [1, 1, 1]
+        assert [" ".join(text.split()).count(line) for line in (every, one, "Changed: Last year: 2045 -> 2029")] == [
+            1,
+            1,
+            1,
+        ]
     assert max(map(len, listed.splitlines())) <= 80
     (entry,) = json.loads(run_cli("results", "--json").out)
     assert sorted(entry["changed"]) == sorted([every, one, "Changed: Last year: 2045 -> 2029"])

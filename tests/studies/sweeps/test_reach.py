@@ -97,7 +97,7 @@ def test_changed_line_names_no_country_that_is_varied(override: str, argument: s
 def test_allies_can_be_varied(evidence: Evidence) -> None:
     sweep = prepare(evidence, OWN_TRUST, "allies.trust_in_us=0.2,0.8")
     assert (trust(sweep, evidence, "JPN"), trust(sweep, evidence, "VNM")) == ([0.2, 0.8], [None, None])
-    assert label(sweep, evidence) == "allies' trust in the US"
+    assert label(sweep, evidence) == "the allies, trust in the US"
     assert sweep.plan.replaced_ranges[0] == "countries.allies.hub_trust"
 
 
