@@ -85,7 +85,7 @@ def test_flat_response_and_undecided_point_are_reported(
     make_experiment: Callable[..., TippingConditionEvaluator],
 ) -> None:
     experiment = make_experiment("MEAN(trust.mean.JPN) > 0.1", "policies.pact.end=2040:2045", worlds=6)
-    assert "pact.end has no effect" in describe_tipping_results(experiment, experiment.compute_curves(5, 1))[0]
+    assert "What is varied has no effect here." in describe_tipping_results(experiment, experiment.compute_curves(5, 1))
     single_world = make_experiment(TRUST_CONDITION, TRUST_RANGE, worlds=1).evaluate(0.9)  # has a mean but no interval
     assert single_world.holds
     assert not single_world.decided
@@ -175,5 +175,5 @@ def test_unchanged_scenario_is_not_called_the_baseline_of_a_change(
 ) -> None:
     experiment = make_experiment("MEAN(CHANGE(trust.mean)) > 0.5", TRUST_RANGE, against="status_quo", worlds=4)
     (curve,) = experiment.compute_curves(2, 1)
-    assert "The unchanged scenario, drawn from" in " ".join(describe_tipping_results(experiment, [curve]))
+    assert "in the unchanged scenario, where" in " ".join(describe_tipping_results(experiment, [curve]))
     assert tabulate_briefly(experiment, curve, 2).headers[1] == "Unchanged"
