@@ -8,6 +8,7 @@ from functools import cache
 from typing import Any, NamedTuple
 
 from sim.common.parsing.yaml_reader import read_yaml
+from sim.common.utils.formatting import format_count
 from sim.errors import InputProblem, suggest_similar_name
 from sim.evidence.paths import find_evidence_folder
 from sim.evidence.records import SourcedParameter
@@ -174,7 +175,8 @@ def complete_legacy_evidence_coefficients(
     absent = [name for name in inherited if name not in copied]
     if absent:
         examples = ", ".join(absent[:3]) + (" ..." if len(absent) > 3 else "")
-        warnings.insert(0, f"{folder} lacks {len(absent)} coefficients ({examples}); the built-in values are used")
+        count = format_count(len(absent), "coefficient")
+        warnings.insert(0, f"{folder} lacks {count} ({examples}); the built-in values are used")
     return LegacyCoefficientUpgradeResult({**builtin, **kept}, inherited, tuple(warnings))
 
 
