@@ -239,7 +239,7 @@ def test_braces_in_the_unit_of_a_custom_policy_stay_text(run_cli, tmp_path):
 def test_a_group_is_one_change_on_the_screen_and_keeps_the_rows_of_its_members(run_cli):
     run_cli("compare", "status_quo", "--set", "allies.trust_in_us=0.2", "--set", "AUS.trust_in_us=0.9", *QUICK)
     screen = read_screen(run_cli("explain", "latest", "Japan", "--no-figures"))
-    assert "Allies' trust in the US set to 0.20 (3 of 4)" in screen
+    assert "The allies, trust in the US: 0.20 (3 of 4)" in screen
     assert "Korea" not in screen
     tables = json.loads(run_cli("results", "latest", "--json").out)
     parts = {row["part"]: row["difference"] for row in tables["effect_parts"] if row["split"] == "change"}
