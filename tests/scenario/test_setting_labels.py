@@ -6,6 +6,7 @@ import re
 
 import pytest
 
+import sim
 from sim.output.explanation.step_labels import StepLabeller
 from sim.output.wording.changes import describe_values, list_scenario_changes
 from sim.policy.builtin import BUILTIN_TYPES
@@ -87,3 +88,12 @@ def test_mistrust_in_both_directions_is_one_change(facts, evidence):
     assert sum("one value for both directions" in note for note in scenario.notes) == 1
     assert label_steps(facts, evidence, [first, second]) == ["Japan and South Korea, mistrust: 0.55 -> 0.10"]
     assert label_steps(facts, evidence, [second], [first]) == ["Japan and South Korea, mistrust: 0.90 -> 0.10"]
+
+
+@pytest.mark.slow
+def test_a_grid_of_three_dimensions_names_its_levels():
+    vary = {"pact.invited-": ["JPN", "AUS"], "Japan.trust_in_us": [0.3, 0.5], "pact.in_force": [True, False]}
+    text = " ".join(str(sim.sweep("asian_nato", vary=vary, replicates=2, until=2028, workers=1)).split())
+
+    assert [levels for levels in ("Japan vs.", "0.30 vs. 0.50", "yes vs. no") if levels not in text] == []
+    assert "JPN" not in text

@@ -181,12 +181,9 @@ def test_overrides_appear_in_every_output(run_cli: RunCli, tmp_path: Path) -> No
     folder = only(tmp_path / "results")
     page = (folder / "summary.md").read_text(encoding="utf-8").split("\n## ")[0]
     listed = run_cli("results").out
+    lines = (every.partition(" (")[0], one, "Changed: Last year: 2045 -> 2029")  # the list cuts off long lines
     for text in (result.out, page, listed):
-        assert [" ".join(text.split()).count(line) for line in (every, one, "Changed: Last year: 2045 -> 2029")] == [
-            1,
-            1,
-            1,
-        ]
+        assert [text.count(line) for line in lines] == [1, 1, 1]
     assert max(map(len, listed.splitlines())) <= 80
     (entry,) = json.loads(run_cli("results", "--json").out)
     assert sorted(entry["changed"]) == sorted([every, one, "Changed: Last year: 2045 -> 2029"])
