@@ -19,18 +19,19 @@ pactsim plot results/run-* --workers 1:
   exit: 0
   notes:
   - 'note: --workers has no effect: figures are drawn in one process'
-  text: [results/run-us_retreat-*/figures/overview.png, results/run-us_retreat-*/figures/overview.svg, results/run-us_retreat-*/figures/alignment.png,
-    results/run-us_retreat-*/figures/alignment.svg, results/run-us_retreat-*/figures/sides.png, results/run-us_retreat-*/figures/sides.svg,
-    results/run-us_retreat-*/figures/postures.png, results/run-us_retreat-*/figures/postures.svg, results/run-us_retreat-*/figures/network.png,
-    results/run-us_retreat-*/figures/network.svg, results/run-us_retreat-*/figures/map.png, results/run-us_retreat-*/figures/map.svg,
-    results/run-us_retreat-*/figures/flashpoints.png, results/run-us_retreat-*/figures/flashpoints.svg, results/run-us_retreat-*/figures/timeline-us_retreat.png,
+  text: [results/run-us_retreat-*/figures/paths.png, results/run-us_retreat-*/figures/paths.svg, results/run-us_retreat-*/figures/overview.png,
+    results/run-us_retreat-*/figures/overview.svg, results/run-us_retreat-*/figures/alignment.png, results/run-us_retreat-*/figures/alignment.svg,
+    results/run-us_retreat-*/figures/sides.png, results/run-us_retreat-*/figures/sides.svg, results/run-us_retreat-*/figures/postures.png,
+    results/run-us_retreat-*/figures/postures.svg, results/run-us_retreat-*/figures/network.png, results/run-us_retreat-*/figures/network.svg,
+    results/run-us_retreat-*/figures/map.png, results/run-us_retreat-*/figures/map.svg, results/run-us_retreat-*/figures/flashpoints.png,
+    results/run-us_retreat-*/figures/flashpoints.svg, results/run-us_retreat-*/figures/timeline-us_retreat.png,
     results/run-us_retreat-*/figures/timeline-us_retreat.svg]
   files: [results/run-us_retreat-*/figures/alignment.png, results/run-us_retreat-*/figures/alignment.svg, results/run-us_retreat-*/figures/flashpoints.png,
     results/run-us_retreat-*/figures/flashpoints.svg, results/run-us_retreat-*/figures/map.png, results/run-us_retreat-*/figures/map.svg,
     results/run-us_retreat-*/figures/network.png, results/run-us_retreat-*/figures/network.svg, results/run-us_retreat-*/figures/overview.png,
-    results/run-us_retreat-*/figures/overview.svg, results/run-us_retreat-*/figures/postures.png, results/run-us_retreat-*/figures/postures.svg,
-    results/run-us_retreat-*/figures/sides.png, results/run-us_retreat-*/figures/sides.svg, results/run-us_retreat-*/figures/timeline-us_retreat.png,
-    results/run-us_retreat-*/figures/timeline-us_retreat.svg]
+    results/run-us_retreat-*/figures/overview.svg, results/run-us_retreat-*/figures/paths.png, results/run-us_retreat-*/figures/paths.svg,
+    results/run-us_retreat-*/figures/postures.png, results/run-us_retreat-*/figures/postures.svg, results/run-us_retreat-*/figures/sides.png,
+    results/run-us_retreat-*/figures/sides.svg, results/run-us_retreat-*/figures/timeline-us_retreat.png, results/run-us_retreat-*/figures/timeline-us_retreat.svg]
 pactsim plot gone:
   exit: 2
   names: [gone]

@@ -51,15 +51,17 @@ pactsim tipping asian_nato --until "MEAN(trust.mean.JPN) >= 0.4" --set horizon.e
   exit: 0
   text:
   - 'Asian NATO, #-#: MEAN(trust.mean.JPN) >= #, # runs'
-  - 'Mean of trust in the US (Japan) is at least # with Japan''s trust in the US at'
-  - '# or more.'
+  - 'Varied: Japan, trust in the US: # to # (otherwise drawn from # to'
+  - '#).'
+  - 'Mean of trust in the US (Japan) is at least # with this setting at # or'
+  - more.
   - 'It is # at # and # at #.'
-  - 'The baseline, drawn from # to #, is #. There the condition holds, but'
-  - that may be noise.
+  - 'Mean of trust in the US (Japan) is # in the baseline, where the condition'
+  - holds, but that may be noise.
   - '#% CI of the threshold: # to #.'
-  - 'Japan''s trust in the US Baseline # # #'
+  - 'Japan, trust in the US Baseline # # #'
   - 'Mean of trust in the US (Japan) # # # #'
-  - 'Changed: horizon.end: # -> #'
+  - 'Changed: Last year: # -> #'
   - 'Saved: plain/tipping-asian_nato-* (summary.md, tables)'
   - 'Figures: pactsim plot plain/tipping-asian_nato-*'
   - 'Details: pactsim results plain/tipping-asian_nato-* --details'
