@@ -175,8 +175,9 @@ def _drop_split_changes(results: StudyResults) -> StudyResults:
     is_variant = is_before_after(results)
     kept = []
     for record in records[scenario]:
-        # The split gives every parameter and tariff, but not every field of a policy that the baseline lacks.
+        # The split gives every parameter and tariff, and whether a pact is in force, but not every field of a policy.
         is_named = is_variant or record.effect or record in manifest.differences.get(scenario, ())
+        is_named = is_named or record.path.endswith(".in_force")
         if record.path in shared_paths or not is_named:
             kept.append(record)
     return _vary_manifest(manifest, overrides={baseline: records[baseline], scenario: kept}, differences={})

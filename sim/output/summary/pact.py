@@ -214,7 +214,7 @@ def _describe_range(chance_range: ChanceRange | None, first: Row, deadline: str)
     if chance_range is None:
         return Message("These runs show no assumption that changes this chance; more runs might.")
     return Message(
-        "The chance by {year} depends on “{meaning}” ({name}): {low} if that is low, {high} if it is high.",
+        "{meaning} ({name}): the chance by {year} is {low} if that is low, and {high} if it is high.",
         year=deadline,
         meaning=chance_range.assumption.meaning,
         name=chance_range.assumption.name,

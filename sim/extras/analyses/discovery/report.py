@@ -56,14 +56,14 @@ def describe_box_limit(dimension: DiscoveryInputDimension, limit: BoxDimensionLi
 
 
 def describe_all_box_limits(dimensions: Sequence[DiscoveryInputDimension], box: ParameterBox) -> str:
-    """Return all limits of a box as a clause, or "always" if it has none."""
+    """Return all limits of a box in words, or "always" if it has none."""
     if not box.limits:
         return "always"
-    return join_words([describe_box_limit(dimensions[index], limit) for index, limit in sorted(box.limits.items())])
+    return "; ".join(describe_box_limit(dimensions[index], limit) for index, limit in sorted(box.limits.items()))
 
 
 def describe_discovered_box(discovery: ScenarioDiscoveryResult, number: int) -> str:
-    """Return one sentence on the box with this number, counted from 1."""
+    """Describe the box with this number, counted from 1."""
     discovered = discovery.boxes[number - 1]
     density = discovered.counts.density
     if density >= WHEREVER_DENSITY:
@@ -78,7 +78,8 @@ def describe_discovered_box(discovery: ScenarioDiscoveryResult, number: int) -> 
     cases = format_count(discovered.counts.cases, noun if number == 1 else f"further {noun}")
     searched = "all" if number == 1 else "the rest"
     return (
-        f"{capitalize_first(discovery.condition)} {connective} {limits} (in {format_percent(density)} of {cases}, "
+        f"{capitalize_first(discovery.condition)} {connective} the following holds. "
+        f"{capitalize_first(limits)} (in {format_percent(density)} of {cases}, "
         f"against {format_percent(discovered.searched.density)} of {searched}; "
         f"{format_percent(discovered.coverage)} of all such {noun}s lie there)."
     )

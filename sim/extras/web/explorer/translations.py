@@ -28,6 +28,10 @@ _PLACEHOLDER = re.compile(r"\{#?(?P<name>\w+)(?P<factor>\*[\d.]+)?\}")
 """A placeholder: `{year}`, or `{amount*10}` for a multiple. Older files also write `{#year}` and `{Country}`."""
 
 _REWORDED_KEYS = {
+    "The chance by {year} depends on “{meaning}” ({name}): {low} if that is low, {high} if it is high.": (
+        "{meaning} ({name}): the chance by {year} is {low} if that is low, and {high} if it is high."
+    ),
+    "{finding}, mostly from “{change}”": "{finding}, mostly from one change. {change}",
     "a pact's members move by definition; its effect on outsiders is assumed (pact_alienation)": (
         "a pact's members move by definition; its effect on outsiders is assumed"
     ),
