@@ -277,7 +277,7 @@ def test_sweep_names_the_policies_that_only_one_scenario_has_unless_it_varies_th
         capsys, "status_quo", "a.yaml", "--vary", "China.growth_per_worker=2,4", "--runs", "2"
     )
     assert "sets its tariffs on the region at 25%; in 2028" in screen
-    assert "Changed: Tariff on all countries from 2027" in screen
+    assert "Changed: US tariff: 5.5" in screen
 
     screen, notes = run_sweep_command(capsys, "status_quo", "a.yaml", "--vary", "tariff=10,40", "--runs", "2")
     assert "region at 25%" not in screen

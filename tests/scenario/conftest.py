@@ -41,6 +41,6 @@ def refusal(evidence: Evidence) -> Refusal:
     def refuse(name: str | Path, *sets: str) -> list[str]:
         with pytest.raises(InputError) as caught:
             load_scenario(name, sets, evidence)
-        return str(caught.value).splitlines()
+        return [str(problem) for problem in caught.value.problems]
 
     return refuse

@@ -22,7 +22,7 @@ RELEASE = pytest.mark.release
         pytest.param(
             ("Japan", "--against", "asian_nato_with_tariffs", *MANY_CHANGES),
             "Japan's alignment in 2028",
-            "Mongolia trust_in_us",
+            "Mongolia, trust in the US",
             marks=RELEASE,
         ),
         pytest.param(
@@ -42,7 +42,9 @@ def test_overview_fits_one_screen_and_leads_with_the_answer(run_cli, arguments, 
     assert run_cli("results", "latest").out == output.out
 
     details = run_cli("results", "latest", "--details").out
-    assert details.startswith(output.out.partition("Saved:")[0])
+    heading, _, tables = output.out.partition("Saved:")[0].partition("\n\n")
+    assert details.startswith(heading.partition("Changed:")[0])  # the details list every change
+    assert tables in details
     assert detail in details
 
 

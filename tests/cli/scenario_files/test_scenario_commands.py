@@ -129,7 +129,8 @@ def test_all_errors_are_reported_together_and_nothing_is_written(run_cli: RunCli
     Path("many.yaml").write_text(MANY, encoding="utf-8")
     result = run_cli(*words)
     assert (result.code, result.out) == (2, "")
-    assert [line.split(": ")[0] for line in result.err.splitlines()] == [f"many.yaml:{place}" for place in PLACES]
+    problems, _ = result.err.split("A valid example:")
+    assert [line.split(": ")[0] for line in problems.splitlines()] == [f"many.yaml:{place}" for place in PLACES]
     assert [path.name for path in Path().iterdir()] == ["many.yaml"]
 
 

@@ -88,7 +88,7 @@ def test_overrides_are_grouped_by_scenario(small: Any) -> None:
     overrides = {"calm": [TRUST], "storm": [TRUST, QUORUM], "flood": [TRUST, ADDED]}
     manifest = small.make_manifest(names, overrides=overrides)
     assert list_all_changes(manifest) == [
-        "Changed: JPN, trust in Hubland: 0.48 -> 0.30 (in both scenarios)",
+        "Changed: JPN, trust in Hubland: 0.48 -> 0.30",
         "Changed: Pact, quorum: 3 -> 2 (only in Storm)",
         "Changed: Add: BRN and KHM (only in Flood)",
     ]

@@ -48,7 +48,7 @@ levers:
     )
     pact, quorum, invited, trust, strength, start, duty = space.levers
     assert (pact.is_switch, pact.policy_id, pact.values, pact.is_numeric) == (True, "pact", ("off", "on"), False)
-    assert (quorum.values, quorum.label) == ((2, 3, 4), "Pact quorum")
+    assert (quorum.values, quorum.label) == ((2, 3, 4), "pact quorum")
     assert invited.values == (("AUS", "JPN"), ("AUS", "JPN", "KOR"))
     assert (trust.values, trust.label, trust.policy_id) == ((0.1, 0.3, 0.5, 0.7), "trust", None)
     assert (strength.values, strength.low, strength.high) == ((), 0.0, 0.5)

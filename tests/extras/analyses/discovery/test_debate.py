@@ -91,7 +91,7 @@ def test_debate_is_saved_as_a_study(tmp_path: Path, capsys: pytest.CaptureFixtur
     [
         (("--debate", "C049", "X999"), "'X999'"),
         (("--debate", "C049", "C049"), "two different"),
-        (("--debate", "C040", "C049"), "C040 is not tested"),
+        (("--debate", "C034", "C049"), "C034 is not tested"),
         (("--debate", "C049", "C033", "--worlds"), "--worlds"),
         (("somewhere", "--debate", "C049", "C033"), "--where"),
         (("somewhere", "--where", "trust < 1", "--replicates", "60"), "--replicates"),
