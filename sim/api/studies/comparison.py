@@ -131,7 +131,7 @@ class Comparison(Study):
             >>> import sim
             >>> parts = sim.compare("status_quo", "tariffs_rise", replicates=5).effect_parts("Japan")
             >>> parts.query("split == 'change'")["label"].to_list()
-            ['US tariff +15 points (2027)']
+            ['Change in US tariff: 15 points (2027)']
         """
         import pandas as pd
 
