@@ -281,7 +281,7 @@ def test_sweep_names_the_policies_that_only_one_scenario_has_unless_it_varies_th
 
     screen, notes = run_sweep_command(capsys, "status_quo", "a.yaml", "--vary", "tariff=10,40", "--runs", "2")
     assert "region at 25%" not in screen
-    assert "Baseline: a, with tariffs of 25%" in screen
+    assert "Varied: US tariff in “a”: 10% to 40% (baseline 25%;" in screen
     assert "a: In 2028" in screen
     assert "status_quo has no such policy" in notes
 
