@@ -90,6 +90,65 @@ def test_mistrust_in_both_directions_is_one_change(facts, evidence):
     assert label_steps(facts, evidence, [second], [first]) == ["Japan and South Korea, mistrust: 0.90 -> 0.10"]
 
 
+TWO_RATES = [
+    {"type": "tariff", "start": "2027-04-09", "rate": 145, "countries": ["CHN"]},
+    {"type": "tariff", "start": "2027-11-12", "rate": 30, "countries": ["CHN"]},
+]
+
+
+@pytest.mark.parametrize(
+    ("policies", "sets", "stated"),
+    [
+        (TWO_RATES, [], ["China at 145%", "China at 30%"]),
+        (TWO_RATES, ["China.tariff=100"], ["China at 100%"]),
+        (
+            [
+                {"type": "tariff", "start": 2028, "end": 2030, "change": 20, "countries": ["JPN", "AUS"]},
+                {"type": "tariff", "start": 2027, "rate": 5, "countries": ["JPN"], "exclusive": True},
+            ],
+            [],
+            ["Japan at 5%", "Australia by 20 points", "Australia again"],
+        ),
+        (
+            [
+                {"type": "tariff", "start": 2027, "end": 2035, "rate": 40},
+                {"type": "tariff", "start": 2030, "rate": 5, "exclusive": True},
+            ],
+            [],
+            ["the region at 40%", "the region at 5%"],
+        ),
+    ],
+)
+def test_only_tariffs_that_are_paid_are_described(policies, sets, stated):
+    scenario = load_scenario({"extends": "status_quo", "policies": policies}, sets)
+
+    assert re.findall(r"tariffs on ([^,;.]+)", describe_policies(scenario.resolved())) == stated
+
+
+@pytest.mark.parametrize(
+    ("content", "sets", "text"),
+    [
+        # 98 days at 22.8%, 217 at 145% and 50 at 30%
+        ({"policies": TWO_RATES}, ["China.tariff=12.25"], "96.4% -> 12.25%"),
+        ({"extends": "tariffs_rise"}, ["tariff.change=1"], ": 1 point from 2027"),
+        ({}, ["title=my_idea"], "my_idea"),
+        ({}, ["Japan.trust_in_us.low=0.1", "Japan.trust_in_us=0.4"], "-> 0.40"),
+        ({"countries": {"all": {"regime": 0.2}}}, ["Japan.regime=0.6"], "All countries, democracy: 0.20"),
+    ],
+)
+def test_a_changed_value_is_stated(evidence, content, sets, text):
+    scenario = load_scenario({"extends": "status_quo", **content}, sets)
+
+    assert text in " ".join(list_scenario_changes(scenario, evidence))
+
+
+def test_a_custom_policy_keeps_its_own_words(facts):
+    resolved = {"policies": [{"type": "export_credit", "guarantee": "regime"}]}
+
+    assert label_setting("policies.0.guarantee", resolved, facts) == "export credit, guarantee"
+    assert describe_values(facts, resolved, "policies.0.guarantee", "dispute", "regime") == "dispute -> regime"
+
+
 @pytest.mark.slow
 def test_a_grid_of_three_dimensions_names_its_levels():
     vary = {"pact.invited-": ["JPN", "AUS"], "Japan.trust_in_us": [0.3, 0.5], "pact.in_force": [True, False]}

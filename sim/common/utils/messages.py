@@ -120,6 +120,8 @@ def join_number_and_unit(number: str, unit: str) -> str:
     """Append a unit as `attach_unit` does, as a message. A user's unit with braces is no template, and stays text."""
     if "{" in unit or "}" in unit:
         return attach_unit(number, unit)
+    if number == "1" and unit in ("years", "points"):
+        return Message("1 year" if unit == "years" else "1 point")
     return Message(attach_unit("{number}", unit), number=number)
 
 

@@ -101,7 +101,7 @@ def is_relation(path: Sequence[str]) -> bool:
 def is_set_from_other_side(path: str, countries: Mapping[str, Any]) -> bool:
     """Return whether a scenario's `countries` give a value between two countries only in the reverse direction."""
     match path.split("."):
-        case ["countries", code, relation, other]:
+        case ["countries", code, relation, other] as keys if is_relation(keys):
             is_written = other in countries.get(code, {}).get(relation, ())
             return not is_written and code in countries.get(other, {}).get(relation, ())
     return False

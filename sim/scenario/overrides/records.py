@@ -31,7 +31,7 @@ from sim.scenario.names.lookup import (
     is_relation,
     is_set_from_other_side,
 )
-from sim.scenario.tariffs import EffectiveTariffs
+from sim.scenario.tariffs import EffectiveTariffs, format_tariff_rate
 from sim.scenario.validation.defaults import complete_scenario_tree
 
 _STATUS_KEYS = ("posture", "treaty")
@@ -271,7 +271,7 @@ class _EffectRecorder:
             old_rate, new_rate = before.get_rate(code, step), after.get_rate(code, step)
             if old_rate != new_rate and not any(policy.select_countries([code]) for policy in exclusive):
                 name = self.scenario.evidence.countries[code].name
-                text = f"{name} pays {new_rate:g}% instead of {old_rate:g}%"
+                text = f"{name} pays {format_tariff_rate(new_rate)}% instead of {format_tariff_rate(old_rate)}%"
                 remarks.append(InputNote(NoteKind.CHANGES_OTHER_RATE, override.path, text))
         return _attach_remarks(OverrideEffect(values=changes, left_out=left_out), remarks)
 
