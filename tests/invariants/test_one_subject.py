@@ -114,6 +114,20 @@ def read_country_rows(screen):
     return {label: numbers for label, *numbers in re.findall(r"^  (\w.*?)  +(\S+) +(\S+)", screen, re.MULTILINE)}
 
 
+@pytest.mark.parametrize(
+    "line", ["compare status_quo --set Japan.tariff=50", "sweep status_quo --vary Japan.tariff=30,50"]
+)
+def test_screen_of_one_country_shows_its_lost_trust(run, line):
+    before, after = read_country_rows(run(f"{line} {SIZE}"))["Mean trust in the US, 0 to 1"]
+    assert float(after) < float(before)
+
+
+@pytest.mark.parametrize("change", ["Japan.tariff=50", "Japan.trust_in_us=0.3"])
+def test_run_suggests_explaining_the_country_that_it_changes(run, change):
+    screen = run(f"run status_quo --set {change} --runs 4 --until 2028 --no-figures")
+    assert re.search(r"Why: +pactsim explain status_quo (Japan|JPN) ", screen)
+
+
 def test_tweak_sweep_and_selection_have_the_same_rows(run):
     tweak = run(f"compare asian_nato --set Japan.trust_in_us=0.1 {SIZE}")
     rows = read_country_rows(tweak)

@@ -177,6 +177,7 @@ def check_screen_of_one_country(study: sim.Study, text: str) -> None:
 
     subject = codes[rows[0][0]]
     optional_rows = [("  Defence spending, % of GDP", "effort.mean", subject, 1)]
+    optional_rows += [("  Mean trust in the US, 0 to 1", "trust.mean", subject, 1)]
     optional_rows += [("  Expected conquest, % of runs", "expected_conquests.sum", subject, 100)]
     optional_rows += [("Crises by", "crises.sum", "all", 1), ("Expected wars by", "expected_wars.sum", "all", 1)]
     for start, outcome, scope, factor in optional_rows:

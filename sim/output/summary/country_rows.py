@@ -28,12 +28,11 @@ MIN_REGIONAL_CHANGE = 0.01
 REST_NOTE = "Little else changes clearly."
 OWN_REST_NOTE = "Other measures are shown only if they clearly change; --outcome shows any."
 
-_TRUST = "trust.mean"
-PROFILE = (_TRUST, "effort.mean", CAPABILITY, "nuclear.end")
+PROFILE = ("trust.mean", "effort.mean", CAPABILITY, "nuclear.end")
 """The measures that `--country` shows even if they do not change."""
 
 _MEASURES = {
-    _TRUST: ("Mean trust in {hub}, 0 to 1", 2),
+    "trust.mean": ("Mean trust in {hub}, 0 to 1", 2),
     "effort.mean": ("Defence spending, % of GDP", 2),
     CAPABILITY: ("Capability, baseline = 100", 0),
     "nuclear.end": ("Nuclear-armed, % of runs", 0),
@@ -49,9 +48,7 @@ class CountryRow(NamedTuple):
     posture: str = ""
 
 
-def list_country_rows(
-    results: StudyResults, code: str, conquests: str, *, has_members: bool, with_trust: bool
-) -> list[CountryRow]:
+def list_country_rows(results: StudyResults, code: str, conquests: str, *, has_members: bool) -> list[CountryRow]:
     """List a country's alignment, its postures from the hub's side down, its `conquests`, and its other measures."""
 
     def build(name: str, label: str, decimals: int, posture: str = "") -> CountryRow:
@@ -69,7 +66,7 @@ def list_country_rows(
     else:
         rows.append(build(conquests, f"  {results.posture_label(CONQUERED)}, % of runs", 0, CONQUERED))
     for name, (label, decimals) in _MEASURES.items():
-        if name in results.outcomes and (with_trust or name != _TRUST):  # a user's outcome may have displaced it
+        if name in results.outcomes:  # a user's outcome may have displaced it
             rows.append(build(name, f"  {results.insert_power_names(label)}", decimals))
     return [row for row in rows if row.selected.outcome.name not in results.custom_outcomes]
 

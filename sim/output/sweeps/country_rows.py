@@ -28,13 +28,13 @@ from sim.studies.analysis.results import StudyResults
 from sim.studies.sweeps.overview import WILLING
 
 
-def read_country_rows(reader: SweepRowReader, code: str, *, with_trust: bool = False) -> list[tuple[SweepRow, str]]:
+def read_country_rows(reader: SweepRowReader, code: str) -> list[tuple[SweepRow, str]]:
     """Return the rows of a country that a grid has measured, each with its posture if it is the share of one."""
     member = SweptOutcome.from_scoped(scope_outcome(reader.results, f"posture.{MEMBER}.end", code))
     has_members = bool((reader.read(member, "").means > 0).any())
     rows = []
     conquests = _find_conquest_outcome(reader, code)
-    listed = list_country_rows(reader.results, code, conquests, has_members=has_members, with_trust=with_trust)
+    listed = list_country_rows(reader.results, code, conquests, has_members=has_members)
     for selected, label, posture in listed:
         rows.append((reader.read(SweptOutcome.from_scoped(selected), label), posture))
     willing = replace(member, outcome=replace(member.outcome, name=WILLING, decimals=0))
@@ -58,7 +58,7 @@ def narrow_to_country(
     reader = SweepRowReader(results)
     finder = EffectFinder(results, reader.factors)
     rows: list[SweepRow] = []
-    for row, posture in read_country_rows(reader, code, with_trust=with_profile):
+    for row, posture in read_country_rows(reader, code):
         name = row.selected.outcome.name
         if name in (CAPABILITY, ECONOMIC_LOSS):
             row = row.relate_to_baseline(as_index=name == CAPABILITY)

@@ -22,6 +22,11 @@ def list_changed_countries(manifest: Manifest, scenario: str) -> list[str]:
     return codes if all(owners) and not set(codes) & {*COUNTRY_GROUPS, TAXED_POWER} else []
 
 
+def find_named_countries(resolved: Mapping[str, Any]) -> set[str]:
+    """Return the countries and groups that the values and policies of one scenario name."""
+    return set().union(*_iter_owners_of_differences({}, resolved))
+
+
 def list_unsimulated_changes(manifest: Manifest, scenario: str) -> list[str]:
     """Return the changed countries if none of them is simulated."""
     codes = list_changed_countries(manifest, scenario)
@@ -44,8 +49,11 @@ def _iter_owners(manifest: Manifest, scenario: str) -> Iterator[Sequence[str]]:
         for dimension in manifest.options["dimensions"]:
             for name, path in manifest.locate_dimension(dimension).items():
                 yield _find_owners(manifest.scenarios[name], path)
-        return
-    before, after = (manifest.scenarios[name] for name in (manifest.names[0], scenario))
+    else:
+        yield from _iter_owners_of_differences(manifest.scenarios[manifest.names[0]], manifest.scenarios[scenario])
+
+
+def _iter_owners_of_differences(before: Mapping[str, Any], after: Mapping[str, Any]) -> Iterator[Sequence[str]]:
     for path in _list_differing_paths(before, after):
         yield _find_owners(after, path)
     yield from map(_find_policy_owners, _list_own_policies(before, after) + _list_own_policies(after, before))
