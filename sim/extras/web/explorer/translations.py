@@ -21,7 +21,9 @@ TRANSLATIONS_FILE = Path(__file__).with_name("words.csv")
 
 ENGLISH = "en"
 
-_LANGUAGE_INFO_KEYS = ("English", "Machine-translated")
+_MACHINE_NOTE_KEY = "Machine-translated"
+
+_LANGUAGE_INFO_KEYS = ("English", _MACHINE_NOTE_KEY)
 """Rows that hold the name of each language and a note on who translated it."""
 
 _PLACEHOLDER = re.compile(r"\{#?(?P<name>\w+)(?P<factor>\*[\d.]+)?\}")
@@ -32,11 +34,30 @@ _REWORDED_KEYS = {
         "{meaning} ({name}): the chance by {year} is {low} if that is low, and {high} if it is high."
     ),
     "{finding}, mostly from “{change}”": "{finding}, mostly from one change. {change}",
-    "a pact's members move by definition; its effect on outsiders is assumed (pact_alienation)": (
-        "a pact's members move by definition; its effect on outsiders is assumed"
+    "A pact's members move by definition; its effect on outsiders is assumed (pact_alienation).": (
+        "A pact's members move by definition; its effect on outsiders is assumed."
     ),
+    "Nobody knows {subject} exactly, so each run normally draws it from a range.": (
+        "{subject}: uncertain, so normally drawn from a range in each run."
+    ),
+    "Assumed: {numbers}.": "Changed: {numbers}.",
+    "{setting} fixed at {value}": "{setting}: fixed at {value}",
+    "{setting} is set to {value}": "a value changes ({setting}: {value})",
+    "the base-year value of {setting} is set to {value}": "a base-year value changes ({setting}: {value})",
+    "{setting} returns to its previous value": "a value changes back ({setting}: as before)",
+    "dispute": "dispute with China",
+    "government orientation": "leaning of the government",
+    "government spread": "spread of governments' leanings",
+    "nuclear support": "support for nuclear arms",
 }
-"""The current key for a released one with the same meaning, so that users' translations of it still apply."""
+"""The current row for a released one with the same meaning and placeholders, so that users' translations apply."""
+
+# The headline of a pact was released as two sentences.
+_PACT_HEADLINE = "The pact forms by {year} in {runs}, and by {last_year} in {share}."
+_PACT_BY_DEADLINE = "The pact forms by {year} in {runs}."
+_PACT_BY_END = "By {year}, the pact forms in {runs}."
+
+_FORMER_KEYS = (*_REWORDED_KEYS, _PACT_BY_END)
 
 _MAX_LISTED_ROWS = 10
 
@@ -49,6 +70,7 @@ def load_translations(custom_file: Path | None = None) -> dict[str, Any]:
 
     Args:
         custom_file: A user's own table. Each of its languages is added, or replaces the built-in one with that code.
+            A machine translation keeps the built-in rows that the table lacks, as an older copy does.
 
     Returns:
         `names`: the name of each language and a note on its translator, by language code.
@@ -56,9 +78,11 @@ def load_translations(custom_file: Path | None = None) -> dict[str, Any]:
     """
     catalogue = _read_translation_table(TRANSLATIONS_FILE)
     if custom_file is not None:
-        templates = _group_templates_by_wording(_list_translation_keys(catalogue))
+        templates = _group_templates_by_wording([*_list_translation_keys(catalogue), *_FORMER_KEYS])
         for code, translations in _read_translation_table(custom_file).items():
-            catalogue[code] = _match_translations_to_templates(translations, templates)
+            built_in = catalogue.get(code, {}) if translations.get(_MACHINE_NOTE_KEY) else {}
+            missing = {english: text for english, text in built_in.items() if english not in translations}
+            catalogue[code] = missing | _match_translations_to_templates(translations, templates)
 
     names = {}
     for code, translations in catalogue.items():
@@ -79,6 +103,7 @@ def describe_unused_translations(custom_file: Path, page_data: object) -> list[s
     """
     known_texts = [
         *_list_translation_keys(_read_translation_table(TRANSLATIONS_FILE)),
+        *_FORMER_KEYS,
         *iter_translatable_texts(page_data),
     ]
     known = {_strip_placeholder_names(text) for text in known_texts}
@@ -177,7 +202,6 @@ def _check_placeholders(english: str, translation: str) -> Iterator[str]:
 def _strip_placeholder_names(text: str) -> str:
     """Return the key of a text with empty placeholders. Texts without words, like `{policy}, {year}`, keep theirs."""
     key = normalize_translation_key(text).replace("} %", "}%")  # Older tables have a space before the sign.
-    key = _REWORDED_KEYS.get(key, key)
     wording = _PLACEHOLDER.sub("{}", key)
     return wording if any(character.isalpha() for character in wording) else key
 
@@ -207,7 +231,16 @@ def _match_translations_to_templates(
             new_names = _find_placeholders(template)
             if new_names == names or template not in adopted:
                 adopted[template] = _rename_placeholders(translation, dict(zip(names, new_names, strict=True)))
-    return adopted
+    return _translate_reworded_texts(adopted) | adopted
+
+
+def _translate_reworded_texts(translations: Mapping[str, str]) -> dict[str, str]:
+    """Return translations of current texts, taken from a user's rows for their released wording."""
+    reworded = {current: translations[former] for former, current in _REWORDED_KEYS.items() if former in translations}
+    if _PACT_BY_DEADLINE in translations and _PACT_BY_END in translations:
+        by_end = _rename_placeholders(translations[_PACT_BY_END], {"year": "last_year", "runs": "share"})
+        reworded[_PACT_HEADLINE] = f"{translations[_PACT_BY_DEADLINE]} {by_end}"
+    return reworded
 
 
 def _rename_placeholders(text: str, new_names: Mapping[str, str]) -> str:
