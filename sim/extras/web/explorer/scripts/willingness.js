@@ -15,7 +15,7 @@ export function currentWillingness() {
 }
 
 /** Return the title of the bars, and what they measure. */
-export function describeBars() {
+function describeBars() {
   const { year } = currentWillingness();
   return {
     title: year ? message("Willing to sign in {year}", { year }) : "Willing to sign at the first offer",
@@ -27,7 +27,7 @@ export function describeBars() {
  * Name a country's largest cost of signing, if it has one.
  * @param {WillingShare} vote
  */
-export function describeCost({ cost }) {
+function describeCost({ cost }) {
   return cost && message("largest cost: {cost}", { cost });
 }
 
