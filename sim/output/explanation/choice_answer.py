@@ -95,14 +95,10 @@ def _answer_offer(results: StudyResults, choice: ChoiceKey, offer: OfferResponse
     if offer.refused[is_open].mean() >= 0.5:
         term = str(means.idxmin())
         obstacle = describe_domestic_obstacles(results, scenario, country, 1) if term == "home" else ""
-        refusal = f"{name} refuses the {offer.agreement} in {_format_share_of_offers(offer, offer.refused)}."
-        sentences = [
-            f"{refusal} Its largest cost is {obstacle or results.term_label(term)}.",
-            f"It is willing to sign in {willing}.",
-        ]
+        reason = f"Its largest cost is {obstacle or results.term_label(term)}."
     else:
-        gain = results.term_label(str(means.idxmax()))
-        sentences = [f"{name} is willing to sign the {offer.agreement} in {willing}. Its largest gain is {gain}."]
+        reason = f"Its largest gain is {results.term_label(str(means.idxmax()))}."
+    sentences = [f"{name} is willing to sign the {offer.agreement} in {willing}. {reason}"]
     if not is_open.all():
         sentences.append(
             f"It has already joined in {_format_share_of_offers(offer, ~is_open)}, which count as willing."
