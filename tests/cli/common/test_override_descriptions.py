@@ -32,7 +32,7 @@ def read_text(output) -> str:
         (
             "status_quo",
             "Japan.trust_in_us=0.3",
-            "Japan, trust in the US: 0.48 -> 0.30 (replaces the range 0.15 to 0.65)",
+            "Japan, trust in the US: 0.48 -> 0.30 (usually drawn from 0.15 to 0.65)",
         ),
         ("status_quo", "Japan.trust_in_us+=0.1", "Japan, trust in the US: 0.48 -> 0.58 (range 0.25 to 0.75)"),
         ("status_quo", "allies.defence_effort=3.5", "The allies, defence spending: 1.3 to 2.6 -> 3.5% of GDP"),
@@ -47,7 +47,7 @@ def test_changed_line_gives_the_old_and_the_new_value(run_cli, scenario: str, ov
 @pytest.mark.parametrize(
     ("override", "lines"),
     [
-        ("Japan.trust_in_us=0.3", ["Japan, trust in the US: 0.48 -> 0.30 (replaces the range 0.15 to 0.65)"]),
+        ("Japan.trust_in_us=0.3", ["Japan, trust in the US: 0.48 -> 0.30 (usually drawn from 0.15 to 0.65)"]),
         (
             "all.trust_in_us=0.3",
             ["All countries, trust in the US: 0.22 to 0.64 -> 0.30", "Vietnam, trust in the US: 0.38 -> 0.30"],

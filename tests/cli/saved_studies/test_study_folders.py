@@ -176,7 +176,7 @@ def test_overrides_appear_in_every_output(run_cli: RunCli, tmp_path: Path) -> No
     options = ("--replicates", "2", "--no-figures", "--details")
     result = run_cli("compare", "status_quo", "us_retreat", "asian_nato", *sets, *options)
     assert (result.code, result.err) == (0, "")
-    every = "Changed: Japan, trust in the US: 0.48 -> 0.30 (replaces the range 0.15 to 0.65)"
+    every = "Changed: Japan, trust in the US: 0.48 -> 0.30 (usually drawn from 0.15 to 0.65)"
     one = "Changed: Pact quorum: 3 -> 2 countries (only in Asian NATO)"
     folder = only(tmp_path / "results")
     page = (folder / "summary.md").read_text(encoding="utf-8").split("\n## ")[0]

@@ -55,7 +55,7 @@ def halved() -> sim.Comparison:
         ("all.trust_in_us=0.3", "All countries, trust in the US: 0.22 to 0.64 -> 0.30"),
         (
             "all.trust_in_us*=0.5",
-            "All countries, trust in the US: \N{MULTIPLICATION SIGN}0.5, 0.22 to 0.64 -> 0.11 to 0.32",
+            "All countries, trust in the US: \N{MULTIPLICATION SIGN}0.5, so 0.22 to 0.64 -> 0.11 to 0.32",
         ),
         ("tariff=25", "US tariff: 5.5\N{EN DASH}15.3% -> 25% from 2027, for all countries except China"),
         ("pact.invited+=India", "Pact, invited: with India"),
