@@ -11,12 +11,20 @@ from sim.common.schema.labels import replace_roles_with_power_names
 from sim.common.schema.manifest import Manifest
 from sim.common.schema.metadata import StudyReferenceData
 from sim.common.schema.stored_policies import get_builtin_type
-from sim.common.utils.formatting import humanize_setting_path, join_words
+from sim.common.utils.formatting import add_article_to_country_name, humanize_setting_path, join_words
 from sim.common.utils.released_words import COEFFICIENTS, COUNTRY_PARAMETERS, POLICY_FIELDS
+from sim.evidence.loader import Evidence
 from sim.evidence.records import ALL_COUNTRIES
 from sim.policy.base import DisplayNames
-from sim.policy.builtin import find_stored_policy_class
-from sim.scenario.wording.setting_labels import find_policy_entry, find_reach, find_varied_scenario, list_places
+from sim.policy.builtin import SetParameter, find_stored_policy_class
+from sim.scenario.names.power_metadata import build_great_power_metadata
+from sim.scenario.wording.setting_labels import (
+    find_policy_entry,
+    find_reach,
+    find_varied_scenario,
+    label_parameter,
+    list_places,
+)
 
 _RELATIVE_LABELS = {"*": "factor on", "/": "divisor of", "+": "increase in", "-": "decrease in"}
 _LIST_LABELS = {"+": "added to", "-": "removed from"}
@@ -64,6 +72,25 @@ def label_released_setting(
         return fallback
     label = COUNTRY_PARAMETERS.get(field, field.replace("_", " "))
     return f"{possessive} {replace_roles_with_power_names(label, metadata)}"
+
+
+def title_dated_value(policy: SetParameter, evidence: Evidence) -> str:
+    """Return a clause such as `how easily China is provoked is set to 0.3`."""
+    metadata = build_great_power_metadata(evidence)
+    owners = {code: add_article_to_country_name(country.name) for code, country in evidence.countries.items()}
+    owners[ALL_COUNTRIES] = "every country"
+    section, _, rest = policy.parameter.partition(".")
+    owner, _, field = rest.partition(".")
+
+    setting = humanize_setting_path(policy.parameter)
+    if section == "parameters" and (coefficient := evidence.law.get(rest)):
+        setting = label_parameter(f"law.{rest}", coefficient.meaning or coefficient.note, metadata)
+    elif section == "countries" and owner in owners and field in evidence.definitions:
+        setting = f"{label_parameter(field, evidence.definitions[field].meaning, metadata)}, for {owners[owner]},"
+    if policy.trend:
+        setting = f"the base-year value of {setting}"
+    clause = f"{setting} is set to {policy.value:g}"
+    return f"{clause}, gradually until {int(policy.span[0] + policy.years)}" if policy.years else clause
 
 
 def _name_tariff_payers(entry: Mapping[str, Any], possessives: DisplayNames) -> str:
