@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Annotated
 
 import typer
 
-from sim.common.schema.manifest import Manifest, ParentStudyLink
+from sim.common.schema.manifest import ParentStudyLink
 from sim.common.storage.layout import LATEST_STUDY, MANIFEST_FILE, is_study_folder
 from sim.common.storage.studies import StoredStudy, find_study_folder, open_study
 from sim.common.utils.notes import NoteKind, is_note_about
@@ -258,18 +258,11 @@ def _names_existing_scenario(name: str) -> bool:
 
 def _find_study(session: QuestionSession, name: str) -> Path | None:
     if name == LATEST_STUDY:  # it passes over explanations, so that one question can follow another
-        need = OUTCOMES._replace(is_met=_has_result_to_explain, kinds=(*OUTCOMES.kinds, "tipping"))
-        return choose_study(Path(name), session.lookup_dir, need, session.warn)
+        return choose_study(Path(name), session.lookup_dir, OUTCOMES, session.warn)
     with suppress(InputError, OSError):
         folder = find_study_folder(Path(name), session.lookup_dir)
         return folder if is_study_folder(folder) else None
     return None
-
-
-def _has_result_to_explain(manifest: Manifest) -> bool:
-    from sim.studies.analysis.results import POINT_OPTION
-
-    return OUTCOMES.is_met(manifest) or POINT_OPTION in manifest.options
 
 
 def _identify_scenario_and_country(session: QuestionSession, first: str, second: str | None) -> tuple[str, str]:
