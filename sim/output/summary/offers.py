@@ -19,13 +19,16 @@ _REFUSALS = translatable(
 
 
 def list_new_offers(results: StudyResults, scenario: str) -> list[tuple[Settings, list[str]]]:
-    """List the offers of a treaty or a partnership that the baseline lacks, each with its simulated invitees."""
+    """List the offers of a treaty or a partnership that the baseline lacks, each with those who can accept it."""
+    countries = results.manifest.facts.countries
+    without_treaty = [code for code in results.countries if countries[code].treaty != "in_force"]
     old = _list_policies(results, results.scenarios[0], *_REFUSALS)
     offers = []
     for policy in _list_policies(results, scenario, *_REFUSALS):
         if policy not in old and not policy.get("ended") and policy.get("depth", 1) > 0:
             invited = policy.get("members") or policy["countries"]
-            offers.append((policy, [code for code in results.countries if code in invited]))
+            eligible = without_treaty if policy["type"] == "treaty_offer" else results.countries
+            offers.append((policy, [code for code in eligible if code in invited]))
     return offers
 
 
