@@ -71,6 +71,7 @@ def test_study_is_explained_or_clearly_refused(study, capsys):
         assert "is not a comparison" in err or "has no scenario" in err or "custom rule" in err
     elif study.manifest.law >= FIRST_REPEATABLE_MODEL:
         assert code == 0, err
+        assert ("the threshold may have moved" in " ".join(err.split())) == (kind == "tipping")
         assert len(sim.open_study(json.loads(out)["path"]).table("effect_parts"))
     else:
         assert code == 2

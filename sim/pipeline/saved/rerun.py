@@ -110,6 +110,9 @@ def apply_cli_overrides_to_request(
         session.warn(["--set changes only the second scenario, because the two would otherwise be the same"])
         sets = restrict_overrides_to_second_scenario(session.sets)
         changed_scenarios = session.load_scenarios(*request.scenarios, replicates=replicates, sets=sets)
+    n_runs = changed_scenarios[0].replicates
+    if replicates is None and n_runs != request.scenarios[0].replicates:
+        session.warn([f"--set replicates={n_runs} has no effect on a saved study; use run --from with --runs"])
     if request.rank is not None:
         # The built-in scenarios that a pattern brought in caused no hold, and still cause none.
         changed_scenarios = hold_one_sided_ranges(changed_scenarios, exempt=list_unmatched_values(request.scenarios))

@@ -179,3 +179,6 @@ def _check_threshold(session: QuestionSession, study: StoredStudy) -> None:
     check(after - before if condition.is_change else after, [estimates[0], estimates[-1]])
     if not condition.is_change:
         check(before, [options["now"]["estimate"]])
+    session.warn(
+        ["the model or the evidence has changed; the explained point agrees, but the threshold may have moved"]
+    )

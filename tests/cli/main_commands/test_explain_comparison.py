@@ -259,6 +259,12 @@ def test_latest_passes_over_an_unfinished_sweep_and_a_plain_explanation(run_cli,
     assert "why.svg" in run_cli("plot", "--figure", "why", "--format", "svg").out
 
 
+def test_setting_the_runs_of_a_saved_study_gets_a_note(run_cli):
+    run_cli("compare", "status_quo", "tariffs_rise", *QUICK)
+    for command in (("explain", "latest"), ("run", "--from", "latest")):
+        assert "--set replicates=3 has no effect" in run_cli(*command, "--set", "replicates=3", "--no-figures").err
+
+
 def test_set_changes_a_saved_comparison_as_it_changes_a_new_one(run_cli):
     compare = ("compare", "status_quo", "us_retreat", "tariffs_rise", *QUICK)
     sets = ("--set", "C:Japan.trust_in_us=0.1", "--set", "provocation=0.3")
