@@ -99,11 +99,15 @@ def explain_missing_paths(results: StudyResults) -> str:
 
 def _write_notes(results: StudyResults, panels: Sequence[PathsPanel], codes: Sequence[str]) -> str:
     notes = "Means of runs, not a forecast."
-    baseline = f"“{panels[0].heading}”" if results.is_comparison else "no pact"
+    baseline = f"“{panels[0].heading}”"
+    year = results.last_year
     if any(code in panel.moves for panel in panels for code in codes):
-        notes += f" Colours and numbers: clear differences from {baseline} in {results.last_year}."
+        if results.is_comparison:
+            notes += f" Colours and numbers: clear differences from {baseline} in {year}."
+        else:  # the pact as offered is compared with nothing
+            notes += f" Colours and numbers: clear effects in {year} if all join, against no pact."
     elif results.is_comparison and results.world_count >= MIN_RELIABLE_RUNS:
-        notes += f" By {results.last_year}, no country shown has clearly moved by {SMALLEST_MOVE} or more."
+        notes += f" In {year}, no country shown clearly differs from {baseline} by {SMALLEST_MOVE} or more."
     return " ".join([notes, *warn_of_few_runs(results)])
 
 
