@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Sequence
 from typing import Any
 
 from matplotlib import rc_context
@@ -24,18 +24,18 @@ class CaptionedFigure(Figure):
     Attributes:
         header_height: Inches at the top that hold the title and the subtitle.
         footer_height: Inches at the bottom that hold the source note.
+        has_caveats: Whether its own notes include the study's caveats. Otherwise the renderer adds them.
     """
 
     header_height = 0.0
     footer_height = 0.0
+    has_caveats = False
 
-    def extend_subtitle(self, sentences: Iterable[str]) -> None:
-        """Write the sentences that the figure lacks below its subtitle, and make the figure taller by their height."""
-        written = "".join(word for text in self.texts for word in text.get_text().split())
-        missing = [sentence for sentence in sentences if "".join(sentence.split()) not in written]
-        if not missing:
+    def extend_subtitle(self, sentences: Sequence[str]) -> None:
+        """Write sentences below the subtitle, and make the figure taller by their height."""
+        if not sentences:
             return
-        addition = wrap_to_width(" ".join(missing), self.get_figwidth() - 2 * FIGURE_MARGIN)
+        addition = wrap_to_width(" ".join(sentences), self.get_figwidth() - 2 * FIGURE_MARGIN)
         height = SUBTITLE_LINE_HEIGHT * count_wrapped_text_lines(addition)
         self._resize(above=height, below=0)
         for text in self.texts:

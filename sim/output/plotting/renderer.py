@@ -33,7 +33,8 @@ def draw_figure_by_name(
     context = build_context(results)
     for figure in figures.values():
         if options.headline:
-            figure.extend_subtitle(context.state_changes() + context.list_caveats())
+            caveats = [] if figure.has_caveats else context.list_caveats()
+            figure.extend_subtitle(context.state_changes() + caveats)
         else:
             figure.remove_headline()
     return {options.extend_file_stem(stem, spec): figure for stem, figure in figures.items()}

@@ -87,6 +87,7 @@ def plot_scenario_ranking(results: StudyResults) -> dict[str, CaptionedFigure]:
     )
     title = _state_finding(matrix, titles)
     layout = FigureLayout(title, subtitle, source, _HEADER_HEIGHT + height, width=width + 2 * FIGURE_MARGIN)
+    layout.figure.has_caveats = True
     draw_move_key(
         layout.add_axes(0.55, 0.11, width=_KEY_WIDTH), results.insert_power_names("away from {hub}"), "closer"
     )

@@ -151,6 +151,7 @@ def _draw_overview(results: StudyResults, summary: ScenarioSummary, marks: Marks
         height=note_top + 0.15 * count_wrapped_text_lines(note) - 0.05,
         width=_WIDTH,
     )
+    layout.figure.has_caveats = True
     layout.add_note(note, note_top)
 
     # The key numbers, the headings and the shading of rows. Data coordinates are inches from the top left corner.

@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from sim.output.plotting.style import CHAR_WIDTH
-from sim.output.summary.context import build_context
 from sim.output.summary.parts import ScenarioSummary
 from sim.output.terminal_layout import wrap_lines
 from sim.output.wording.changes import is_before_after
@@ -23,8 +22,8 @@ def name_compared_scenarios(results: StudyResults) -> str:
 
 
 def describe_simulation(results: StudyResults, summary: ScenarioSummary, width: float, closing: Sequence[str]) -> str:
-    """Say what happens in the scenarios and which values were changed. The `closing` sentences start a new line."""
-    opening = [name_compared_scenarios(results), *summary.simulated, *build_context(results).state_changes()]
+    """Say what happens in the scenarios. The `closing` sentences start a new line."""
+    opening = [name_compared_scenarios(results), *summary.simulated]
     lines = []
     for sentences in (opening, closing):
         # A user's own sentence may be in wide characters, without spaces.

@@ -1,0 +1,31 @@
+"""A figure states the study's changes and caveats once, and the units that its panels have no room for."""
+
+from __future__ import annotations
+
+import pytest
+
+import sim
+
+pytestmark = pytest.mark.slow
+
+SIZE = {"replicates": 2, "until": 2028, "workers": 1}
+
+
+def read_caption(figure) -> str:
+    return " ".join(word for text in figure.texts for word in text.get_text().split())
+
+
+@pytest.mark.parametrize(
+    ("others", "name"),
+    [(["us_retreat"], "overview"), (["asian_nato"], "overview"), (["us_retreat", "asian_nato"], "ranking")],
+)
+def test_figure_with_notes_of_its_own_has_the_context_once(others, name) -> None:
+    options = {"rank": "crises"} if name == "ranking" else {}
+    study = sim.compare("status_quo", *others, sets=["China.tariff=60"], quick=True, **options, **SIZE)
+    caption = read_caption(study.figure(name))
+    assert [caption.count(text) for text in ("22.8% -> 60%", "winners probably gain more")] == [1, 1]
+
+
+def test_sweep_of_one_country_says_that_its_gdp_is_a_total() -> None:
+    sweep = sim.sweep("status_quo", vary={"Vietnam.tariff": [0, 50]}, replicates=30, until=2028, workers=1)
+    assert "total of all years, in % of a year's GDP" in read_caption(sweep.figure("response"))
