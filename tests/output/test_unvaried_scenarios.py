@@ -33,6 +33,11 @@ def test_chance_is_that_of_the_scenario_with_the_pact():
     assert "pact's chance by 2029 in “Asian NATO”" in " ".join(str(sweep).split())
 
 
+def test_unvaried_scenario_has_no_effect_to_explain(sweep):
+    with pytest.raises(sim.InputError, match="asian_nato: is not varied in this sweep"):
+        sim.explain(sweep, outcome="pact")
+
+
 def test_table_says_which_scenario_is_not_varied(sweep):
     text = " ".join(str(sweep).split())
     assert "“Asian NATO” is not varied." in text

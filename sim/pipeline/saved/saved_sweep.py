@@ -13,7 +13,7 @@ from sim.common.schema.manifest import MODEL_VERSION
 from sim.common.schema.outcomes import ALL
 from sim.common.schema.outcomes.resolver import ScopedOutcome
 from sim.common.storage.studies import StoredStudy
-from sim.errors import SourceLocation
+from sim.errors import InputError, SourceLocation
 from sim.output.summary.context import build_context
 from sim.output.sweeps.headline import HeadlineWriter
 from sim.output.sweeps.leading_effects import EffectFinder
@@ -99,6 +99,8 @@ def explain_point(
     reader = SweepRowReader(results)
     cell = _choose_cell(reader, subjects, scenario)
     name = reader.get_scenario(cell)
+    if not study.manifest.is_varied(name):
+        raise InputError.at(name, "is not varied in this sweep, so there is no effect to explain")
     record = BaselineRecord.from_options(study.manifest.options)
     holds = [record.held[name], study.manifest.scenarios[name].get("held", {})]
     writer = HeadlineWriter(reader)
