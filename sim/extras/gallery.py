@@ -28,6 +28,7 @@ GALLERY_PARTS: Mapping[str, tuple[str, Mapping[str, str]]] = {
         "compare status_quo asian_nato",
         {"summary.md": "example/summary.md", "figures/*.png": "example/"},
     ),
+    "run": ("run asian_nato", {"figures/paths.png": "run/"}),
     "why": ("explain {mine} Japan --against status_quo", {"figures/why.png": "why/"}),
     "crises": (
         "explain asian_nato --against status_quo --set pact.in_force=true --outcome crises",
@@ -77,7 +78,7 @@ def regenerate_example_gallery(
     """Regenerate the project's example results.
 
     The gallery contains the comparison of the status quo with an Asian NATO, the
-    explanation of the tutorial's example, the causes of a pact's crises, the runs
+    two pictures of the tutorial, the causes of a pact's crises, the runs
     after an attack on Taiwan, the ranking of all scenarios, a sweep of the tariff,
     an interactive page with three scenarios, the scoreboard of the essays' claims,
     the validation scorecard and the calibration. Each part is made with an ordinary

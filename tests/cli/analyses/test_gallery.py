@@ -20,7 +20,7 @@ from sim.version import program_version
 pytestmark = [pytest.mark.end_to_end, pytest.mark.usefixtures("with_other_terms")]
 
 RESULTS = Path(__file__).parents[3] / "results"
-PARTS_WITHOUT_TEXT = ("why", "crises", "attack", "explorer")
+PARTS_WITHOUT_TEXT = ("run", "why", "crises", "attack", "explorer")
 
 
 @pytest.mark.results
