@@ -56,6 +56,15 @@ def pytest_configure(config: pytest.Config) -> None:
     config.addinivalue_line("filterwarnings", f"error:::({'|'.join(helpers)})$")
 
 
+@pytest.hookimpl(tryfirst=True)
+def pytest_report_teststatus(report: pytest.TestReport) -> tuple[str, str, str] | None:
+    """Name a test as soon as it fails, because the summary of a long stage comes much later."""
+    if not report.failed:
+        return None
+    category = "failed" if report.when == "call" else "error"
+    return category, f"\n{category.upper()} {report.nodeid}\n", category.upper()
+
+
 ANALYSES = ROOT / "tests" / "extras" / "analyses"
 SAMPLED_ANALYSES = {
     "test_setting_paths_everywhere.py",
