@@ -33,6 +33,7 @@ RELEASES = (
     "e57a91f",
     "b692c30",
     "14e033f",
+    "ac3582a",
 )
 Program = Callable[..., str]
 
