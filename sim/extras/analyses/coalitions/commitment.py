@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import math
+from copy import copy
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
@@ -28,6 +30,9 @@ if TYPE_CHECKING:
 COMMITMENT_GRID: Floats = np.linspace(0.0, MAX_COMMITMENT, 801)
 """The levels of commitment that are tested, relative to the base year."""
 
+_WORLDS_PER_CHUNK = 8
+"""To limit memory, the grid is split into one chunk for this many worlds."""
+
 Intervals = tuple[tuple[float, float], ...]
 """Disjoint `(low, high)` ranges of commitment, in ascending order."""
 
@@ -41,10 +46,7 @@ def find_commitment_ranges_sustaining_pact(
     membership: int,
     accession: PactAdmissionRule = PactAdmissionRule.open,
 ) -> list[CommitmentRanges]:
-    """Return the ranges of commitment in which a membership holds together, for each world of a batch.
-
-    This changes the commitment lever and the state of `model`, so it must be the last use of the model.
-    """
+    """Return the ranges of commitment in which a membership holds together, for each world of a batch."""
     if membership.bit_count() < context.min_members:
         return [{"internal": (), "stable": ()}] * model.worlds
 
@@ -53,50 +55,43 @@ def find_commitment_ranges_sustaining_pact(
     enlarged = [membership | (1 << candidate) for candidate in range(n_candidates)]
     signatories = make_signatory_mask(context, np.array([membership, *enlarged]))
 
-    # Utility is linear in the probability that the hub's help succeeds, so two evaluations determine it.
-    intercept = _signing_utility_at_help_success(context, model, signatories, 0.0)
-    slope = _signing_utility_at_help_success(context, model, signatories, 1.0) - intercept
-
-    # The grid is relative to the base year, so find that probability at a commitment of 1.
-    model.levers = replace(model.levers, commitment=np.ones_like(model.levers.commitment))
-    update_output_and_forces(model)
-    base_help_success = compute_country_conditions(model).help_success[context.country_indices]
+    # The grid is relative to the base year, so find the chance that the hub's help succeeds at a commitment of 1.
+    at_base = copy(model)
+    at_base.state = copy(model.state)
+    at_base.levers = replace(model.levers, commitment=np.ones_like(model.levers.commitment))
+    update_output_and_forces(at_base)
+    base_help_success = compute_country_conditions(at_base).help_success
 
     is_member = unpack_membership_bitmask(membership, n_candidates)
+    chunks = []
+    for levels in np.array_split(COMMITMENT_GRID, math.ceil(model.worlds / _WORLDS_PER_CHUNK)):
+        help_success = help_success_probability(base_help_success, levels[:, None, None, None])
+        conditions = model.conditions.replace(help_success=help_success)
+        utility = total_utility(compute_signing_utility_terms(context, model, signatories, conditions))
+        utility = np.broadcast_to(utility, (len(levels), len(signatories), *base_help_success.shape))
+        chunks.append(_test_stability(utility[:, :, context.country_indices], is_member, accession))
+
     ranges = []
-    for world in range(model.worlds):
-        help_success = help_success_probability(base_help_success[:, world, None], COMMITMENT_GRID)
-        utility = intercept[..., world, None] + slope[..., world, None] * help_success
-        ranges.append(_scan_commitment_for_stability(utility[0], utility[1:], is_member, accession))
+    for internal, stable in np.concatenate(chunks).T:
+        ranges.append({"internal": mask_to_intervals(internal), "stable": mask_to_intervals(stable)})
     return ranges
 
 
-def _signing_utility_at_help_success(
-    context: PactNegotiationContext, model: BatchModel, signatories: Flags, help_success: float
-) -> Floats:
-    """Return the signing utility at a fixed `help_success`, shape (memberships, candidates, worlds)."""
-    conditions = model.conditions.replace(help_success=np.array(help_success))
-    utility = total_utility(compute_signing_utility_terms(context, model, signatories, conditions))
-    return utility[:, context.country_indices]
-
-
-def _scan_commitment_for_stability(
-    utility: Floats, utility_with_newcomer: Floats, is_member: Flags, accession: PactAdmissionRule
-) -> CommitmentRanges:
-    """Test a membership at every level of commitment in one world.
+def _test_stability(utilities: Floats, is_member: Flags, accession: PactAdmissionRule) -> Flags:
+    """Return whether no member leaves, and whether no outsider joins either; shape (levels, 2, worlds).
 
     Args:
-        utility: The utility of signing, shape (candidates, grid).
-        utility_with_newcomer: The same after each candidate has joined, shape (newcomers, candidates, grid).
+        utilities: The utility of signing in the membership itself, and then after each candidate has joined;
+            shape (levels, 1 + candidates, candidates, worlds).
         is_member: The members, shape (candidates,).
         accession: The rule for admitting a newcomer.
     """
+    utility = utilities[:, 0]
     leaves = (utility < -GAIN_TOLERANCE) & is_member[:, None]
-    rejected = np.array([is_newcomer_rejected(utility, after, is_member, accession) for after in utility_with_newcomer])
+    rejected = is_newcomer_rejected(utilities[:, :1], utilities[:, 1:], is_member, accession)
     joins = (utility > GAIN_TOLERANCE) & ~is_member[:, None] & ~rejected
-    internal = np.asarray(~leaves.any(axis=0))
-    stable = internal & ~joins.any(axis=0)
-    return {"internal": mask_to_intervals(internal), "stable": mask_to_intervals(stable)}
+    internal = ~leaves.any(axis=1)
+    return np.stack([internal, internal & ~joins.any(axis=1)], axis=1)
 
 
 def mask_to_intervals(mask: Flags) -> Intervals:

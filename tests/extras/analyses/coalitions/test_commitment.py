@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from dataclasses import replace
 
+import numpy as np
 import pytest
 
 from sim.extras.analyses.coalitions.commitment import (
@@ -52,3 +53,17 @@ def test_mask_is_converted_to_intervals() -> None:
         ((COMMITMENT_GRID >= 0.7) & (COMMITMENT_GRID <= 1.1)) | (COMMITMENT_GRID >= 3.3)
     )
     assert (low, high, *last) == pytest.approx((0.7, 1.1, 3.3, 4.0), abs=0.01)
+
+
+def test_half_the_access_to_bases_doubles_the_commitment_needed(make_context):
+    context = make_context(among=("JPN", "KOR", "PHL"), stochastic=True)
+    thresholds = []
+    for access in (1.0, 0.5):
+        model = context.run_until_negotiation(range(60))
+        model.conditions = model.conditions.replace(regional_access=np.array([access]))
+        ranges = find_commitment_ranges_sustaining_pact(context, model, 0b111)
+        thresholds.append([each["internal"][0][0] if each["internal"] else np.nan for each in ranges])
+    full, half = np.array(thresholds)
+    is_inside_grid = (full > 0.1) & (full < 1.9)
+    assert is_inside_grid.any()
+    assert half[is_inside_grid] == pytest.approx(2 * full[is_inside_grid], abs=0.01)
