@@ -8,7 +8,7 @@ import numpy as np
 import pytest
 from model_runs import build_model, get_column, get_parameter, run_model
 
-from sim.model.mechanisms.trade import scale_share_odds, tariff_diversion, trade_share_random_odds_factor
+from sim.model.mechanisms.trade import tariff_diversion, trade_share_random_odds_factor
 
 SHARES = {"AUS": {"export_share_challenger": 30, "export_share_hub": 20}}
 RATES = {"adjustment": 0.5, "recovery": 0.1, "lost_exports": 0.25, "tariff_elasticity": 3}
@@ -25,7 +25,6 @@ def compute_export_shares(*policies, end=2030, **parameters):
 @pytest.mark.parametrize(
     ("function", "arguments", "expected"),
     [
-        (scale_share_odds, (0.25, 2), 0.4),  # odds of 1/3 become 2/3
         (trade_share_random_odds_factor, (0.04, -1.5, 4), math.exp(-0.36)),  # 0.04 x 1.5 x sqrt 36
         (tariff_diversion, (0.2, 0.6, 0.75), 0.075),  # 0.75 x 0.2 x 0.4 / 0.8
         (tariff_diversion, (1, 8, 0.75), -1),  # other markets cannot lose more than everything
