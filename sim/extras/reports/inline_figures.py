@@ -115,16 +115,16 @@ def _render_captioned_figure(results: StudyResults, name: str, figure: Figure, f
 
 def _lift_captions(figure: Figure) -> dict[str | None, str]:
     """Adapt a figure to a page, and return its captions by id. They become HTML, so that they wrap."""
-    captions: dict[str | None, list[str]] = {}
+    captions = {}
     for text in figure.texts:
         if text.get_gid() in (TITLE_ID, SUBTITLE_ID, SOURCE_ID):
-            captions.setdefault(text.get_gid(), []).append(text.get_text().replace("\n", " "))
+            captions[text.get_gid()] = text.get_text().replace("\n", " ")
             text.set_visible(False)
     figure.patch.set_visible(False)  # let the page's background show through
     for label in figure.findobj(Text):
         if isinstance(colour := label.get_color(), str) and colour in SCENARIO_COLOURS:
             label.set_color(darken_for_text(colour))
-    return {name: ". ".join(texts) for name, texts in captions.items()}
+    return captions
 
 
 def _render_figure_as_svg(figure: Figure, figure_id: str, label: str, tooltips: Sequence[TooltipBox]) -> Markup:
@@ -154,7 +154,11 @@ def _extract_svg_body(document: str) -> str:
     body = re.sub(rf'<g id="{FIXED_COLOUR_ID}[^"]*"', f'<g class="{FIXED_COLOUR_ID}"', body)
     body = re.sub(r'<g id="[^"]*"', "<g", body)  # every figure uses the same group ids
     body = re.sub(r"\n\s*", "\n", body)
-    return re.sub(r"(\d\.\d\d)\d+", r"\1", body)  # two decimals are finer than a pixel
+    return re.sub(r"<[^>]+>", _shorten_coordinates, body)
+
+
+def _shorten_coordinates(tag: re.Match[str]) -> str:
+    return re.sub(r"(\d\.\d\d)\d+", r"\1", tag[0])  # two decimals are finer than a pixel
 
 
 def _render_tooltips(tooltips: Sequence[TooltipBox]) -> Markup:
