@@ -31,6 +31,7 @@ from sim.output.plotting.tooltips import add_point_tooltip
 from sim.output.summary.build import warn_of_few_runs
 from sim.output.summary.moves import MIN_RELIABLE_RUNS
 from sim.output.summary.rows import has_alignment
+from sim.output.wording.figure_titles import format_study_period
 from sim.studies.analysis.results import StudyResults
 
 _MAX_SCENARIOS = 4
@@ -70,7 +71,7 @@ def plot_country_paths(results: StudyResults, *, countries: Sequence[str] = ()) 
     n_columns = math.ceil(len(panels) / n_rows)
     n_slots = max(_MIN_LABEL_SLOTS, 1.8 * len(codes))
     layout = FigureLayout(
-        title=f"Where countries stand, {format_year(results.years[0])}\N{EN DASH}{results.last_year}",
+        title=f"Where countries stand, {format_study_period(results)}",
         subtitle=notes,
         source=results.format_source_note(),
         height=n_rows * (n_slots * _LABEL_HEIGHT + _HEADING_AND_AXIS_HEIGHT),
