@@ -54,7 +54,6 @@ class SignificantPrimBox:
         chosen_step: Index of the step in the trajectory from which the box was derived.
         counts: Cases in the box that are in no earlier box.
         searched: All cases outside the earlier boxes.
-        total_of_interest: Number of cases of interest, including those in earlier boxes.
         quasi_p_values: Quasi-p value of each limit, by the index of its dimension.
         reproducibility: Share of bootstrap samples in which each dimension is restricted, shape (dimensions,).
         permutation_p_value: Share of shuffled data sets, counting the real one, that give at least as good a box.
@@ -65,15 +64,9 @@ class SignificantPrimBox:
     chosen_step: int
     counts: DiscoveryBoxCaseCount
     searched: DiscoveryBoxCaseCount
-    total_of_interest: int
     quasi_p_values: dict[int, float]
     reproducibility: Floats
     permutation_p_value: float
-
-    @property
-    def coverage(self) -> float:
-        """Share of all cases of interest that lie in this box and in no earlier one."""
-        return self.counts.of_interest / self.total_of_interest
 
 
 def find_prim_boxes(
@@ -120,7 +113,6 @@ def find_prim_boxes(
                 chosen_step=chosen_step,
                 counts=counts,
                 searched=searched,
-                total_of_interest=total_of_interest,
                 quasi_p_values=quasi_p_values,
                 reproducibility=_bootstrap_reproducibility(remaining, remaining_mass, rng),
                 permutation_p_value=p_value,

@@ -52,7 +52,7 @@ def test_peeling_agrees_with_ema_workbench() -> None:
 def test_planted_box_is_found() -> None:
     _, cases = make_planted_cases()
     (discovered,) = find_prim_boxes(cases, 1)
-    assert discovered.coverage > 0.99
+    assert discovered.counts.of_interest > 0.99 * cases.of_interest.sum()
     assert discovered.counts.density > 0.97
     assert sorted(discovered.box.limits) == [1, 3]
     assert discovered.reproducibility[[1, 3]].tolist() == [1.0, 1.0]
@@ -75,7 +75,7 @@ def test_grid_levels_are_peeled_as_a_whole() -> None:
     x = np.array([(a, b) for a in range(9) for b in range(9)], dtype=np.float64)
     (discovered,) = find_prim_boxes(make_cases(x, (x[:, 0] >= 6) & (x[:, 1] <= 2)), 1)
     assert dict(discovered.box.limits) == {0: BoxDimensionLimit(low=6.0), 1: BoxDimensionLimit(high=2.0)}
-    assert (discovered.coverage, discovered.counts.density) == (1.0, 1.0)
+    assert discovered.counts == (9, 9)
 
 
 @pytest.mark.parametrize("seed", range(2))
