@@ -1,152 +1,107 @@
-"""Build the result tables and the `--json` data of `pactsim advise`. The package's `TABLES` describes the columns."""
+"""Build the rows of the tables of `pactsim advise`. The package's `TABLES` describes the columns."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+import math
+from collections.abc import Iterator
 from typing import Any
 
 import numpy as np
 
 from sim.common.utils.statistics import mean_with_confidence_interval
 from sim.extras.analyses.advice import BASELINE_NAME
-from sim.extras.analyses.advice.evaluation import PolicySearchResult
-
-Rows = list[dict[str, Any]]
-
-_REGRET_TAIL_QUANTILE = 0.9
-"""Quantile of regret over worlds that is reported beside its mean."""
+from sim.extras.analyses.advice.evaluation import Advice
+from sim.studies.analysis.results import Row
 
 
-def build_advice_tables(result: PolicySearchResult) -> dict[str, Rows]:
-    """Return the rows of every table, by table name."""
+def build_advice_tables(advice: Advice) -> dict[str, list[Row]]:
+    """Return the rows of every table, by its name."""
     return {
-        "tried": _build_evaluated_candidate_rows(result),
-        "settings": _build_lever_setting_rows(result),
-        "front": _build_pareto_front_rows(result),
-        "regret": _build_regret_rows(result),
+        "tried": list(_iter_tried_rows(advice)),
+        "settings": list(_iter_setting_rows(advice)),
+        "front": list(_iter_front_rows(advice)),
+        "regret": list(_iter_regret_rows(advice)),
     }
 
 
-def build_pareto_front_json(result: PolicySearchResult, tables: Mapping[str, Rows]) -> dict[str, Any]:
-    """Return the entries of `--json` that describe the front."""
-    rows_by_member: dict[str, Rows] = {}
-    for row in tables["front"]:
-        columns = dict(row)
-        member = columns.pop("member")
-        rows_by_member.setdefault(member, []).append(columns)
-
-    paths = [lever.path for lever in result.levers]
-    front = [
-        {"member": letter, "levers": dict(zip(paths, setting, strict=True)), "objectives": rows_by_member[letter]}
-        for letter, setting in zip(result.member_letters, result.member_settings, strict=True)
-    ]
+def build_advice_json(advice: Advice, tables: dict[str, list[Row]]) -> dict[str, Any]:
+    """Return the entries of `--json` that hold the results."""
+    rows: dict[str, list[Row]] = {}
+    for row in map(dict, tables["front"]):
+        member = row.pop("member")
+        rows.setdefault(member, []).append(row)
+    paths = [lever.path for lever in advice.evaluator.candidates.space.levers]
+    front = []
+    for letter, number in advice.members.items():
+        levers = dict(zip(paths, advice.settings[number], strict=True))
+        front.append({"member": letter, "levers": levers, "objectives": rows[letter]})
     return {
-        "choice": result.recommended_letter,
+        "interrupted": advice.interrupted,
+        "tried": len(advice.settings),
+        "refused": len(advice.evaluator.rejections),
+        "choice": advice.choice,
         "front": front,
-        "as_it_is": rows_by_member[BASELINE_NAME],
+        "as_it_is": rows[BASELINE_NAME],
         "regret": tables["regret"],
     }
 
 
-def _build_evaluated_candidate_rows(result: PolicySearchResult) -> Rows:
-    """Return one row per candidate and objective. Candidate 0 is the baseline, so settings are numbered from 1."""
-    front_candidates = {index + 1 for index in result.front_indices}
-    rows = []
-    for candidate, means in enumerate([result.baseline_means, *result.means]):
-        on_front = candidate in front_candidates
-        for objective, mean in zip(result.objectives, means, strict=True):
-            rows.append({"candidate": candidate, "objective": objective.text, "mean": float(mean), "front": on_front})
-    return rows
+def _iter_tried_rows(advice: Advice) -> Iterator[Row]:
+    for number, means in enumerate(advice.means.tolist()):
+        for objective, mean in zip(advice.evaluator.objectives, means, strict=True):
+            yield {"candidate": number, "objective": objective.text, "mean": mean, "front": number in advice.front}
 
 
-def _build_lever_setting_rows(result: PolicySearchResult) -> Rows:
-    """Return one row per candidate and lever."""
-    rows = []
-    for candidate, setting in enumerate(result.settings, start=1):
-        for order, (lever, value) in enumerate(zip(result.levers, setting, strict=True)):
+def _iter_setting_rows(advice: Advice) -> Iterator[Row]:
+    for number, setting in advice.settings.items():
+        for order, lever in enumerate(advice.evaluator.candidates.space.levers):
+            key = {"candidate": number, "lever": lever.path, "label": lever.label, "order": order}
+            value = setting[order]
+            yield {**key, "value": lever.format_value(value), "place": lever.relative_position(value)}
+
+
+def _iter_front_rows(advice: Advice) -> Iterator[Row]:
+    estimates = np.stack(mean_with_confidence_interval(advice.values), axis=-1)
+    statistics = advice.comparison.front
+    shape = len(advice.members), len(advice.evaluator.objectives)
+    for member, (letter, number) in enumerate({**advice.members, BASELINE_NAME: 0}.items()):
+        for order, objective in enumerate(advice.evaluator.objectives):
+            mean, low, high = estimates[member, order].tolist()
             row = {
-                "candidate": candidate,
-                "lever": lever.path,
-                "label": lever.label,
-                "order": order,
-                "value": lever.format_value(value),
-                "place": lever.relative_position(value),
-            }
-            rows.append(row)
-    return rows
-
-
-def _build_pareto_front_rows(result: PolicySearchResult) -> Rows:
-    """Return one row per verified member and objective, followed by the rows of the baseline."""
-    comparison = result.comparison
-    mean, low, high = mean_with_confidence_interval(comparison.values)
-    statistics = {
-        "searched": np.vstack([result.member_means, result.baseline_means]),
-        "mean": mean,
-        "low": low,
-        "high": high,
-    }
-
-    # The baseline is not compared with anything, so it gets NaN in these columns.
-    difference, difference_low, difference_high = comparison.difference_intervals[..., 0]
-    member_statistics = {
-        "difference": difference,
-        "difference_low": difference_low,
-        "difference_high": difference_high,
-        "regret": comparison.regrets.mean(axis=2),
-        "regret_tail": np.quantile(comparison.regrets, _REGRET_TAIL_QUANTILE, axis=2),
-        "worst": comparison.relative_shortfalls.max(axis=2),
-    }
-    baseline_row = np.full(len(result.objectives), np.nan)
-    for column, values in member_statistics.items():
-        statistics[column] = np.vstack([values, baseline_row])
-
-    names = [*result.member_letters, BASELINE_NAME]
-    candidates = [index + 1 for index in result.member_indices] + [0]
-    stays_on_front = [*comparison.stays_on_front.tolist(), False]
-    rows = []
-    for member, name in enumerate(names):
-        for order, objective in enumerate(result.objectives):
-            row = {
-                "member": name,
-                "candidate": candidates[member],
+                "member": letter,
+                "candidate": number,
                 "objective": objective.text,
                 "label": objective.label,
-                "unit": "as set" if objective.outcome is None else objective.outcome.unit,
+                "unit": objective.outcome.unit if objective.outcome else "as set",
                 "kind": objective.kind,
                 "order": order,
-                **{column: float(values[member, order]) for column, values in statistics.items()},
-                "apart": bool(comparison.members_differ[order]),
-                "holds": stays_on_front[member],
-                "chosen": member == comparison.recommended,
+                "searched": advice.means[number, order].item(),
+                "mean": mean,
+                "low": low,
+                "high": high,
             }
-            rows.append(row)
-    return rows
+            if letter == BASELINE_NAME:  # it is not compared with anything
+                row.update(dict.fromkeys(statistics, math.nan))
+                row.update(apart=statistics["apart"][order].item(), holds=False, chosen=False)
+            else:
+                for name, values in statistics.items():
+                    row[name] = np.broadcast_to(values, shape)[member, order].item()
+            yield row
 
 
-def _build_regret_rows(result: PolicySearchResult) -> Rows:
-    """Return one row per verified member, objective and group of worlds."""
-    comparison = result.comparison
-    difference, difference_low, difference_high = comparison.difference_intervals
-    rows = []
-    for cell in np.ndindex(comparison.shortfalls.shape):
-        member, objective_index, group_index = cell
-        group = comparison.groups[group_index]
-        row = {
-            "member": result.member_letters[member],
-            "objective": result.objectives[objective_index].text,
-            "number": group.parameter,
-            "third": group.name,
-            "number_low": group.low,
-            "number_high": group.high,
-            "worlds": int(group.mask.sum()),
-            "mean": float(comparison.values[member, objective_index][group.mask].mean()),
-            "shortfall": float(comparison.shortfalls[cell]),
-            "relative": float(comparison.relative_shortfalls[cell]),
-            "difference": float(difference[cell]),
-            "difference_low": float(difference_low[cell]),
-            "difference_high": float(difference_high[cell]),
-            "fails": bool(comparison.fails_in_group[cell]),
-        }
-        rows.append(row)
-    return rows
+def _iter_regret_rows(advice: Advice) -> Iterator[Row]:
+    for member, letter in enumerate(advice.members):
+        for order, objective in enumerate(advice.evaluator.objectives):
+            for index, group in enumerate(advice.groups):
+                row = {
+                    "member": letter,
+                    "objective": objective.text,
+                    "number": group.parameter,
+                    "third": group.name,
+                    "number_low": group.low,
+                    "number_high": group.high,
+                    "worlds": int(group.mask.sum()),
+                }
+                for name, values in advice.comparison.regret.items():
+                    row[name] = values[member, order, index].item()
+                yield row
