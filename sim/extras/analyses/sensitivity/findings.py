@@ -1,4 +1,4 @@
-"""Interpret the sensitivity tables: which dimensions influence each outcome, and how reliable that result is."""
+"""Read the sensitivity tables outcome by outcome, for the text and the figures."""
 
 from __future__ import annotations
 
@@ -7,228 +7,194 @@ from collections import defaultdict
 from collections.abc import Sequence
 from dataclasses import dataclass
 from functools import cached_property
+from operator import itemgetter
+from typing import NamedTuple
 
-from sim.common.schema.outcomes import ALL, Outcome
+from sim.common.schema.outcomes import ALL, YEAR_SEPARATOR, Outcome
 from sim.common.utils.formatting import (
-    MISSING_VALUE,
-    PERCENT,
-    format_count,
+    append_unit_to_label,
     format_fixed_decimals,
     format_percent,
-    format_signed,
-    format_with_thousands_separator,
-    join_words,
+    join_first_words,
 )
 from sim.common.utils.messages import capitalize_first
 from sim.extras.analyses.sensitivity.analysis import TARGET_HALF_WIDTH
-from sim.extras.analyses.sensitivity.methods import METHODS, SensitivityMethodLabels
+from sim.scenario.wording.setting_labels import label_parameter_with_unit
 from sim.studies.analysis.results import Row, StudyResults
 
-_MAX_NAMED_DIMENSIONS = 3
-"""Maximum number of influential dimensions that a sentence names."""
 
-_OutcomeKey = tuple[str, str, str]
-"""Scenario, outcome and scope."""
+class Method(NamedTuple):
+    """How a method's results are named and explained."""
+
+    label: str
+    indices: tuple[str, ...]  # the first decides whether a dimension matters
+    sample: str  # what it takes more of to narrow the intervals
+    definition: str
+    explanation: str
+
+
+METHODS = {
+    "sobol": Method(
+        "Total Sobol' index",
+        ("total", "first"),
+        "base points (--points)",
+        "share of the variance over points that depends on the dimension, alone or in interaction with others",
+        "First: the share that depends on it alone. A dimension does not matter if the upper end of its total is below "
+        "0.05. Totals include Monte Carlo noise.",
+    ),
+    "morris": Method(
+        "Mean change",
+        ("mu_star", "mu", "sigma"),
+        "trajectories (--points)",
+        "mean size of the change over the whole range of the dimension, in the unit of the outcome",
+        "Mu: the same with its sign; sigma: how much the change varies, because of interactions or non-linearity. A "
+        "dimension does not matter if the upper end of its mu_star is below 5% of the largest.",
+    ),
+    "pawn": Method(
+        "PAWN distance",
+        ("median", "maximum"),
+        "points",
+        "how far the distribution of the outcome shifts when the dimension is limited to a slice of its values, 0 to 1",
+        "It is the Kolmogorov-Smirnov distance. Sampling noise alone gives values above zero. A dimension matters if "
+        "its median over slices exceeds what noise gives in 19 samples out of 20. It does not if its interval ends "
+        "less than 0.05 above the mean of noise and no slice stands out; small samples rarely show that.",
+    ),
+    "swing": Method(
+        "Difference",
+        ("swing",),
+        "runs (--runs)",
+        "between the two ends of the dimension, with all others at the centre, in the unit of the outcome",
+        "A dimension does not matter if the difference is significantly below 5% of the largest. This design cannot "
+        "show interactions.",
+    ),
+}
 
 
 @dataclass(frozen=True)
-class OutcomeSensitivity:
-    """The sensitivity of one outcome in one scenario.
-
-    Attributes:
-        outcome: The outcome's definition.
-        sufficiency_row: The outcome's row of the `sufficiency` table for the design's main method.
-        index_rows: All of the outcome's rows of the `indices` table.
-        worlds_per_point: Number of worlds simulated at each point.
-        design_type: Type of the sweep's design.
-    """
+class Finding:
+    """One outcome of one scenario, with its rows of `sufficiency` and `indices` for the design's main method."""
 
     outcome: Outcome
-    sufficiency_row: Row
-    index_rows: Sequence[Row]
-    worlds_per_point: int
-    design_type: str
+    label: str  # the name of the outcome, with its country or flashpoint
+    row: Row
+    indices: Sequence[Row]
 
     @property
-    def scenario(self) -> str:
-        """Name of the scenario."""
-        return str(self.sufficiency_row["scenario"])
+    def method(self) -> Method:
+        """The design's main method."""
+        return METHODS[self.row["method"]]
 
     @property
-    def scope(self) -> str:
-        """The country or flashpoint that the outcome refers to, or `all` for the region."""
-        return str(self.sufficiency_row["scope"])
-
-    @property
-    def label(self) -> str:
-        """Display name of the outcome, followed by its country or flashpoint if it has one."""
-        if self.scope == ALL:
-            return self.outcome.label
-        return f"{self.outcome.label}, {self.scope}"
-
-    @property
-    def method_name(self) -> str:
-        """Name of the design's main method."""
-        return str(self.sufficiency_row["method"])
-
-    @property
-    def method(self) -> SensitivityMethodLabels:
-        """Description of the design's main method."""
-        return METHODS[self.method_name]
-
-    @property
-    def noise_share(self) -> float:
-        """Share of the variance over points that is Monte Carlo noise; NaN if it cannot be estimated."""
-        return float(self.sufficiency_row["chance"])
+    def scale(self) -> tuple[float, int, str]:
+        """The factor, the decimals and the unit with which the indices are shown."""
+        if self.row["method"] in ("sobol", "pawn"):
+            return 1, 2, ""
+        if self.outcome.display == "percent":
+            return 100, self.outcome.decimals + 1, "points"
+        return 1, self.outcome.decimals + 1, self.outcome.unit
 
     @cached_property
-    def ranked_rows(self) -> list[Row]:
-        """Row of the main index for each dimension, largest first. Empty if no indices could be computed."""
-        rows = [
-            row
-            for row in self.index_rows
-            if row["method"] == self.method_name and row["index"] == self.method.main_index
-        ]
-        return sorted(rows, key=lambda row: (-abs(row["value"]), row["dimension"]))
+    def ranked(self) -> dict[str, Row]:
+        """The main index of each dimension, largest first. Empty if there are no indices."""
+        rows = sorted(self.indices, key=lambda row: -abs(row["value"]))
+        return {row["dimension"]: row for row in rows if row["index"] == self.method.indices[0]}
+
+    def select(self, matters: str) -> list[str]:
+        """Return the dimensions that matter (`yes`), or that do not (`no`), largest first."""
+        return [path for path, row in self.ranked.items() if row["matters"] == matters]
+
+    def format_index(self, row: Row) -> str:
+        """Format an index with its interval, if it has one."""
+        factor, decimals, _ = self.scale
+        value = format_fixed_decimals(factor * row["value"], decimals)
+        margin = factor * (row["high"] - row["value"])
+        return value if math.isnan(margin) else f"{value} ±{margin:.{decimals}f}"
 
     @property
-    def influential_rows(self) -> list[Row]:
-        """The ranked rows of the dimensions that clearly influence the outcome."""
-        return [row for row in self.ranked_rows if row["matters"] == "yes"]
+    def heading(self) -> str:
+        """The label with the unit of the indices."""
+        _, _, unit = self.scale
+        return append_unit_to_label(self.label, unit)
 
     @property
-    def non_influential_rows(self) -> list[Row]:
-        """The ranked rows of the dimensions that clearly do not influence the outcome."""
-        return [row for row in self.ranked_rows if row["matters"] == "no"]
+    def is_noisy(self) -> bool:
+        """Whether there is so much noise that it can look like the effect of a dimension."""
+        return bool(round(self.row["chance"], 2) >= 0.5)  # as it is printed
 
     @property
-    def sufficiency(self) -> str:
-        """Whether the sample is large enough: `yes`, `no` or `order` (for the ranking only). Empty without indices."""
-        if not self.ranked_rows:
-            return ""
-        if self.sufficiency_row["half"] <= TARGET_HALF_WIDTH:
-            return "yes"
-        return "order" if self.sufficiency_row["steady"] else "no"
+    def verdict(self) -> str:
+        """How far the sample can be trusted; see `report.LEGEND`."""
+        if self.row["spread"] == 0:
+            return "does not vary"
+        if self.is_noisy:
+            return "unreliable"
+        if math.isnan(self.row["half"]):
+            return "too small"
+        if self.row["half"] <= TARGET_HALF_WIDTH:
+            return "enough"
+        if self.row["steady"]:
+            return "ranking only"
+        return f"needs {self.row['needed']:,.0f}"
+
+    @property
+    def noise(self) -> str:
+        """The share of noise, which one run at each point cannot show."""
+        return "unknown" if math.isnan(self.row["chance"]) else format_percent(self.row["chance"])
 
     @property
     def sentence(self) -> str:
-        """Summary of the influential dimensions, the adequacy of the sample and the noise."""
-        parts = (f"{self.label} {self._describe_dependence()}", self._describe_sample_size(), self._describe_noise())
-        return ". ".join(capitalize_first(part) for part in parts if part) + "."
-
-    def format_index(self, row: Row, *, with_interval: bool = False) -> str:
-        """Format the index in a row of the `indices` table with its unit, and optionally its confidence interval."""
-        text = self._format_number(row["value"])
-        if text == MISSING_VALUE:
-            return MISSING_VALUE
-        if self.method_name == "sobol":
-            text += PERCENT
-        if with_interval:
-            text += f" ({self._format_number(row['low'])} to {self._format_number(row['high'])})"
-        if self.method.has_outcome_unit and self.outcome.display == "percent":
-            text += " points"
-        return text
-
-    def _format_number(self, value: float) -> str:
-        """Format an index value without its unit."""
-        if self.method_name == "sobol":
-            return format_fixed_decimals(100 * max(0.0, value), 0)
-        if self.method_name == "pawn":
-            return format_fixed_decimals(value)
-        factor = 100 if self.outcome.display == "percent" else 1
-        format_number = format_signed if self.method_name == "swing" else format_fixed_decimals
-        return format_number(factor * value, self.outcome.decimals + 1)
-
-    def _describe_dependence(self) -> str:
-        """Name the most influential dimensions and count the non-influential ones, as a predicate."""
-        if not self.ranked_rows:
-            return "has too few points" if self.sufficiency_row["spread"] > 0 else "does not vary over the points"
-
-        influential = self.influential_rows
-        names = [f"{row['dimension']} ({self.format_index(row)})" for row in influential[:_MAX_NAMED_DIMENSIONS]]
-        if len(influential) > _MAX_NAMED_DIMENSIONS:
-            names.append(f"{len(influential) - _MAX_NAMED_DIMENSIONS} more")
-        causes = join_words(names) if names else "no dimension detectably"
-
-        dimensions = format_count(len(self.ranked_rows), "dimension")
-        caveat = ", as far as this sample shows" if self.sufficiency == "no" else ""
-        return f"depends on {causes}; {len(self.non_influential_rows)} of {dimensions} do not matter{caveat}"
-
-    def _describe_sample_size(self) -> str:
-        """State whether the sample is large enough and, if not, what size is needed."""
-        if not self.ranked_rows:
-            return ""
-        if self.method_name == "swing":
-            size = f"{format_count(self.worlds_per_point, 'run')} at each point"
-            option = " (--replicates)"
-        else:
-            size = format_count(int(self.sufficiency_row["samples"]), *self.method.sample_nouns)
-            option = "" if self.design_type in ("grid", "table") else " (--points)"
-
-        half_width = float(self.sufficiency_row["half"])
-        if math.isnan(half_width):
-            return f"{size} do not show how precise this is"
-        precision = f"widest interval \N{PLUS-MINUS SIGN}{format_fixed_decimals(half_width)}"
-        if self.sufficiency == "yes":
-            return f"{size} were enough: {precision}"
-        if self.sufficiency == "order":
-            return f"{size} were enough for the ranking, which half of them also give; {precision}"
-
-        needed = float(self.sufficiency_row["needed"])
-        if self.method_name != "sobol" and needed > 0:  # the size of a Sobol' design must remain a power of two
-            needed = float(f"{needed:.2g}")
-        return (
-            f"{size} were not enough ({precision}); about "
-            f"{format_with_thousands_separator(needed)}{option} would be needed"
-        )
-
-    def _describe_noise(self) -> str:
-        """State how much of the variance is Monte Carlo noise, with advice if it is a lot."""
-        if math.isnan(self.noise_share):
-            return (
-                "Monte Carlo noise cannot be estimated from one run at each point" if self.worlds_per_point == 1 else ""
-            )
-        text = f"{format_percent(self.noise_share)} of the variance over points is Monte Carlo noise"
-        if self.noise_share >= 0.5:
-            # Noise between points that differ in only one dimension can look like an effect of that dimension.
-            text += ", so these results are unreliable"
-        if self.noise_share >= 0.1:
-            text += "; more runs at each point would reduce that"
-        return text
+        """The finding in words."""
+        causes = join_first_words(self.select("yes"), 4) or "no dimension detectably"
+        return f"{self.label} depends on {causes}. Noise: {self.noise}. Sample: {self.verdict}."
 
 
-def collect_outcome_sensitivities(results: StudyResults) -> list[OutcomeSensitivity]:
-    """Build a finding for each analysed outcome of each scenario, in the sweep's order."""
-    index_rows: dict[_OutcomeKey, list[Row]] = defaultdict(list)
-    for row in results.rows("indices"):
-        index_rows[_get_outcome_key(row)].append(row)
-
-    manifest = results.manifest
-    design_type = str(manifest.options["design"]["type"])
-    findings: dict[_OutcomeKey, OutcomeSensitivity] = {}
-    for row in results.rows("sufficiency"):
-        key = _get_outcome_key(row)
-        # PAWN suits every design, so prefer the design's own method if there is one.
-        if key not in findings or row["method"] != "pawn":
-            outcome = results.outcomes[row["outcome"]]
-            findings[key] = OutcomeSensitivity(outcome, row, index_rows[key], manifest.replicates, design_type)
-
-    def sort_key(key: _OutcomeKey) -> tuple[object, ...]:
-        scenario, outcome, scope = key
-        return results.scenarios.index(scenario), results.outcomes.sort_key(outcome), scope != ALL
-
-    return [findings[key] for key in sorted(findings, key=sort_key)]
+def collect_findings(results: StudyResults, scenario: str) -> list[Finding]:
+    """Return the findings for one scenario, in the order of the outcomes."""
+    get_key = itemgetter("outcome", "scope", "method")
+    indices = defaultdict(list)
+    for row in results.scenario_rows("indices", scenario):
+        indices[get_key(row)].append(row)
+    rows = results.scenario_rows("sufficiency", scenario)
+    rows = [row for row in rows if row["method"] != "pawn"] or rows  # prefer the design's own method
+    rows.sort(key=lambda row: (results.outcomes.sort_key(row["outcome"]), row["scope"] != ALL))
+    findings = []
+    for row in rows:
+        outcome = results.outcomes[row["outcome"]]
+        label = outcome.label
+        if row["scope"] in results.manifest.facts.flashpoints:
+            label += f", {results.manifest.flashpoint(row['scope'])}"
+        elif row["scope"] != ALL:
+            label += f", {results.manifest.country(row['scope'])}"
+        findings.append(Finding(outcome, label, row, indices[get_key(row)]))
+    return findings
 
 
-def find_non_influential_dimensions(findings: Sequence[OutcomeSensitivity]) -> list[str]:
-    """Return the sorted paths of the dimensions that clearly influence none of the outcomes."""
-    path_sets = []
+def group_by_year(findings: Sequence[Finding]) -> dict[tuple[str, str], list[Finding]]:
+    """Group the findings that differ only in their last year, by outcome and scope. The whole horizon comes last."""
+    groups: dict[tuple[str, str], list[Finding]] = {}
     for finding in findings:
-        if finding.ranked_rows:
-            paths = {str(row["dimension"]) for row in finding.non_influential_rows}
-            path_sets.append(paths)
-    return sorted(set.intersection(*path_sets)) if path_sets else []
+        name = finding.outcome.name.partition(YEAR_SEPARATOR)[0]
+        groups.setdefault((name, finding.row["scope"]), []).append(finding)
+    for group in groups.values():
+        group.sort(key=lambda finding: finding.outcome.until or math.inf)
+    return groups
 
 
-def _get_outcome_key(row: Row) -> _OutcomeKey:
-    return row["scenario"], row["outcome"], row["scope"]
+def find_idle_dimensions(findings: Sequence[Finding]) -> list[str]:
+    """Return the dimensions that clearly influence none of the outcomes."""
+    idle = [set(finding.select("no")) for finding in findings if finding.ranked]
+    return sorted(set.intersection(*idle)) if idle else []
+
+
+def label_dimensions(results: StudyResults) -> dict[str, str]:
+    """Return the label of each dimension, by path."""
+    labels = {}
+    for row in results.rows("dimensions"):
+        labels[row["path"]] = capitalize_first(label_parameter_with_unit(results.manifest, row))
+    return labels
+
+
+def select_main_findings(findings: Sequence[Finding]) -> list[Finding]:
+    """Keep each outcome's last year, and only the headline outcomes if there are any."""
+    latest = [group[-1] for group in group_by_year(findings).values()]
+    return [finding for finding in latest if finding.outcome.headline] or latest
