@@ -69,12 +69,14 @@ pactsim claims C011 C015 --replicates 4 --workers 1 --no-figures --results plain
   - evidence.
   - author supported assumed contradicted depends undecided not tested
   - 'Rust # # # # # #'
-  - 'Supported: every #% CI lies where it is expected. Assumed: the same, but the'
-  - 'claim is built into the model. Contradicted: an interval lies entirely on the'
-  - 'other side. Depends: low and high values of a parameter give opposite answers. A'
-  - view that an essay only reports counts for no author, and theories do not count
-  - as claims. `pactsim claims C049 --why` gives a claim's experiment and what it
-  - assumes.
+  - 'Supported: every #% CI lies where it is expected. Assumed: every interval lies'
+  - 'where it is expected, but the claim is built into the model. Contradicted: an'
+  - 'interval lies entirely on the other side. Depends: low and high values of a'
+  - 'parameter give opposite answers. Undecided: an interval includes the limit, so'
+  - there may be no effect, or too few runs to show it. A view that an essay only
+  - reports counts for no author, and theories do not count as claims. `pactsim
+  - claims C049 --why` gives a claim's experiment and what it assumes, or why it is
+  - not tested.
   - 'Study: plain/claims-*'
   - scoreboard.md every claim, its question and its verdict
   - tables/scoreboard.parquet every expectation, with intervals

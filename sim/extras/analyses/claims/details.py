@@ -3,23 +3,24 @@
 from __future__ import annotations
 
 import math
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from typing import Any
 
 import numpy as np
+import yaml
 
 from sim.common.schema.labels import replace_roles_with_power_names
 from sim.common.utils.formatting import format_outcome_value, format_percent, format_signed
 from sim.common.utils.text_table import TextTable
 from sim.evidence.loader import Evidence
 from sim.evidence.records import EssayClaim
-from sim.extras.analyses.claims.scoreboard import RESULT_HEADER, ClaimScoreboard
+from sim.extras.analyses.claims.scoreboard import ClaimScoreboard
+from sim.extras.analyses.claims.text import RESULT_HEADER, VERDICT_MEANINGS, list_finding_results
 from sim.extras.essays.experiments import (
     ClaimExperimentMeasurements,
-    ClaimPredictionTestResult,
     ExperimentWithVerdict,
 )
-from sim.extras.essays.loader import THEORY, UNTESTED_REASONS, ClaimExperiment, ClaimExperimentArm, UntestedClaim
+from sim.extras.essays.loader import THEORY, UNTESTED_REASONS, ClaimExperiment
 from sim.extras.essays.speakers import get_claim_author_and_text
 from sim.output.wording.holds import describe_scenario_holds
 from sim.scenario.names.power_metadata import build_great_power_metadata
@@ -27,17 +28,22 @@ from sim.studies.analysis.uncertainty.correlations import centred_unit_length_ra
 
 _MAX_CORRELATIONS = 5
 
-_OVERRIDE_SECTIONS = ("countries", "powers", "flashpoints", "institutions", "postures")
+_OVERRIDE_SECTIONS = ("countries", "powers", "flashpoints", "institutions", "postures", "parameters")
 """Sections of a scenario that override the evidence by name."""
 
 
-def describe_untested_claim(entry: UntestedClaim, evidence: Evidence) -> list[TextTable | str]:
-    """Describe a claim and the reason why it has no experiment."""
-    return [
-        _format_claim(entry.claim, evidence),
-        f"Not tested ({entry.reason}: {UNTESTED_REASONS[entry.reason]}). {entry.why}",
-        f"Stated in {entry.address}",
-    ]
+def describe_claims(scoreboard: ClaimScoreboard) -> list[TextTable | str]:
+    """Describe each tested claim in full, and then say why the others have no experiment."""
+    blocks = []
+    for judged in scoreboard.judged:
+        blocks += describe_tested_claim(judged, scoreboard)
+    for entry in scoreboard.untested:
+        blocks += [
+            _format_claim(entry.claim, scoreboard.evidence),
+            f"Not tested ({entry.reason}: {UNTESTED_REASONS[entry.reason]}). {entry.why}",
+            f"Stated in {entry.address}",
+        ]
+    return blocks
 
 
 def describe_tested_claim(judged: ExperimentWithVerdict, scoreboard: ClaimScoreboard) -> list[TextTable | str]:
@@ -46,19 +52,22 @@ def describe_tested_claim(judged: ExperimentWithVerdict, scoreboard: ClaimScoreb
     blocks: list[TextTable | str] = [
         _format_claim(experiment.claim, scoreboard.evidence),
         f"{experiment.question} {experiment.because}",
+        _tabulate_scenarios(experiment),
     ]
     if experiment.without:
-        blocks.append(f"without: {_describe_experiment_arm(experiment.without)}")
-    blocks.append(f"with: {_describe_experiment_arm(experiment.with_)}")
-    if experiment.without:
         blocks += describe_scenario_holds(experiment.without.scenario, experiment.with_.scenario)
-    blocks.append(_format_claim_results_table(judged, scoreboard))
-    blocks.append(f"{judged.verdict.kind.capitalize()}: {_explain_verdict(judged, scoreboard)}.")
-    blocks.append(_describe_correlations(judged, scoreboard.runs))
-    if command := _format_repeat_command(experiment, scoreboard):
-        blocks.append(f"To repeat it by hand: {command}")
-    blocks.append(f"Stated in {experiment.address}")
-    return blocks
+    blocks += [_tabulate_findings(judged, scoreboard), _explain_verdict(judged, scoreboard.evidence)]
+
+    correlations = find_parameters_correlated_with_result(judged, scoreboard.runs)
+    listing = ", ".join(f"{name.removeprefix('law.')} {format_signed(value)}" for name, value in correlations)
+    blocks.append(f"The result correlates with {listing or 'no uncertain parameter'} (rank correlation over runs).")
+
+    names = [arm.scenario_name or "" for arm in experiment.arms]
+    if all(names):
+        command = "compare" if experiment.without else "run"
+        options = f"--replicates {scoreboard.runs.replicates} --seed {scoreboard.seed}"
+        blocks.append(f"To repeat it by hand: pactsim {command} {' '.join(names)} {options}")
+    return [*blocks, f"Stated in {experiment.address}"]
 
 
 def find_parameters_correlated_with_result(
@@ -93,105 +102,50 @@ def _format_claim(claim: EssayClaim, evidence: Evidence) -> str:
     return f"{claim.id}, {author}{kind}: {text}{note}"
 
 
-def _describe_experiment_arm(arm: ClaimExperimentArm) -> str:
-    """Describe an arm's scenario in one line: its name, its policies and its changes to the evidence."""
-    scenario = arm.scenario.resolved()
-    parts = []
+def _tabulate_scenarios(experiment: ClaimExperiment) -> TextTable:
+    """Tabulate each scenario's name, and below it its policies and its changes to the evidence."""
+    rows = []
+    for role, arm in (("without", experiment.without), ("with", experiment.with_)):
+        if arm:
+            source = f"{arm.scenario_name} ({arm.scenario.title})" if arm.scenario_name else "written in the experiment"
+            rows.append((role, source))
+            for name, fields in _iter_settings(arm.scenario.resolved()):
+                text = yaml.safe_dump(fields, default_flow_style=True, sort_keys=False, width=math.inf)
+                rows.append(("", f"{name}: {text.strip()}"))
+    return TextTable(("", "scenario and settings"), rows)
+
+
+def _iter_settings(scenario: Mapping[str, Any]) -> Iterator[tuple[str, Mapping[str, Any]]]:
+    """Yield the name and fields of each policy, and of each section that overrides the evidence."""
     for policy in scenario["policies"]:
         fields = {key: value for key, value in policy.items() if key not in ("id", "type") and value not in ({}, [])}
-        parts.append(f"{policy['type']}: {_format_mapping_inline(fields)}")
-    for section in _OVERRIDE_SECTIONS:
-        parts.extend(
-            f"{section}.{name}: {_format_mapping_inline(fields)}" for name, fields in scenario[section].items()
-        )
-    if scenario["parameters"]:
-        parts.append(f"parameters: {_format_mapping_inline(scenario['parameters'])}")
-
-    source = f"{arm.scenario_name} ({arm.scenario.title})" if arm.scenario_name else "written in the experiment"
-    changes = "; ".join(parts) if parts else "no policy"
-    return f"{source}; {changes}"
+        yield policy["type"], fields
+    for section in filter(scenario.get, _OVERRIDE_SECTIONS):
+        yield section, scenario[section]
 
 
-def _format_mapping_inline(fields: Mapping[str, Any]) -> str:
-    """Format a mapping in one line, such as `start 2028, change -1, countries [KOR]`."""
-    return ", ".join(f"{key} {_format_field_value(value)}" for key, value in fields.items())
-
-
-def _format_field_value(value: object) -> str:
-    if isinstance(value, (list, tuple)):
-        return f"[{', '.join(map(str, value))}]"
-    return f"{value:g}" if isinstance(value, float) else str(value)
-
-
-def _format_claim_results_table(judged: ExperimentWithVerdict, scoreboard: ClaimScoreboard) -> TextTable:
-    """Tabulate each finding with the outcome's level in both arms."""
+def _tabulate_findings(judged: ExperimentWithVerdict, scoreboard: ClaimScoreboard) -> TextTable:
+    """Tabulate each finding with the outcome's level in both scenarios."""
     rows = []
     for finding in judged.findings:
         outcome = scoreboard.get_outcome(finding)
-        rows.append(
-            (
-                f"{scoreboard.describe_expectation(finding)} ({outcome.unit})",
-                format_outcome_value(outcome, finding.without),
-                format_outcome_value(outcome, finding.with_),
-                scoreboard.format_result(finding),
-                format_percent(finding.sample.share),
-            )
-        )
+        (expected, result), *terciles = list_finding_results(scoreboard, judged, finding)
+        levels = (format_outcome_value(outcome, finding.without), format_outcome_value(outcome, finding.with_))
+        rows.append((f"{expected} ({outcome.unit})", *levels, result, format_percent(finding.sample.share)))
+        for tercile, mean in terciles:
+            rows.append((tercile, "", "", mean, ""))
     note = "As expected: share of runs that agree with the expectation, excluding those exactly at a limit."
     return TextTable(("expected", "without", "with", RESULT_HEADER, "as expected"), rows, note=note)
 
 
-def _explain_verdict(judged: ExperimentWithVerdict, scoreboard: ClaimScoreboard) -> str:
-    """Give the reason for a verdict, as a clause."""
-    verdict = judged.verdict
-    if verdict.kind == "supported":
-        return "every interval lies where it is expected"
-    if verdict.kind == "assumed":
-        return f"every interval lies where it is expected, but that is built in, because {judged.experiment.assumption}"
-    if verdict.kind == "contradicted":
-        return "an interval lies on the other side"
-    if verdict.kind == "undecided":
-        return _explain_undecided_verdict(judged.deciding)
-
-    assert verdict.reversal is not None
-    reason = f"it {scoreboard.describe_reversal(judged.deciding, verdict.reversal)}"
-    evidence = scoreboard.evidence
-    parameter = verdict.reversal.parameter.removeprefix("law.")
-    if parameter in evidence.law:
-        meaning = replace_roles_with_power_names(evidence.law[parameter].meaning, build_great_power_metadata(evidence))
-        if meaning:
-            reason += f"; {parameter} is the {meaning}"
-    return reason
-
-
-def _explain_undecided_verdict(finding: ClaimPredictionTestResult) -> str:
-    """Explain an undecided verdict by how far the confidence interval extends from the expected limit."""
-    distances = []
-    for limit in (finding.sample.low, finding.sample.high):
-        if math.isfinite(limit):
-            distances.extend([abs(finding.interval.low - limit), abs(finding.interval.high - limit)])
-    largest_distance = max(distances)
-    if largest_distance == 0:
-        return "no run shows any difference"
-    if not finding.spread or math.isnan(largest_distance):
-        return "there are too few runs to decide"
-    share = format_percent(largest_distance / finding.spread, 1)
-    return f"an interval includes the limit, and ends at most {share} of the spread over runs away from it"
-
-
-def _describe_correlations(judged: ExperimentWithVerdict, runs: ClaimExperimentMeasurements) -> str:
-    names = [
-        f"{parameter.removeprefix('law.')} {format_signed(correlation)}"
-        for parameter, correlation in find_parameters_correlated_with_result(judged, runs)
-    ]
-    listing = ", ".join(names) if names else "no uncertain parameter"
-    return f"The result correlates with {listing} (rank correlation over runs)."
-
-
-def _format_repeat_command(experiment: ClaimExperiment, scoreboard: ClaimScoreboard) -> str | None:
-    """Return the command that repeats an experiment, or None if one of its scenarios is defined inline."""
-    names = [arm.scenario_name for arm in experiment.arms if arm.scenario_name]
-    if len(names) < len(experiment.arms):
-        return None
-    command = "compare" if experiment.without else "run"
-    return f"pactsim {command} {' '.join(names)} --replicates {scoreboard.runs.replicates} --seed {scoreboard.seed}"
+def _explain_verdict(judged: ExperimentWithVerdict, evidence: Evidence) -> str:
+    """Say what a verdict means, with the assumption or the coefficient behind it."""
+    text = VERDICT_MEANINGS[judged.verdict.kind]
+    if judged.verdict.kind == "assumed":
+        return f"{text} That is because {judged.experiment.assumption}."
+    reversal = judged.verdict.reversal
+    coefficient = evidence.law.get(reversal.parameter.removeprefix("law.")) if reversal else None
+    if coefficient:
+        meaning = replace_roles_with_power_names(coefficient.meaning, build_great_power_metadata(evidence))
+        return f"{text} {coefficient.name}: {meaning}."
+    return text

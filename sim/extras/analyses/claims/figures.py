@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import math
+from collections import defaultdict
 from collections.abc import Sequence
 from typing import NamedTuple
 
@@ -48,19 +49,16 @@ _SECTION_GAP = 0.2
 
 def draw_claim_verdicts(results: StudyResults) -> dict[str, Figure]:
     """Draw a section for each verdict, with one box per claim and the clearest claims written out."""
-    if "scoreboard" not in results.tables:
-        return {}
     deciding_rows = [row for row in results.rows("scoreboard") if row["deciding"]]
     # Theories are shown only if the study tests no claims from the essays.
-    claims = [row for row in deciding_rows if row["document"] != THEORY]
+    claims = [row for row in deciding_rows if row["document"] != THEORY] or deciding_rows
     if not claims:
-        claims = deciding_rows
+        return {}
 
-    sections = {}
-    for verdict in VERDICT_STYLES:
-        if rows := [row for row in claims if row["verdict"] == verdict]:
-            sections[verdict] = sorted(rows, key=lambda row: -_standardised_distance_to_limit(row))
-    height = sum(_verdict_section_height(rows) for rows in sections.values())
+    sections: dict[str, list[Row]] = defaultdict(list)
+    for row in sorted(claims, key=_standardised_distance_to_limit, reverse=True):
+        sections[row["verdict"]].append(row)
+    height = sum(map(_verdict_section_height, sections.values()))
 
     caption = (
         f"One box per claim; the clearest results are named. For the reasons: pactsim claims {claims[0]['claim']} --why"
@@ -72,9 +70,9 @@ def draw_claim_verdicts(results: StudyResults) -> dict[str, Figure]:
     axes.set_axis_off()
 
     top = 0.0
-    for verdict, rows in sections.items():
-        _draw_verdict_section(axes, results, VERDICT_STYLES[verdict], rows, top)
-        top += _verdict_section_height(rows)
+    for verdict in filter(sections.get, VERDICT_STYLES):
+        _draw_verdict_section(axes, results, VERDICT_STYLES[verdict], sections[verdict], top)
+        top += _verdict_section_height(sections[verdict])
     return {"scoreboard": layout.figure}
 
 

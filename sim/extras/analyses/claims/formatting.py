@@ -32,7 +32,8 @@ def format_expected_result(expectation: ClaimPrediction, outcome: Outcome, pair:
         ranking = " above ".join(pair or expectation.order)
         return f"change of {ranking}" if expectation.of == "change" else ranking
 
-    if (level := expectation.level) is not None:
+    level = expectation.level
+    if level is not None:
         if level.below is not None:
             return f"below {_format_expected_limit(level.below, outcome, PERCENT)}"
         return f"above {_format_expected_limit(level.above or 0.0, outcome, PERCENT)}"

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from typing import Any, NamedTuple
+from typing import Any
 
 from sim.common.storage.tables import replace_non_finite
 from sim.common.utils.formatting import PERCENT, format_percent, format_signed
@@ -19,7 +19,6 @@ from sim.scenario.models import Scenario
 RATNERS_CLAIM = "C049"
 JIMBOS_CLAIM = "C033"
 
-_NETWORK = "network_alone"
 
 _RATNERS_CASE = (
     ClaimPrediction(outcome="flashpoint_deterrence.mean", change="higher"),
@@ -27,19 +26,12 @@ _RATNERS_CASE = (
 )
 
 
-class _Assumptions(NamedTuple):
-    """The built-in scenario of a pact that all join, and the changes to it and to the network."""
-
-    pact: str
-    pact_sets: tuple[str, ...] = ()
-    network_sets: tuple[str, ...] = ()
-
-
-_ASSUMPTIONS = {
-    "Ratner's": _Assumptions("ratner_view", network_sets=("parameters.pact_anger=0",)),
-    "default ranges": _Assumptions("asian_nato", pact_sets=("policies.pact.in_force=true",)),
-    "Jimbo's": _Assumptions("jimbo_view"),
+_ASSUMPTIONS: dict[str, dict[str, list[str]]] = {
+    "Ratner's": {"network_alone": ["parameters.pact_anger=0"], "ratner_view": []},
+    "default ranges": {"network_alone": [], "asian_nato": ["policies.pact.in_force=true"]},
+    "Jimbo's": {"network_alone": [], "jimbo_view": []},
 }
+"""The built-in scenarios of the network and of a pact that all join, each with its changes."""
 
 _NOTE = (
     f"Changes over the whole run, with 95{PERCENT} CIs. The rows differ only in assumptions that no data measure: "
@@ -51,10 +43,9 @@ def build_pact_or_network_experiments(evidence: Evidence) -> dict[str, ClaimExpe
     """Return an experiment that compares the pact with the network for each set of assumptions, by its label."""
     claim = evidence.claims[RATNERS_CLAIM]
     experiments = {}
-    for label, assumptions in _ASSUMPTIONS.items():
-        network = _load_built_in_scenario(_NETWORK, assumptions.network_sets, evidence)
-        pact = _load_built_in_scenario(assumptions.pact, assumptions.pact_sets, evidence)
-        network, pact = hold_one_sided_ranges((network, pact))
+    for label, changes in _ASSUMPTIONS.items():
+        scenarios = [_load_built_in_scenario(name, sets, evidence) for name, sets in changes.items()]
+        network, pact = hold_one_sided_ranges(scenarios)
         experiments[label] = ClaimExperiment(
             claim,
             question="",
