@@ -1,15 +1,18 @@
-"""Code the observed posture of each country and year from the dated facts and rules in `seeds/history/`."""
+"""Code the observed posture of each country and year from the dated facts and rules in `seeds/history/`.
+
+The fields of the results are the keys of `pactsim history --json`.
+"""
 
 from __future__ import annotations
 
 import math
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from functools import lru_cache
 from itertools import chain, groupby, pairwise
 from typing import Literal, NamedTuple
 
-from sim.errors import InputError, InputProblem, SourceLocation
+from sim.errors import InputError, InputProblem
 from sim.evidence.history_records import (
     VOTES,
     AlignmentHistory,
@@ -17,10 +20,13 @@ from sim.evidence.history_records import (
     PostureCodingCondition,
     ValuesByCountryAndYear,
 )
-from sim.evidence.records import SECURITY_KINDS, InstitutionRecord, SourcedParameter
+from sim.evidence.records import SECURITY_KINDS, InstitutionRecord
 
 COMPARISON_DIGITS = 9
 """Measures are rounded to this many digits before a comparison, so that 0.3 - 0.1 is not below 0.2."""
+
+END_OF_COLD_WAR = 1990
+"""The rate of posture changes since this year is reported separately."""
 
 _MIN_BLOC_COUNTRIES = 3
 _FALLBACK_MEASURES = ("hub_work", "challenger_work", "third")  # cited for the rule that has no conditions
@@ -31,35 +37,26 @@ _FALLBACK_MEASURES = ("hub_work", "challenger_work", "third")  # cited for the r
 class DatedHistoryRecord:
     """A sourced fact that holds from `begin` to `end`. `end` is None if it still holds."""
 
-    text: str
     begin: int
     end: int | None
+    text: str
     source: tuple[str, ...]
-    address: SourceLocation
+    address: str
 
 
 class CountryYearMeasurement(NamedTuple):
     """The value of one measure for a country and year.
 
     Attributes:
-        value: The central value; None if there is nothing to measure, such as the votes of a state without a UN seat.
+        value: The central value; NaN if there is nothing to measure, such as the votes of a state without a UN seat.
         to_challenger: The end of its range that favours the challenger's side.
         to_hub: The end of its range that favours the hub's side.
         facts: The facts that it is based on.
     """
 
-    value: float | None
-    to_challenger: float | None
-    to_hub: float | None
-    facts: tuple[DatedHistoryRecord, ...]
-
-
-class _TieDepth(NamedTuple):
-    """The depth of a security tie, with its range and the facts behind it."""
-
     value: float
-    low: float
-    high: float
+    to_challenger: float
+    to_hub: float
     facts: tuple[DatedHistoryRecord, ...]
 
 
@@ -73,31 +70,29 @@ def compute_historical_alignment_measures(
     treaties = [institution for institution in with_hub if institution.duty]
     blocs = [treaty for treaty in treaties if len(evidence.countries.keys() & treaty.members) >= _MIN_BLOC_COUNTRIES]
 
-    treaty_ties = _list_institution_ties(treaties)
+    treaty_facts = _merge_facts(tie.facts for tie in _iter_institution_ties(treaties))
     has_treaty = float(bool(treaties))
-    hub = _find_deepest_tie(
-        _list_recorded_security_ties(history, country, "hub", year) + _list_institution_ties(with_hub)
-    )
+    hub = _find_deepest_tie(_iter_recorded_ties(history, country, "hub", year), _iter_institution_ties(with_hub))
     challenger = _find_deepest_tie(
-        _list_recorded_security_ties(history, country, "challenger", year) + _list_institution_ties(with_challenger)
+        _iter_recorded_ties(history, country, "challenger", year), _iter_institution_ties(with_challenger)
     )
-    third = _find_deepest_tie(_list_recorded_security_ties(history, country, "others", year))
+    # A deeper tie with the challenger favours the challenger, so the ends of its range change places.
+    challenger = challenger._replace(to_challenger=challenger.to_hub, to_hub=challenger.to_challenger)
+    third = _find_deepest_tie(_iter_recorded_ties(history, country, "others", year))
     lean = CountryYearMeasurement(
         value=hub.value - challenger.value,
-        to_challenger=hub.low - challenger.high,
-        to_hub=hub.high - challenger.low,
+        to_challenger=hub.to_challenger - challenger.to_challenger,
+        to_hub=hub.to_hub - challenger.to_hub,
         facts=hub.facts + challenger.facts,
     )
     return {
-        "treaty": CountryYearMeasurement(
-            has_treaty, has_treaty, has_treaty, tuple(tie.facts[0] for tie in treaty_ties)
-        ),
-        "bloc": CountryYearMeasurement(*_find_deepest_tie(_list_institution_ties(blocs))),
+        "treaty": CountryYearMeasurement(has_treaty, has_treaty, has_treaty, treaty_facts),
+        "bloc": _find_deepest_tie(_iter_institution_ties(blocs)),
         "troops": _get_latest_count_measurement(
             history.troops, country, year, "{:,.0f} soldiers of the hub", scale=1000
         ),
-        "hub_work": CountryYearMeasurement(hub.value, hub.low, hub.high, hub.facts),
-        "challenger_work": CountryYearMeasurement(challenger.value, challenger.high, challenger.low, challenger.facts),
+        "hub_work": hub,
+        "challenger_work": challenger,
         "lean": lean,
         "third": CountryYearMeasurement(third.value, third.value, third.value, third.facts),
         VOTES: _get_latest_count_measurement(
@@ -118,40 +113,28 @@ def _find_shared_institutions(
     return shared
 
 
-def _list_institution_ties(institutions: Iterable[InstitutionRecord]) -> list[_TieDepth]:
-    ties = []
+def _iter_institution_ties(institutions: Iterable[InstitutionRecord]) -> Iterator[CountryYearMeasurement]:
     for body in institutions:
-        fact = DatedHistoryRecord(body.name, body.year, body.ended, body.source, body.address)
-        ties.append(_build_tie(body.depth, fact))
-    return ties
+        fact = DatedHistoryRecord(body.year, body.ended, body.name, body.source, str(body.address))
+        yield CountryYearMeasurement(body.depth.value, body.depth.low, body.depth.high, (fact,))
 
 
-def _list_recorded_security_ties(history: AlignmentHistory, country: str, side: str, year: int) -> list[_TieDepth]:
-    ties = []
+def _iter_recorded_ties(
+    history: AlignmentHistory, country: str, side: str, year: int
+) -> Iterator[CountryYearMeasurement]:
     for span in history.chronicles[country].spans[side]:
         if span.begin <= year <= span.end:
             depth = span.depth
-            ties.append(
-                _build_tie(depth, DatedHistoryRecord(depth.note, span.begin, span.end, depth.source, depth.address))
-            )
-    return ties
+            fact = DatedHistoryRecord(span.begin, span.end, depth.note, depth.source, str(depth.address))
+            yield CountryYearMeasurement(depth.value, depth.low, depth.high, (fact,))
 
 
-def _build_tie(depth: SourcedParameter | None, fact: DatedHistoryRecord) -> _TieDepth:
-    if depth is None:
-        return _TieDepth(0.0, 0.0, 0.0, (fact,))
-    return _TieDepth(depth.value, depth.low, depth.high, (fact,))
-
-
-def _find_deepest_tie(ties: Sequence[_TieDepth]) -> _TieDepth:
+def _find_deepest_tie(*groups: Iterable[CountryYearMeasurement]) -> CountryYearMeasurement:
     """Combine the ties with one side: the relationship is as deep as the deepest of them."""
-    value = max((tie.value for tie in ties), default=0.0)
-    return _TieDepth(
-        value=value,
-        low=max((tie.low for tie in ties), default=0.0),
-        high=max((tie.high for tie in ties), default=0.0),
-        facts=tuple(tie.facts[0] for tie in ties if tie.value == value),
-    )
+    ties = [CountryYearMeasurement(0.0, 0.0, 0.0, ()), *chain(*groups)]
+    values, lows, highs, _ = zip(*ties, strict=True)
+    facts = _merge_facts(tie.facts for tie in ties if tie.value == max(values))
+    return CountryYearMeasurement(max(values), max(lows), max(highs), facts)
 
 
 def _get_latest_count_measurement(
@@ -160,9 +143,9 @@ def _get_latest_count_measurement(
     """Return the latest count, with a fact whose text is `template` formatted with the scaled value."""
     count_year, value = table.get_latest(country, year)
     if value is None:
-        return CountryYearMeasurement(None, None, None, ())
+        return CountryYearMeasurement(math.nan, math.nan, math.nan, ())
     text = f"{template.format(value * scale)} ({count_year})"
-    fact = DatedHistoryRecord(text, count_year, count_year, table.source, table.address)
+    fact = DatedHistoryRecord(count_year, count_year, text, table.source, str(table.address))
     return CountryYearMeasurement(value, value, value, (fact,))
 
 
@@ -175,19 +158,19 @@ class ObservedPosture:
         country: The country code.
         year: The year.
         posture: The name of the posture.
-        rule: The first rule that matched.
-        facts: The facts behind the measures that the rule tests.
+        rule: The ID of the first rule that matched.
+        firm: Whether the posture is the same at both ends of the ranges of the estimated depths.
         measures: All measures, by name.
-        is_robust: Whether the posture is the same at both ends of the ranges of the estimated depths.
+        facts: The facts behind the measures that the rule tests.
     """
 
     country: str
     year: int
     posture: str
-    rule: PostureClassificationRule
-    facts: tuple[DatedHistoryRecord, ...]
+    rule: str
+    firm: bool
     measures: Mapping[str, CountryYearMeasurement]
-    is_robust: bool
+    facts: tuple[DatedHistoryRecord, ...]
 
 
 def classify_historical_posture(history: AlignmentHistory, country: str, year: int) -> ObservedPosture:
@@ -204,11 +187,11 @@ def classify_historical_posture(history: AlignmentHistory, country: str, year: i
     rule = find_historical_posture_coding_rule(history.rules, measures, "value")
     challenger_end = find_historical_posture_coding_rule(history.rules, measures, "to_challenger")
     hub_end = find_historical_posture_coding_rule(history.rules, measures, "to_hub")
-    is_robust = challenger_end.posture == rule.posture == hub_end.posture
+    firm = challenger_end.posture == rule.posture == hub_end.posture
 
     tested = [condition.measure for condition in rule.conditions] or _FALLBACK_MEASURES
     facts = _merge_facts(measures[name].facts for name in tested)
-    return ObservedPosture(country, year, rule.posture, rule, facts, measures, is_robust)
+    return ObservedPosture(country, year, rule.posture, rule.id, firm, measures, facts)
 
 
 def find_historical_posture_coding_rule(
@@ -219,13 +202,10 @@ def find_historical_posture_coding_rule(
     """Return the first rule whose conditions hold, using the field `end` of each measurement."""
 
     def holds(condition: PostureCodingCondition) -> bool:
-        value = getattr(measures[condition.measure], end)
-        if value is None:
-            return False
-        value = round(value, COMPARISON_DIGITS)
-        if condition.at_least is not None and value < condition.at_least.value:
-            return False
-        return condition.below is None or value < condition.below.value
+        value: float = round(getattr(measures[condition.measure], end), COMPARISON_DIGITS)
+        at_least = condition.at_least.value if condition.at_least else -math.inf
+        below = condition.below.value if condition.below else math.inf
+        return at_least <= value < below  # never true of NaN
 
     return next(rule for rule in rules if all(map(holds, rule.conditions)))
 
@@ -249,26 +229,26 @@ def _merge_facts(groups: Iterable[Iterable[DatedHistoryRecord]]) -> tuple[DatedH
 # --- Summaries ----------------------------------------------------------------------------------------------------
 @dataclass(frozen=True, slots=True)
 class PosturePeriod:
-    """Consecutive years in which the same rule codes a country. In `doubtful_years` the coding is not robust."""
+    """Consecutive years in which the same rule codes a country. In the `doubtful` years the coding is not firm."""
 
     country: str
     begin: int
     end: int
     posture: str
-    rule: PostureClassificationRule
+    rule: str
+    doubtful: tuple[int, ...]
     facts: tuple[DatedHistoryRecord, ...]
-    doubtful_years: tuple[int, ...]
 
 
 def split_history_by_posture_rule(history: AlignmentHistory, country: str) -> list[PosturePeriod]:
     """Divide a country's history into periods in which one rule applies."""
     periods = []
-    for _, group in groupby(classify_all_historical_postures(history)[country], key=lambda coded: coded.rule.id):
+    for _, group in groupby(classify_all_historical_postures(history)[country], key=lambda coded: coded.rule):
         years = list(group)
         first = years[0]
         facts = _merge_facts(coded.facts for coded in years)
-        doubtful = tuple(coded.year for coded in years if not coded.is_robust)
-        periods.append(PosturePeriod(country, first.year, years[-1].year, first.posture, first.rule, facts, doubtful))
+        doubtful = tuple(coded.year for coded in years if not coded.firm)
+        periods.append(PosturePeriod(country, first.year, years[-1].year, first.posture, first.rule, doubtful, facts))
     return periods
 
 
@@ -277,12 +257,12 @@ class PostureChangeRate(NamedTuple):
 
     Attributes:
         changes: The number of changes from one year to the next.
-        years: The number of pairs of consecutive years, summed over countries.
+        country_years: The number of pairs of consecutive years, summed over countries.
         per_year: Their ratio; NaN if there are no years.
     """
 
     changes: int
-    years: int
+    country_years: int
     per_year: float
 
 

@@ -4,21 +4,18 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from itertools import chain, groupby
-from typing import TYPE_CHECKING
 
 from matplotlib.figure import Figure
 
+from sim.extras.history.coding import ObservedPosture
 from sim.output.plotting.charts import FigureLayout, draw_horizontal_bar
 from sim.output.plotting.colours import posture_colour
 from sim.output.plotting.style import BAND_COLOUR, GRID_COLOUR, MUTED_COLOUR, TEXT_COLOUR
 
-if TYPE_CHECKING:
-    from sim.extras.history.coding import ObservedPosture
-
 _ROW_HEIGHT = 0.3  # inches
 
 # Bar heights as fractions of a row.
-_ROBUST_HEIGHT = 0.76
+_FIRM_HEIGHT = 0.76
 _DOUBTFUL_HEIGHT = 0.3
 
 _SUBTITLE = (
@@ -57,9 +54,9 @@ def plot_historical_postures(
 
     for row, history in enumerate(histories.values()):
         draw_horizontal_bar(axes, row, start, stop - start, BAND_COLOUR, tooltip="", height=_DOUBTFUL_HEIGHT / 4)
-        for (posture, is_robust), period in groupby(history, key=lambda coded: (coded.posture, coded.is_robust)):
+        for (posture, firm), period in groupby(history, key=lambda coded: (coded.posture, coded.firm)):
             years = [coded.year for coded in period]
-            bar_height = _ROBUST_HEIGHT if is_robust else _DOUBTFUL_HEIGHT
+            bar_height = _FIRM_HEIGHT if firm else _DOUBTFUL_HEIGHT
             draw_horizontal_bar(axes, row, years[0], len(years), colours[posture], tooltip="", height=bar_height)
 
     axes.set_yticks(range(len(histories)), list(histories))

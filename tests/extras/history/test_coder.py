@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import math
 from dataclasses import replace
 from itertools import groupby, pairwise
 
@@ -20,12 +21,12 @@ from sim.extras.history.coding import (
 )
 
 DEPTH = st.integers(0, 100).map(lambda hundredth: hundredth / 100)
-VOTE = st.none() | st.floats(-4, 4)
+VOTE = st.just(math.nan) | st.floats(-4, 4)
 
 
-def measures(hub: float, challenger: float, **others: float | None) -> dict[str, CountryYearMeasurement]:
-    """Build measures without ranges. Votes default to None and the others to zero."""
-    values = {"hub_work": hub, "challenger_work": challenger, "lean": hub - challenger, "votes": None, **others}
+def measures(hub: float, challenger: float, **others: float) -> dict[str, CountryYearMeasurement]:
+    """Build measures without ranges. Votes default to NaN and the others to zero."""
+    values = {"hub_work": hub, "challenger_work": challenger, "lean": hub - challenger, "votes": math.nan, **others}
     filled = {name: values.get(name, 0.0) for name in HISTORY_MEASURES}
     return {name: CountryYearMeasurement(value, value, value, ()) for name, value in filled.items()}
 
@@ -67,7 +68,7 @@ def test_the_first_rule_that_holds_gives_the_posture(
 
 @given(DEPTH, DEPTH, DEPTH, st.sampled_from([0.0, 1.0]), VOTE, st.floats(0, 50))
 def test_posture_is_monotonic_in_cooperation(
-    record: AlignmentHistory, low: float, high: float, other: float, treaty: float, votes: float | None, troops: float
+    record: AlignmentHistory, low: float, high: float, other: float, treaty: float, votes: float, troops: float
 ) -> None:
     low, high = min(low, high), max(low, high)
     rest = {"treaty": treaty, "votes": votes, "troops": troops}
@@ -77,21 +78,21 @@ def test_posture_is_monotonic_in_cooperation(
 
 @given(DEPTH, DEPTH, st.sampled_from([0.0, 1.0]), VOTE, VOTE)
 def test_votes_settle_ties_and_nothing_else(
-    record: AlignmentHistory, hub: float, challenger: float, treaty: float, one: float | None, other: float | None
+    record: AlignmentHistory, hub: float, challenger: float, treaty: float, one: float, other: float
 ) -> None:
     first, second = (rung(record, measures(hub, challenger, treaty=treaty, votes=votes)) for votes in (one, other))
     lean = round(hub - challenger, 9)
     if first != second:
         assert not treaty
         assert -0.25 <= lean < -0.2 or 0.15 <= lean < 0.2
-    if first == second or one is None or other is None:
+    if first == second or math.isnan(one) or math.isnan(other):
         return
     assert (first > second) == (one < other)
 
 
 @given(DEPTH, DEPTH, VOTE)
 def test_nobody_is_an_ally_without_a_treaty_or_sides_with_the_challenger_with_one(
-    record: AlignmentHistory, hub: float, challenger: float, votes: float | None
+    record: AlignmentHistory, hub: float, challenger: float, votes: float
 ) -> None:
     rule = find_historical_posture_coding_rule(record.rules, measures(hub, challenger, votes=votes), "value")
     assert rule.posture in ("accommodate", "hedge", "network")
@@ -104,12 +105,10 @@ def test_a_measure_lies_in_its_range_and_names_its_facts(record: AlignmentHistor
     country = data.draw(st.sampled_from(sorted(record.chronicles)))
     year = data.draw(st.sampled_from(record.years(country)))
     for name, found in compute_historical_alignment_measures(record, country, year).items():
-        if found.value is None:
+        if math.isnan(found.value):
             assert name == "votes"
             assert not found.facts
             continue
-        assert found.to_challenger is not None
-        assert found.to_hub is not None
         ends = sorted((found.to_challenger, found.to_hub))
         assert ends[0] <= found.value <= ends[1]
         assert found.facts or not found.value
@@ -124,7 +123,7 @@ def test_measures_of_a_year_by_hand(record: AlignmentHistory) -> None:
     found = compute_historical_alignment_measures(record, "THA", 1955)
     assert {name: one.value for name, one in found.items()} == {
         "treaty": 1, "bloc": 0.25, "troops": 0.299, "hub_work": 0.5, "challenger_work": 0, "lean": 0.5, "third": 0,
-        "votes": None,
+        "votes": pytest.approx(math.nan, nan_ok=True),
     }  # fmt: skip
     assert [fact.text for fact in found["treaty"].facts] == [
         record.evidence.institutions[name].name for name in ("usa_tha", "seato")
@@ -132,21 +131,21 @@ def test_measures_of_a_year_by_hand(record: AlignmentHistory) -> None:
     assert (found["lean"].to_challenger, found["lean"].to_hub) == (0.38 - 0.02, 0.62)
 
 
-def test_coding_is_robust_if_the_ranges_allow_one_posture(record: AlignmentHistory) -> None:
+def test_coding_firm_if_the_ranges_allow_one_posture(record: AlignmentHistory) -> None:
     """New Zealand's intelligence tie is deep whatever its range; Taiwan's work, 0.35, may be as low as 0.2."""
-    assert classify_historical_posture(record, "NZL", 1990).is_robust
-    assert not classify_historical_posture(record, "TWN", 1990).is_robust
+    assert classify_historical_posture(record, "NZL", 1990).firm
+    assert not classify_historical_posture(record, "TWN", 1990).firm
     assert not classify_historical_posture(
         record, "THA", 2020
-    ).is_robust  # 0.4 against 0.35: another judge would call it an ally
+    ).firm  # 0.4 against 0.35: another judge would call it an ally
 
 
 def test_periods_cover_each_year_once(record: AlignmentHistory) -> None:
     for country in record.chronicles:
         found = split_history_by_posture_rule(record, country)
         assert [year for run in found for year in range(run.begin, run.end + 1)] == list(record.years(country))
-        assert all(before.rule.id != after.rule.id for before, after in pairwise(found))
-        assert all(run.begin <= year <= run.end for run in found for year in run.doubtful_years)
+        assert all(before.rule != after.rule for before, after in pairwise(found))
+        assert all(run.begin <= year <= run.end for run in found for year in run.doubtful)
 
 
 def test_changes_are_counted_between_years(record: AlignmentHistory) -> None:
@@ -154,11 +153,11 @@ def test_changes_are_counted_between_years(record: AlignmentHistory) -> None:
     alone = replace(record, chronicles={"NZL": record.chronicles["NZL"]})
     assert (
         compute_historical_posture_change_rate(alone).changes,
-        compute_historical_posture_change_rate(alone).years,
+        compute_historical_posture_change_rate(alone).country_years,
     ) == (1, 74)
     assert (
         compute_historical_posture_change_rate(alone, 1990).changes,
-        compute_historical_posture_change_rate(alone, 1990).years,
+        compute_historical_posture_change_rate(alone, 1990).country_years,
     ) == (0, 35)
     assert (
         compute_historical_posture_change_rate(alone, 1986).changes,

@@ -21,14 +21,14 @@ SIDES = {"accommodate": -1.0, "hedge": 0.0, "network": 0.45, "ally": 0.8, "pact"
 class CodedYear(NamedTuple):
     year: int
     posture: str
-    is_robust: bool
+    firm: bool
 
 
 def draw_histories(**periods_by_country: Sequence[tuple[int, str, bool]]) -> Figure:
     """Draw histories that end in 1960. Each period is a length in years, a posture and whether it is robust."""
     histories: dict[str, Any] = {}
     for name, periods in periods_by_country.items():
-        years = [(posture, is_robust) for length, posture, is_robust in periods for _ in range(length)]
+        years = [(posture, firm) for length, posture, firm in periods for _ in range(length)]
         histories[name] = [CodedYear(1961 - len(years) + k, *year) for k, year in enumerate(years)]
     with use_figure_style():
         return plot_historical_postures(histories, SIDES, "A finding", "a source")
