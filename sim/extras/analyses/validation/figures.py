@@ -19,7 +19,9 @@ from sim.common.utils.formatting import (
 from sim.common.utils.messages import capitalize_first
 from sim.extras.analyses.validation.labels import label_validation_text
 from sim.output.plotting.charts import EDGE_COORDS, FigureLayout, add_text_annotation, label_and_shade_chart_rows
-from sim.output.plotting.style import GAIN_COLOUR, GRID_COLOUR, LOSS_COLOUR, MUTED_COLOUR, TEXT_COLOUR, wrap_label
+from sim.output.plotting.forms.chart import Chart
+from sim.output.plotting.forms.rows import Entry, RowPanel, draw_rows
+from sim.output.plotting.style import GAIN_COLOUR, LOSS_COLOUR, MUTED_COLOUR, wrap_label
 from sim.output.plotting.tooltips import add_area_tooltip
 from sim.studies.analysis.results import Row, StudyResults
 
@@ -136,21 +138,36 @@ def _draw_lead_over_benchmark(axes: Axes, y: float, row: Row) -> None:
 
 # --- The calibrated coefficients ---
 
-COEFFICIENT_AXIS_LABELS = {
-    "law.step": "How often postures change:\nannual probability of one step",
-    "law.heed": "How much costs count:\nlog odds per % of GDP a year",
-    "law.treaty_exit": "How readily treaties are left,\nother postures being 1",
+_COEFFICIENT_LABELS = {
+    "law.step": ("How often postures change", "annual probability of one step"),
+    "law.heed": ("How much costs count", "log odds per % of GDP a year"),
+    "law.treaty_exit": ("How readily treaties are left", "relative to other postures, which are 1"),
 }
+"""The name and unit of each estimated coefficient."""
+
+_COEFFICIENT_RANGES = {
+    "values tried": ("prior_low", "prior_median", "prior_high"),
+    "from history": ("posterior_low", "posterior_median", "posterior_high"),
+    "in the model": ("low", "value", "high"),
+}
+"""The columns that are drawn for a coefficient."""
 
 _MAX_COEFFICIENTS = 6
-_MIN_TICK_DISTANCE = 0.08  # fraction of the axis
+
+
+class _CalibrationChart(Chart):
+    """The texts of a study that has no scenario to name."""
+
+    @property
+    def title(self) -> str:
+        return self.subject
 
 
 def draw_posterior_interval_chart(results: StudyResults) -> dict[str, Figure]:
-    """Draw the posterior interval of each estimated coefficient over its range in the evidence."""
+    """Draw the posterior interval of each estimated coefficient beside its range in the evidence."""
     rows = results.rows("coefficients")
     rows_by_name = {row["coefficient"]: row for row in rows}
-    shown = [rows_by_name[name] for name in COEFFICIENT_AXIS_LABELS if name in rows_by_name]
+    shown = [rows_by_name[name] for name in _COEFFICIENT_LABELS if name in rows_by_name]
     title = "Coefficients of posture change, estimated from 1951 to 1990"
     if not shown:
         # Studies of earlier model versions estimated many other coefficients. Show the best constrained.
@@ -161,54 +178,24 @@ def draw_posterior_interval_chart(results: StudyResults) -> dict[str, Figure]:
     if not shown:
         return {}
 
-    caption = (
-        "Blue: 90% posterior interval and median, given the record up to 1990. Grey: the range that the model draws "
-        "from, and its central value. Each axis spans the values that were tried."
+    notes = (
+        "Values tried (prior) and from history up to 1990 (posterior): median and 90% interval.",
+        "In the model: the central value, and the range that runs draw from.",
     )
-    layout = FigureLayout(title, caption, f"pactsim {results.manifest.version}.", len(shown))
-    for index, row in enumerate(shown):
-        _draw_coefficient_interval(layout.add_axes(0.1 + index, 0.55, 2.3), row)
-    return {"posterior": layout.figure}
+    blocks = [[_build_coefficient_panel(row)] for row in shown]
+    return {"posterior": draw_rows(_CalibrationChart(results, title, notes), *blocks)}
 
 
-def _has_log_uniform_prior(row: Row) -> bool:
-    """Infer from a coefficient's prior quantiles whether it was drawn on a logarithmic scale."""
-    low = row["prior_low"]
-    high = row["prior_high"]
-    spans_a_decade = high > 10 * max(low, 1e-9)
-    is_right_skewed = row["prior_median"] < low + 0.3 * (high - low)
-    return bool(spans_a_decade and is_right_skewed)
+def _build_coefficient_panel(row: Row) -> RowPanel:
+    """Put the ranges of one coefficient on one scale."""
+    name, unit = _COEFFICIENT_LABELS.get(row["coefficient"], (row["meaning"], row["unit"].replace("_", " ")))
+    entries = []
+    for series, (low, centre, high) in _COEFFICIENT_RANGES.items():
+        text = f"{_format_estimate(row[centre])} ({_format_estimate(row[low])} to {_format_estimate(row[high])})"
+        entries.append(Entry(capitalize_first(name), row[centre], text, (row[low], row[high]), series))
+    return RowPanel("", unit, entries)
 
 
-def _draw_coefficient_interval(axes: Axes, row: Row) -> None:
-    """Draw one coefficient's range in the evidence, and its posterior interval and median."""
-    if _has_log_uniform_prior(row):
-        axes.set_xscale("log")
-    left = min(row["prior_low"], row["posterior_low"], row["low"])
-    right = max(row["prior_high"], row["posterior_high"], row["high"])
-    axes.set_xlim(left, right)
-
-    label = COEFFICIENT_AXIS_LABELS.get(row["coefficient"])
-    if label is None:
-        label = wrap_label(truncate_text(capitalize_first(row["meaning"]), 90), 34)
-    axes.set(ylim=(0, 1), yticks=[0.5], yticklabels=[label])
-    axes.tick_params(axis="y", pad=8, labelsize=9, labelcolor=TEXT_COLOUR)
-    _set_coefficient_ticks(axes, row)
-
-    axes.axvspan(row["low"], row["high"], color=GRID_COLOUR, alpha=0.6, linewidth=0)
-    axes.axvline(row["value"], color=MUTED_COLOUR, linewidth=1.2)
-    interval = (row["posterior_low"], row["posterior_high"])
-    axes.plot(interval, (0.5, 0.5), color=GAIN_COLOUR, linewidth=4, solid_capstyle="butt")
-    axes.plot(row["posterior_median"], 0.5, "o", color=GAIN_COLOUR, markersize=8, markeredgecolor="white")
-
-
-def _set_coefficient_ticks(axes: Axes, row: Row) -> None:
-    """Put ticks at the evidence's low, central and high values, and at the ends of the axis if there is room."""
-    ticks = [float(row[column]) for column in ("low", "value", "high")]
-    data_to_axes = axes.transScale + axes.transLimits
-    tick_positions = data_to_axes.transform([(tick, 0) for tick in ticks])[:, 0]
-    for end_value, end_position in zip(axes.get_xlim(), (0, 1), strict=True):
-        if np.abs(tick_positions - end_position).min() > _MIN_TICK_DISTANCE:
-            ticks.append(end_value)
-    axes.set_xticks(ticks, [format_with_thousands_separator(float(f"{tick:.2g}")) for tick in ticks])
-    axes.minorticks_off()
+def _format_estimate(value: float) -> str:
+    """Format a number with two significant digits."""
+    return format_with_thousands_separator(float(f"{value:.2g}"))
