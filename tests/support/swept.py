@@ -5,7 +5,8 @@ from __future__ import annotations
 from pathlib import Path
 from typing import Any
 
-from sim.common.storage.publishing import write_study
+from small_study import write_study
+
 from sim.evidence.loader import Evidence
 from sim.studies.sweeps.job import SweepJob, execute_sweep
 

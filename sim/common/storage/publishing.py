@@ -7,13 +7,11 @@ Otherwise both studies are kept, and one gets another name.
 from __future__ import annotations
 
 import os
-from collections.abc import Mapping
 from contextlib import suppress
 from itertools import count
 from pathlib import Path
 
 from sim.common.parsing.files import display_path
-from sim.common.schema.manifest import Manifest, TableFormat
 from sim.common.storage.kept_copies import move_folder_aside
 from sim.common.storage.layout import (
     CHECKPOINT_PART_NAME,
@@ -37,24 +35,11 @@ from sim.common.storage.studies import (
     move_pending_files_into_place,
     open_study,
 )
-from sim.common.storage.study_writer import list_non_table_files, stage_study, write_manifest
+from sim.common.storage.study_writer import list_non_table_files, write_manifest
 from sim.common.storage.table_comparison import do_tables_agree
-from sim.common.storage.tables import TableData
 from sim.common.utils.interrupts import stop_if_interrupted
 from sim.common.utils.retry import rename_folder
 from sim.errors import InputError, RunFailed, log_warning
-
-
-def write_study(
-    root: Path,
-    name: str,
-    manifest: Manifest,
-    tables: Mapping[str, TableData],
-    table_format: TableFormat = "parquet",
-) -> Path:
-    """Write a study that consists of a manifest and tables only, and return its folder. See `stage_study`."""
-    with stage_study(root, name, manifest, tables, table_format) as staging_dir:
-        return publish_study(staging_dir)
 
 
 def publish_study(staging_dir: Path, *, keep_existing: bool = False) -> Path:

@@ -10,10 +10,10 @@ from contextlib import contextmanager
 from pathlib import Path
 
 import pytest
+from small_study import write_study
 
 import sim
 from sim.common.storage.output_files import write_atomically
-from sim.common.storage.publishing import write_study
 from sim.common.storage.staging import StudyNotMovedError, clean_up_abandoned_temp_folders
 from sim.common.storage.studies import open_study
 from sim.common.storage.study_writer import add_tables_to_study

@@ -12,9 +12,9 @@ import pyarrow.parquet as pq
 import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
+from small_study import write_study
 
 from sim.common.storage.listing import list_studies
-from sim.common.storage.publishing import write_study
 from sim.common.storage.staging import clean_up_abandoned_temp_folders, temporary_folder
 from sim.common.storage.studies import open_study
 from sim.common.storage.study_writer import add_tables_to_study, extend_study, stage_study, write_text_files

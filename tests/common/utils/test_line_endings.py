@@ -8,12 +8,12 @@ from pathlib import Path
 
 import pandas as pd
 import pytest
+from small_study import write_study
 
 import sim
 from sim.cli import main
 from sim.common.schema.environment import hash_source_code
 from sim.common.storage.listing import list_studies
-from sim.common.storage.publishing import write_study
 from sim.common.storage.studies import open_study
 from sim.common.utils.hashing import hash_file_content
 from sim.errors import InputError

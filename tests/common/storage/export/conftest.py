@@ -8,12 +8,12 @@ from typing import Any
 
 import pyarrow as pa
 import pytest
+from small_study import write_study
 
 from sim.common.schema.columns import ColumnSpec, TableSpec
 from sim.common.schema.manifest import Manifest
 from sim.common.schema.registry import get_question_table_schemas
 from sim.common.schema.tables import CORE_TABLES
-from sim.common.storage.publishing import write_study
 from sim.common.storage.studies import StoredStudy, open_study
 from sim.common.storage.validation import arrow_type
 
