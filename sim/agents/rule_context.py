@@ -97,3 +97,21 @@ class RuleExecutionState:
             if isinstance(first_error, TypeError | AttributeError | IndexError) and not isinstance(error, TypeError):
                 raise
         raise first_error
+
+
+class AttributeView:
+    """Read-only access to the attributes of an object, each passed through a function."""
+
+    def __init__(self, source: Any, convert: Callable[[Any], Any], context: RuleExecutionState) -> None:
+        vars(self).update(_source=source, _convert=convert, _context=context)
+
+    def __getattr__(self, name: str) -> Any:
+        if name.startswith("_"):
+            raise AttributeError(name)
+        value = getattr(self._source, name)
+        if callable(value):
+            self._context.refuse(f"the rule calls {name}() on a part of the model")
+        return self._convert(value)
+
+    def __setattr__(self, name: str, value: Any) -> None:
+        self._context.refuse(f"the rule assigns {name} on a part of the model")
