@@ -155,14 +155,6 @@ _COEFFICIENT_RANGES = {
 _MAX_COEFFICIENTS = 6
 
 
-class _CalibrationChart(Chart):
-    """The texts of a study that has no scenario to name."""
-
-    @property
-    def title(self) -> str:
-        return self.subject
-
-
 def draw_posterior_interval_chart(results: StudyResults) -> dict[str, Figure]:
     """Draw the posterior interval of each estimated coefficient beside its range in the evidence."""
     rows = results.rows("coefficients")
@@ -183,7 +175,7 @@ def draw_posterior_interval_chart(results: StudyResults) -> dict[str, Figure]:
         "In the model: the central value, and the range that runs draw from.",
     )
     blocks = [[_build_coefficient_panel(row)] for row in shown]
-    return {"posterior": draw_rows(_CalibrationChart(results, title, notes), *blocks)}
+    return {"posterior": draw_rows(Chart(results, title, notes, names_scenarios=False), *blocks)}
 
 
 def _build_coefficient_panel(row: Row) -> RowPanel:

@@ -14,7 +14,6 @@ from sim.common.utils.formatting import (
 from sim.output.plotting.figures.sweeps.panels import (
     MAX_BARS,
     MAX_OUTCOMES,
-    SweepDimensionLabels,
     format_sweep_title,
     get_axis_multiplier_and_unit,
 )
@@ -23,6 +22,7 @@ from sim.output.plotting.forms.rows import Entry, RowPanel, draw_rows
 from sim.output.sweeps.effect_tables import describe_averaging
 from sim.output.sweeps.outcomes import SweptOutcome, select_shown_outcomes
 from sim.output.wording.figure_titles import name_series
+from sim.scenario.wording.setting_labels import label_parameter_with_unit
 from sim.studies.analysis.results import Row, StudyResults
 
 
@@ -51,7 +51,7 @@ def plot_largest_sweep_effects(results: StudyResults) -> dict[str, Figure]:
 def _build_effect_panel(results: StudyResults, outcome: SweptOutcome, rows: Sequence[Row]) -> RowPanel:
     """Given an outcome's effects from the largest down, keep those of the first dimensions that are significant."""
     factor, unit = get_axis_multiplier_and_unit(outcome.outcome)
-    names = SweepDimensionLabels(results)
+    names = {row["number"]: label_parameter_with_unit(results.manifest, row) for row in results.rows("dimensions")}
     series = name_series(results, results.scenarios)
     numbers = list(dict.fromkeys(row["number"] for row in rows if row["clear"]))[:MAX_BARS]
     effects = {(row["number"], row["scenario"]): row for row in rows}
@@ -59,7 +59,7 @@ def _build_effect_panel(results: StudyResults, outcome: SweptOutcome, rows: Sequ
     for number, scenario in product(numbers, series):
         row = effects.get((number, scenario))
         if row and results.manifest.is_varied(scenario, number):
-            label = f"{names.single_line(number)}\n{row['from']} to {row['to']}"
+            label = f"{names[number]}\n{row['from']} to {row['to']}"
             text = format_outcome_difference(outcome.outcome, row["difference"])
             interval = (factor * row["ci_low"], factor * row["ci_high"])
             entries.append(Entry(label, factor * row["difference"], text, interval, series[scenario], row["clear"]))
