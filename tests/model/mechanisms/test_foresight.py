@@ -4,7 +4,7 @@ import numpy as np
 import pytest
 
 import sim
-from sim.model.mechanisms.foresight import foreseen_pressure
+from sim.model.mechanisms.foresight import CrisisForesight, foreseen_pressure
 
 SMALL = {"replicates": 40, "until": 2028, "workers": 1}
 
@@ -17,6 +17,18 @@ def read_votes(scenario, **parameters):
 def test_foreseen_pressure_follows_the_ratio_of_crises():
     # 0.36 crises a year instead of 0.25 are 44% more. Half the foresight takes the root, which is 20% more.
     assert foreseen_pressure(1.5, 0.36, 0.25, np.array([0, 0.5, 1])) == pytest.approx([0, 0.3, 0.66])
+
+
+def test_outsider_foresees_by_joining_what_a_member_foresees_by_staying(factory, read_scenario):
+    (batch,) = factory(read_scenario("pact_with_foresight", "parameters.deterrence=0")).build_models(range(3))
+    batch.step()
+    codes = np.broadcast_to(np.array(batch.inputs.evidence.countries)[:, None], batch.state.posture.shape)
+    japan, others = codes == "JPN", np.isin(codes, ["AUS", "PHL"])
+    foresight = CrisisForesight(batch, batch.state.posture)
+    joining = foresight.compute_pressure(others, japan, lambda members: members)
+    staying = foresight.compute_pressure(others | japan, japan, lambda members: members)
+    assert (joining[japan] > 0).all()  # without deterrence, a signature only provokes
+    assert joining == pytest.approx(staying)
 
 
 @pytest.mark.slow
