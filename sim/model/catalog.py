@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
-from functools import cached_property
 
 from sim.evidence.loader import Evidence
 from sim.evidence.records import SourcedParameter
@@ -65,13 +64,3 @@ class ParameterCatalog:
     def from_evidence(cls, evidence: Evidence) -> ParameterCatalog:
         """Collect all parameters of the evidence."""
         return cls(dict(iter_named_parameters(evidence)))
-
-    @cached_property
-    def uncertain(self) -> tuple[str, ...]:
-        """The names of the parameters whose range is wider than a point."""
-        return tuple(name for name, parameter in self.parameters.items() if parameter.low < parameter.high)
-
-    @cached_property
-    def central(self) -> dict[str, float]:
-        """The central value of each parameter."""
-        return {name: float(parameter.value) for name, parameter in self.parameters.items()}
