@@ -59,7 +59,7 @@ def _build_effect_panel(results: StudyResults, outcome: SweptOutcome, rows: Sequ
     for number, scenario in product(numbers, series):
         row = effects.get((number, scenario))
         if row and results.manifest.is_varied(scenario, number):
-            label = f"{names[number]}\n{row['from']} to {row['to']}"
+            label = f"{names[number]}\n{row['to']} vs. {row['from']}"
             text = format_outcome_difference(outcome.outcome, row["difference"])
             interval = (factor * row["ci_low"], factor * row["ci_high"])
             entries.append(Entry(label, factor * row["difference"], text, interval, series[scenario], row["clear"]))
