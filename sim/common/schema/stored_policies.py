@@ -76,6 +76,8 @@ def list_dated_wars(scenario: Settings, year: float) -> list[Settings]:
 
 def describe_stored_period(policy: Mapping[str, Any]) -> str:
     """Give the dates of a policy as they were written, such as `from 2027 for 3 years`."""
+    if policy.get("end") == policy["start"]:
+        return Message("in {first_date}", first_date=policy["start"])
     if "end" in policy:
         return Message("from {first_date} to {last_date}", first_date=policy["start"], last_date=policy["end"])
     period: str = Message("from {first_date}", first_date=policy["start"])

@@ -32,6 +32,7 @@ class NoteKind(Enum):
     TARIFFS_ADD = auto()
     HAS_EXEMPTION = auto()
     CHANGES_OTHER_RATE = auto()
+    ENDS_UNANIMITY = auto()
 
     # Its effect
     NOT_SIMULATED = auto()

@@ -9,7 +9,7 @@ from sim.common.schema.outcomes.resolver import ScopedOutcome
 from sim.common.schema.risk_causes import is_risk
 from sim.common.utils.formatting import ZERO_MARK, format_outcome_difference
 from sim.common.utils.messages import Message, join_list, translatable
-from sim.output.explanation.split_effects import SplitEffect, find_last_year, is_finding, round_parts
+from sim.output.explanation.split_effects import SplitEffect, find_last_year, round_parts
 from sim.studies.analysis.results import StudyResults
 from sim.studies.analysis.scenario_facts import find_offered_pact, has_pact
 
@@ -40,7 +40,7 @@ def add_region(results: StudyResults, effect: SplitEffect, text: str) -> str:
 def state_count(results: StudyResults, effect: SplitEffect) -> str:
     """State a clear effect on the number of crises or wars. Empty for any other."""
     outcome = effect.outcome
-    if not is_risk(outcome) or outcome.column not in _COUNTS or outcome.when != "sum" or not is_finding(effect.total):
+    if not is_risk(outcome) or outcome.column not in _COUNTS or outcome.when != "sum" or not effect.is_changed:
         return ""  # such as counted wars, which read the same column as crises
     template = _COUNTS[outcome.column][effect.total.size > 0]
     finding: str = Message(

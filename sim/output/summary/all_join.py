@@ -9,7 +9,7 @@ from sim.common.utils.messages import Message, join_list, make_possessive, trans
 from sim.output.summary.moves import MIN_RELIABLE_RUNS
 from sim.output.summary.parts import ScenarioSummary
 from sim.output.summary.reversal_phrases import Conclusion, find_effect_rows
-from sim.output.summary.reversals import build_reversals, describe_threshold
+from sim.output.summary.reversals import describe_threshold, find_exception
 from sim.output.summary.rows import find_clear_change
 from sim.output.wording.phrases import format_country_name, get_great_power_names
 from sim.studies.analysis.results import StudyResults
@@ -66,18 +66,14 @@ def state_reversal_of_crises(results: StudyResults, summary: ScenarioSummary) ->
     row = summary.find_row(_CRISES)
     if row is None or not row.is_builtin:
         return ""
-    change = find_clear_change(row, IF_IMPOSED)
-    reversals, _ = build_reversals(results, summary.scenario, IF_IMPOSED, [row])
-    if change is None or not reversals:
-        return ""
-    conclusion = Conclusion(results, find_effect_rows(results, summary.scenario, IF_IMPOSED)[_CRISES, ALL])
-    if conclusion.row["sign"] * change.difference < 0:  # the exception has the direction of the mean
+    reversal = find_exception(results, summary.scenario, IF_IMPOSED, row)
+    if reversal is None:
         return ""
 
-    (reversal,) = reversals
+    conclusion = Conclusion(results, find_effect_rows(results, summary.scenario, IF_IMPOSED)[_CRISES, ALL])
     name = reversal.assumption.name
     condition = Message("the assumption “{name}” were {threshold}", name=name, threshold=describe_threshold(reversal))
-    share = round(conclusion.relative_turning_point, 1)
+    share = round(conclusion.turning_point / conclusion.central_value, 1) if conclusion.central_value else 0
     if (name, reversal.side) == ("provocation", "below") and 0 < share < 1:
         condition = Message(
             "{challenger} were less than half as easily provoked"
@@ -86,6 +82,6 @@ def state_reversal_of_crises(results: StudyResults, summary: ScenarioSummary) ->
             share=format_percent(share),
             **get_great_power_names(results),
         )
-    if change.difference > 0:
+    if conclusion.row["sign"] > 0:
         return Message("Crises would fall instead if {condition}.", condition=condition)
     return Message("Crises would rise instead if {condition}.", condition=condition)

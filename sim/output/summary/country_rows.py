@@ -20,7 +20,7 @@ from sim.studies.analysis.results import StudyResults
 CAPABILITY = "capability.end"
 WILLING_LABEL = "  Willing to sign, % of runs"
 MIN_POSTURE_SHARE = 0.05
-"""A posture has a row, even if it does not move, once the country holds it in this share of runs."""
+"""With `--country`, a posture has a row, even if it does not move, once the country holds it in this share of runs."""
 
 MIN_REGIONAL_CHANGE = 0.01
 """A row of the region is shown if it changes by this share of its level."""

@@ -127,11 +127,11 @@ class Conclusion:
         return rounded if low < rounded < high else point
 
     @property
-    def relative_turning_point(self) -> float:
-        """The turning point as a share of the assumption's central value. NaN if that is 0, or if a policy sets it."""
+    def central_value(self) -> float:
+        """The assumption's central value. NaN if a policy sets it."""
         for number in self.results.scenario_rows("numbers", self.row["scenario"]):
-            if number["path"] == self.row["parameter"] and number["value"] and not number["set_for"]:
-                return self.turning_point / float(number["value"])
+            if number["path"] == self.row["parameter"] and not number["set_for"]:
+                return float(number["value"])
         return math.nan
 
     @property

@@ -11,7 +11,7 @@ from sim.common.utils.messages import Message, join_list, join_semicolons, join_
 from sim.output.summary.assumptions import describe_assumption, label_assumption
 from sim.output.summary.parts import Reversal, SummaryRow
 from sim.output.summary.reversal_phrases import Conclusion, find_effect_rows
-from sim.output.summary.rows import rounds_to_zero
+from sim.output.summary.rows import find_clear_change, rounds_to_zero
 from sim.studies.analysis.caveats import is_ended_by_conquest
 from sim.studies.analysis.results import Row, StudyResults
 
@@ -54,6 +54,20 @@ def build_reversals(
         quoted = [Message("“{meaning}”", meaning=meaning) for meaning in others]
         return reversals, join_sentences([sentence, Message("Also decisive: {names}.", names=join_list(quoted))])
     return reversals, sentence
+
+
+def find_exception(results: StudyResults, scenario: str, basis: str, row: SummaryRow) -> Reversal | None:
+    """Return what would reverse a clear effect, if that takes a value other than the assumption's central one."""
+    change = find_clear_change(row, basis)
+    reversals, _ = build_reversals(results, scenario, basis, [row])
+    if change is None or not reversals:
+        return None
+    conclusion = Conclusion(results, find_effect_rows(results, scenario, basis)[row.outcome.name, ALL])
+    if conclusion.row["sign"] * change.difference < 0:  # the exception has the direction of the mean
+        return None
+    distance = conclusion.turning_point - conclusion.central_value
+    includes_centre = distance >= 0 if reversals[0].side == "below" else distance <= 0
+    return None if includes_centre else reversals[0]
 
 
 def _introduce(basis: str, clauses: Sequence[str]) -> str:

@@ -6,13 +6,14 @@ from collections.abc import Mapping
 
 from sim.common.schema.outcomes import ALL
 from sim.common.schema.outcomes.resolver import ScopedOutcome
-from sim.common.utils.formatting import format_outcome_value, format_percent
+from sim.common.utils.formatting import format_outcome_value, format_outcome_value_pair, format_percent
 from sim.common.utils.messages import Message, make_possessive, make_sentence, translatable
+from sim.output.summary.rows import is_clear_effect
 from sim.output.summary.shown_outcomes import show_outcome
 from sim.output.summary.standings import ALLY, MEMBER, count_allies_and_members, find_likeliest_posture
 from sim.output.wording.changed_countries import list_unsimulated_changes
 from sim.output.wording.outcome_headings import find_outcome_years
-from sim.output.wording.phrases import format_country_name, is_significant_row
+from sim.output.wording.phrases import format_country_name
 from sim.studies.analysis.main_outcomes import ALIGNMENT, PACT_CHANCES
 from sim.studies.analysis.results import Row, StudyResults
 
@@ -49,12 +50,11 @@ def state_levels(results: StudyResults, selected: ScopedOutcome, row: Row) -> st
     """State an outcome in the baseline and in a scenario, given its row of the table `comparison`."""
     outcome = show_outcome(results, selected).outcome
     before, after = (format_outcome_value(outcome, row[level]) for level in ("level_a", "level_b"))
-    if before == after:
-        kind = "equal"
-    elif not is_significant_row(row):
-        kind = "unclear"
-    else:
+    if is_clear_effect(outcome, row):
         kind = "higher" if row["difference"] > 0 else "lower"
+        before, after = format_outcome_value_pair(outcome, row["level_a"], row["level_b"])
+    else:
+        kind = "equal" if before == after else "unclear"
     return make_sentence(Message(_LEVELS[kind], subject=name_subject(results, selected), before=before, after=after))
 
 

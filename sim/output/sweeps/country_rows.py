@@ -64,7 +64,7 @@ def narrow_to_country(
             row = row.relate_to_baseline(as_index=name == CAPABILITY)
         effect = finder.locate(row) if finder.axes else None
         moves = effect and effect.change.is_clear and not rounds_to_zero(row.selected.outcome, effect.size)
-        is_held = posture and (row.means >= MIN_POSTURE_SHARE).any()
+        is_held = not with_others and posture and (row.means >= MIN_POSTURE_SHARE).any()
         if not rows or moves or is_held or name == WILLING or (with_profile and name in PROFILE):
             rows.append(row)
 

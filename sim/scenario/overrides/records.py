@@ -16,7 +16,7 @@ from sim.common.utils.notes import InputNote, NoteKind
 from sim.evidence.records import ALL_COUNTRIES
 from sim.evidence.retired import VALUELESS_PARAMETERS
 from sim.policy.base import get_condition
-from sim.policy.builtin import SetParameter, Tariff
+from sim.policy.builtin import FormalPact, SetParameter, Tariff
 from sim.scenario.effective import (
     DRAWABLE_SECTIONS,
     EffectiveValue,
@@ -74,7 +74,7 @@ def attach_override_records(
         overrides: Their records.
         base: The scenario before the new overrides, with the records of earlier ones; None if it is invalid.
     """
-    recorder = _EffectRecorder(scenario, base)
+    recorder = EffectRecorder(scenario, base)
     held = []
     effects = {}
     replaced = []
@@ -92,10 +92,31 @@ def attach_override_records(
         if is_set_from_other_side(override.path, scenario.countries):
             note = f"two countries have one value for both directions, so a later one replaces {override.path}"
             notes += [] if note in notes else [note]
+    notes += [note for note in _note_end_of_unanimity(scenario, held) if note not in notes]
     if replaced:
         others = f" and {len(replaced) - 1} more" if len(replaced) > 1 else ""
         notes.append(f"a later value for a group of countries replaces the change of {replaced[0]}{others}")
     return scenario.model_copy(update={"overrides": tuple(held), "effects": effects, "notes": tuple(notes)})
+
+
+def _note_end_of_unanimity(scenario: Scenario, overrides: Sequence[ScenarioOverride]) -> Iterator[InputNote]:
+    """Yield a note if a pact that needed all its invitees has more of them now, but the same quorum."""
+    old_values = {override.path: override.before for override in overrides}
+    for path, before in old_values.items():
+        match path.split("."):
+            case ["policies", name, "invited"] if before and f"policies.{name}.quorum" not in old_values:
+                pact = scenario.find_policy(name)
+                if (
+                    isinstance(pact, FormalPact)
+                    and not pact.in_force
+                    and len(before) == pact.needed < len(pact.invited)
+                ):
+                    count = len(pact.invited)
+                    quorum = "pact.quorum" if name == "pact" else f"policies.{name}.quorum"
+                    change = f"the pact now needs {pact.needed} of {count}, instead of all {pact.needed}"
+                    yield InputNote(
+                        NoteKind.ENDS_UNANIMITY, path, f"{change}; to require all, add --set {quorum}={count}"
+                    )
 
 
 def _is_displaced_tariff_field(override: ScenarioOverride, scenario: Scenario) -> bool:
@@ -125,14 +146,6 @@ def build_override_records(scenarios: Iterable[Scenario]) -> dict[str, tuple[Man
                 for override in scenario.overrides
             )
     return records
-
-
-def compare_tariffs_with_baseline(
-    tariffs: Iterable[Tariff], scenario: Scenario, baseline: Scenario
-) -> list[OverrideEffect]:
-    """Return the rates that the payers of each of a scenario's tariffs pay in a baseline and in the scenario."""
-    recorder = _EffectRecorder(scenario, baseline)
-    return [recorder.compare_tariffs(ScenarioOverride("", None, None), tariff) for tariff in tariffs]
 
 
 def restore_override_records(scenario: Scenario, records: Iterable[ManifestOverrideEntry]) -> Scenario:
@@ -170,7 +183,7 @@ def _read_central_values(variant: Scenario, path: str, base: Scenario, codes: It
     return {code: values[f"countries.{code}.{fields[0]}" if code else path].value for code in codes}
 
 
-class _EffectRecorder:
+class EffectRecorder:
     """Compares the effective values of a scenario with those that it had before its overrides."""
 
     def __init__(self, scenario: Scenario, base: Scenario | None) -> None:
@@ -186,14 +199,17 @@ class _EffectRecorder:
 
     @cached_property
     def values_before(self) -> EffectiveValues:
+        """The earlier values."""
         return EffectiveValues(self.before)
 
     @cached_property
     def tariffs(self) -> EffectiveTariffs:
+        """The rates that countries pay."""
         return EffectiveTariffs(self.scenario)
 
     @cached_property
     def tariffs_before(self) -> EffectiveTariffs:
+        """The rates that countries paid before."""
         return EffectiveTariffs(self.before)
 
     def is_replaced(self, override: ScenarioOverride) -> bool:
@@ -241,17 +257,7 @@ class _EffectRecorder:
             key: self._build_change(override, key, self.values_before[path], self.values[path])
             for key, path in paths.items()
         }
-        return _attach_remarks(OverrideEffect(values=changes), self._remark_on_later_values(override.path, paths))
-
-    def _remark_on_later_values(self, path: str, paths: Mapping[str, str]) -> Iterator[InputNote]:
-        """Yield a remark if a `set_parameter` policy replaces a value during the run."""
-        equivalents = {path, *paths.values()}
-        if path.startswith("countries."):
-            equivalents.add(f"countries.{ALL_COUNTRIES}.{path.rpartition('.')[2]}")
-        policies = [policy for policy in self.scenario.policies if isinstance(policy, SetParameter)]
-        starts = [policy.span[0] for policy in policies if policy.parameter in equivalents]
-        if starts:
-            yield InputNote(NoteKind.TAKEN_OVER_LATER, path, f"a set_parameter policy takes over in {int(min(starts))}")
+        return remark_on_later_values(OverrideEffect(values=changes), self.scenario, override.path, *paths.values())
 
     def compare_tariffs(self, override: ScenarioOverride, tariff: Tariff) -> OverrideEffect:
         """Return the rates that the payers of a tariff pay in its first step, before and after."""
@@ -284,6 +290,19 @@ class _EffectRecorder:
         if earlier and key in earlier.values:
             old = earlier.values[key].before
         return ValueChange(before=old, after=(after.low, after.value, after.high))
+
+
+def remark_on_later_values(effect: OverrideEffect, scenario: Scenario, path: str, *parts: str) -> OverrideEffect:
+    """Add a remark if a `set_parameter` policy replaces a value, or one of its `parts`, during the run."""
+    equivalents = {path, *parts}
+    if path.startswith("countries."):
+        equivalents.add(f"countries.{ALL_COUNTRIES}.{path.rpartition('.')[2]}")
+    policies = [policy for policy in scenario.policies if isinstance(policy, SetParameter)]
+    starts = [policy.span[0] for policy in policies if policy.parameter in equivalents]
+    if not starts:
+        return effect
+    text = f"a set_parameter policy takes over in {int(min(starts))}"
+    return _attach_remarks(effect, [InputNote(NoteKind.TAKEN_OVER_LATER, path, text)])
 
 
 def _attach_remarks(effect: OverrideEffect, remarks: Iterable[InputNote]) -> OverrideEffect:

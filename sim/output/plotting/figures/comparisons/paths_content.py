@@ -14,7 +14,7 @@ from sim.output.summary.build import build_summary
 from sim.output.summary.moves import MIN_RELIABLE_RUNS
 from sim.output.summary.parts import Change, ScenarioSummary
 from sim.output.summary.shares import format_share_of_runs
-from sim.output.summary.title import find_conquests, find_moves
+from sim.output.summary.title import find_moves, find_new_conquests
 from sim.output.wording.changes import is_before_after
 from sim.output.wording.wars import group_war_rows_by_year_and_target
 from sim.scenario.wording.description import list_countries_attacked_on_condition, list_policy_changes
@@ -83,7 +83,7 @@ def _read_means(results: StudyResults, table: str, scenario: str, quantity: Year
 def _add_effects(panel: PathsPanel, results: StudyResults, summary: ScenarioSummary, basis: str) -> PathsPanel:
     if summary.runs < MIN_RELIABLE_RUNS:
         return panel
-    conquered = panel.conquered.union(find_conquests(results, summary, basis))
+    conquered = panel.conquered.union(find_new_conquests(results, summary, basis))
     return replace(panel, moves=find_moves(summary, basis), conquered=conquered)
 
 

@@ -53,7 +53,7 @@ from sim.output.summary.focus import find_selected_country
 from sim.output.summary.futures import find_futures, measure_future
 from sim.output.summary.moves import is_move
 from sim.output.summary.parts import UNCLEAR_NOTE, Change, ScenarioSummary
-from sim.output.summary.title import PACT_MOVES_NOTE, compose_figure_title, find_conquests
+from sim.output.summary.title import PACT_MOVES_NOTE, compose_figure_title, find_new_conquests
 from sim.studies.analysis.results import StudyResults
 
 _FUTURE_LABELS = {"falls": "falls", "holds": "holds out"}
@@ -222,7 +222,7 @@ def _list_notes(results: StudyResults, summary: ScenarioSummary, marks: Marks, v
 
 
 def _mark_moves(results: StudyResults, summary: ScenarioSummary) -> Marks:
-    conquests = find_conquests(results, summary)
+    conquests = find_new_conquests(results, summary)
     marks = {}
     for row in summary.alignment.countries:
         if change := row.changes.get(ALL_RUNS):
