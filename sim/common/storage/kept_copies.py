@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import os
+import re
 import shutil
 from collections.abc import Iterable
 from contextlib import suppress
@@ -28,6 +29,12 @@ def have_same_content(first: Path, second: Path) -> bool:
             if chunk != second_file.read(_CHUNK_BYTES):
                 return False
     return True
+
+
+def find_current_file(folder: Path, pattern: str) -> Path | None:
+    """Return the first file that matches a pattern and is not a kept copy of an earlier one."""
+    current = [path for path in folder.glob(pattern) if not re.search(r"_old\d+$", path.stem)]
+    return min(current, default=None)
 
 
 def keep_copies(paths: Iterable[Path]) -> None:
