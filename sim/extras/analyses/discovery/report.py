@@ -32,6 +32,14 @@ READING_GUIDE = (
 )
 
 
+def name_claims(labels: Mapping[str, str]) -> dict[str, str]:
+    """Name the claims of a debate without their ids, given their stored labels by id. One speaker's are numbered."""
+    names = {}
+    for number, (claim_id, label) in enumerate(labels.items(), start=1):
+        names[claim_id] = f"claim {number}" if label == claim_id else label.removesuffix(f" ({claim_id})")
+    return names
+
+
 def state_verdicts(first: str, second: str, counts: Mapping[str, int]) -> str:
     """Return the headline of a debate, given the names of its sides and the number of runs with each verdict."""
     shares = {verdict: format_percent(count / sum(counts.values())) for verdict, count in counts.items()}
