@@ -41,7 +41,7 @@ def state_stable_pact(names: Sequence[str], share: float, n_worlds: int) -> str:
     members = join_words([add_article_to_country_name(name) for name in names])
     if n_worlds == 1:
         return f"The pact of {members} is stable"
-    return f"The pact of {members} is stable most often: in {round(share * n_worlds):,} of {n_worlds:,} runs"
+    return f"The pact of {members} is stable in {round(share * n_worlds):,} of {n_worlds:,} runs, and none more often"
 
 
 def describe_coalition_result(result: CoalitionResult) -> Iterator[str]:
