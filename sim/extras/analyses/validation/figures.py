@@ -170,12 +170,12 @@ def draw_posterior_interval_chart(results: StudyResults) -> dict[str, Figure]:
     if not shown:
         return {}
 
-    notes = (
-        "Values tried (prior) and from history up to 1990 (posterior): median and 90% interval.",
-        "In the model: the central value, and the range that runs draw from.",
+    note = (
+        "Values tried (prior) and from history up to 1990 (posterior): median and 90% interval. "
+        "In the model: the central value, and the range that runs draw from."
     )
     blocks = [[_build_coefficient_panel(row)] for row in shown]
-    return {"posterior": draw_rows(Chart(results, title, notes, names_scenarios=False), *blocks)}
+    return {"posterior": draw_rows(Chart(results, title, names_scenarios=False, interval_note=note), *blocks)}
 
 
 def _build_coefficient_panel(row: Row) -> RowPanel:

@@ -9,6 +9,7 @@ from typing import Any
 
 import pandas as pd
 import pytest
+from figure_values import read_words
 from legible import RenderedFigure
 from matplotlib.figure import Figure
 
@@ -111,3 +112,5 @@ def test_calibration_figure_writes_each_range(small: ModuleType, tmp_path: Path,
     assert heights["values tried"] == heights["10 (1 to 19)"]
     assert heights["from history"] == heights["3.6 (1.2 to 8.4)"]
     assert heights["in the model"] == heights["8 (4 to 12)"]
+    assert "range that runs draw from" in read_words(figure)
+    assert "CI" not in read_words(figure)
