@@ -44,7 +44,7 @@ def plot_largest_sweep_effects(results: StudyResults) -> dict[str, Figure]:
     notes.append(describe_averaging(results))
     if omitted:
         notes.append(f"Left out, because effects are small or not statistically significant: {join_words(omitted)}.")
-    chart = Chart(results, "Largest effects of parameters", notes)
+    chart = Chart(results, "Largest effects of parameters", notes, names_scenarios=len(results.scenarios) == 1)
     return {"effects": draw_rows(chart, *blocks[:MAX_OUTCOMES])}
 
 
