@@ -6,6 +6,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from sim.api.options import CountryTableSource, ScenarioChanges, collect_overrides, to_optional_path
+from sim.common.utils.keywords import check_keywords
 from sim.evidence.loader import load_evidence
 from sim.scenario.loader import ScenarioSource, load_scenario
 
@@ -13,6 +14,7 @@ if TYPE_CHECKING:
     import pandas as pd
 
 
+@check_keywords
 def countries(
     scenario: ScenarioSource = "status_quo",
     sets: ScenarioChanges = (),

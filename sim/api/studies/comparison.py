@@ -13,6 +13,7 @@ from sim.common.schema.outcomes import ALL
 from sim.common.schema.outcomes.resolver import ScopedOutcome
 from sim.common.schema.repeating import describe_skipped_tables
 from sim.common.schema.tables import TOTAL, UTILITY_COLUMNS
+from sim.common.utils.keywords import check_method_keywords
 from sim.errors import InputError, log_warning, suggest_similar_name
 from sim.output.sections.result_tables import (
     OutcomeDifference,
@@ -24,6 +25,7 @@ if TYPE_CHECKING:
     import pandas as pd
 
 
+@check_method_keywords
 class Comparison(Study):
     """A study of several scenarios in paired runs, which share their random draws and parameter values.
 

@@ -10,6 +10,7 @@ from sim.api.display import (
 )
 from sim.api.lookup import make_unknown_name_error
 from sim.api.studies.base import Study
+from sim.common.utils.keywords import check_method_keywords
 from sim.errors import InputError
 from sim.scenario.names.country_resolvers import build_study_resolver
 
@@ -19,6 +20,7 @@ if TYPE_CHECKING:
     from sim.output.explanation.choices import ChoiceKey
 
 
+@check_method_keywords
 class Explanation(Study):
     """A breakdown of a country's choice in one year: utility terms, choice probabilities, counterfactuals and drift.
 

@@ -8,11 +8,13 @@ from sim.api.display import (
     render_rich_as_html,
 )
 from sim.api.studies.base import Study
+from sim.common.utils.keywords import check_method_keywords
 
 if TYPE_CHECKING:
     import pandas as pd
 
 
+@check_method_keywords
 class Sweep(Study):
     """A study of outcomes at many points of an experimental design.
 
