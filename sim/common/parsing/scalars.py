@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import calendar
 import datetime
 import re
 from decimal import Decimal
@@ -46,10 +47,8 @@ def to_decimal_year(moment: float | datetime.date, *, closing: bool = False) -> 
         return float(moment + 1 if closing else moment)
     if isinstance(moment, float):
         return moment
-    day = moment + datetime.timedelta(days=1) if closing else moment
-    new_year = datetime.date(day.year, 1, 1)
-    days_in_year = (datetime.date(day.year + 1, 1, 1) - new_year).days
-    return day.year + (day - new_year).days / days_in_year
+    days_passed = (moment - datetime.date(moment.year, 1, 1)).days + closing
+    return moment.year + days_passed / (365 + calendar.isleap(moment.year))
 
 
 def is_percent_unit(unit: str) -> bool:

@@ -64,11 +64,11 @@ class CellNumberParser:
             advice = "enter its result, or recalculate the workbook in a spreadsheet and save it"
             raise ValueError(f"'{text}' is a formula that has not been calculated; {advice}")
         if text.isdecimal():
-            return float(text)
+            return _keep_finite(float(text))
         digits = _strip_number_formatting(text)
         if scaled := _SCALED_NUMBER.fullmatch(digits):
             value = self.parse(scaled[1], column)
-            return None if value is None else value * _SCALES[scaled[2].casefold()]
+            return None if value is None else _keep_finite(value * _SCALES[scaled[2].casefold()])
         if digits.startswith("(") and digits.endswith(")"):  # a negative number in accounting notation
             digits = f"-{digits[1:-1]}"
         if digits.endswith("%"):
@@ -169,7 +169,10 @@ def _to_float(digits: str, decimal_mark: str) -> float | None:
             return None
         integer_part = integer_part.replace(thousands_mark, "")
     try:
-        number = float(".".join([integer_part, *rest]))
+        return _keep_finite(float(".".join([integer_part, *rest])))
     except ValueError:
         return None
+
+
+def _keep_finite(number: float) -> float | None:
     return number if math.isfinite(number) else None

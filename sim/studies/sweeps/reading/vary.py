@@ -21,6 +21,7 @@ from sim.scenario.overrides.relative import RELATIVE_OPERATORS
 
 RANGE_SEPARATOR = ":"
 VALUES_SYNTAX = "LOW:HIGH, LOW:HIGH:STEP or a list such as 0,10,25"
+_RANGE_SYNTAX = "LOW:HIGH or LOW:HIGH:STEP; dates and words need a list, with commas"
 
 MAX_RANGE_VALUES = 1001
 
@@ -89,8 +90,9 @@ class VaryArgument:
             self.reject("commas separate values; write numbers without thousands separators, as in 3000,4500")
         try:
             items = parse_yaml(f"[{text}]", self.location.file).data
-        except InputError:
-            self.reject(f"expected {VALUES_SYNTAX}")
+        except InputError as error:
+            problem = error.problems[0]  # it has a path if one value is invalid, and none if the list is malformed
+            self.reject(problem.sentence if problem.path else f"expected {VALUES_SYNTAX}")
         if len(items) == 1 and isinstance(items[0], list | dict):
             return items[0]
         if any(isinstance(item, str) and RANGE_SEPARATOR in item for item in items):
@@ -129,7 +131,7 @@ class ValueRange:
     step: float | None = None
 
     @classmethod
-    def parse(cls, text: str, unit: str = "", syntax: str = VALUES_SYNTAX) -> ValueRange:
+    def parse(cls, text: str, unit: str = "", syntax: str = _RANGE_SYNTAX) -> ValueRange:
         """Parse `LOW:HIGH` or `LOW:HIGH:STEP`. The numbers may be percentages if the unit allows that.
 
         Raises:
@@ -137,8 +139,8 @@ class ValueRange:
         """
         try:
             value_range = cls(*(float(coerce_scalar(part, "float", unit)) for part in text.split(RANGE_SEPARATOR)))
-        except (TypeError, ValueError):
-            raise ValueError(f"expected {syntax}") from None
+        except (TypeError, ValueError, OverflowError):
+            raise ValueError(f"a range takes numbers: expected {syntax}") from None
         if not -math.inf < value_range.low < value_range.high < math.inf:
             raise ValueError(f"the range {text} must be finite, with LOW less than HIGH")
         if value_range.step is not None:
@@ -178,7 +180,7 @@ def _list_round_values(low: Decimal, high: Decimal, *, whole: bool) -> list[Deci
         return _list_stepped_values(low, high, Decimal(1))
     for count in _INTERVAL_COUNTS:
         step = span / count
-        if step.normalize().as_tuple().digits in _ROUND_STEP_DIGITS and not (whole and step % 1):
+        if step.normalize().as_tuple().digits in _ROUND_STEP_DIGITS and not (whole and step != int(step)):
             return _list_stepped_values(low, high, step)
 
     smallest_step = span / 7
