@@ -11,9 +11,8 @@ from sim.common.parsing.scalars import FOOTNOTE_PATTERN
 
 _ASCII_SIGNS = str.maketrans("\u2212\u2013\uff0d\uff0b\uff0e\uff0c\uff05", "---+.,%")  # dashes and full-width signs
 _GROUPING_SPACE = re.compile(r"(?<=\d)[\s'\u2019](?=\d{3}(?!\d))")
-_CURRENCY_OR_FOOTNOTE = re.compile(
-    rf"(?<![^\s(+-])(?:[A-Z]{{1,2}}[$]|[$€£¥₩₹]|USD\b|EUR\b)\s*|\s*(?:[$€£¥₩₹]|USD|EUR)$|{FOOTNOTE_PATTERN}"
-)
+_CURRENCY = re.compile(r"(?<![^\s(+-])(?:[A-Z]{1,2}[$]|[$€£¥₩₹]|USD\b|EUR\b)\s*|\s*(?:[$€£¥₩₹]|USD|EUR)$")
+_CURRENCY_OR_FOOTNOTE = re.compile(f"{_CURRENCY.pattern}|{FOOTNOTE_PATTERN}")
 _THOUSANDS = {
     ",": re.compile(r"\d{1,3}(,\d{2,3})*,\d{3}"),  # groups of two are used in India
     ".": re.compile(r"\d{1,3}(\.\d{3})+"),
@@ -24,8 +23,8 @@ _ENDS_IN_DIGIT = re.compile(r"[+-]?[\d.,]*\d(e[+-]?\d+)?", re.IGNORECASE)
 _PLAIN_NUMBER = re.compile(r"[+-]?[\d.,]*\d[\d.,]*(e[+-]?\d+)?", re.IGNORECASE)
 _DECORATED_NUMBER = re.compile(r"'?[(+-]?[\d.,]*\d[\d.,]*(e[+-]?\d+)?\s*%?\)?", re.IGNORECASE)
 _FORMULA = re.compile(r"=[^=]")
-_SCALES = {"thousand": 1e3, "million": 1e6, "billion": 1e9, "trillion": 1e12, "bn": 1e9, "mio.": 1e6, "mrd.": 1e9}
-_SCALED_NUMBER = re.compile(rf"(.*\d)\s*({'|'.join(map(re.escape, _SCALES))})", re.IGNORECASE)
+SCALES = {"thousand": 1e3, "million": 1e6, "billion": 1e9, "trillion": 1e12, "bn": 1e9, "mio.": 1e6, "mrd.": 1e9}
+_SCALED_NUMBER = re.compile(rf"(.*\d)\s*({'|'.join(map(re.escape, SCALES))})", re.IGNORECASE)
 
 
 class _NumberNotation(NamedTuple):
@@ -68,7 +67,7 @@ class CellNumberParser:
         digits = _strip_number_formatting(text)
         if scaled := _SCALED_NUMBER.fullmatch(digits):
             value = self.parse(scaled[1], column)
-            return None if value is None else _keep_finite(value * _SCALES[scaled[2].casefold()])
+            return None if value is None else _keep_finite(value * SCALES[scaled[2].casefold()])
         if digits.startswith("(") and digits.endswith(")"):  # a negative number in accounting notation
             digits = f"-{digits[1:-1]}"
         if digits.endswith("%"):
@@ -110,6 +109,17 @@ def looks_like_number(text: str) -> bool:
     if scaled := _SCALED_NUMBER.fullmatch(digits):
         digits = scaled[1]
     return _DECORATED_NUMBER.fullmatch(digits) is not None
+
+
+def read_scale(text: str) -> float | None:
+    """Return the factor of the word after a number, such as 1e6 for `3 million`; None if there is no such word."""
+    scaled = _SCALED_NUMBER.fullmatch(_strip_number_formatting(text))
+    return SCALES[scaled[2].casefold()] if scaled else None
+
+
+def list_currencies(text: str) -> list[str]:
+    """Return the currency signs and codes around a number."""
+    return [currency.strip() for currency in _CURRENCY.findall(text.translate(_ASCII_SIGNS))]
 
 
 def has_plus_sign(text: str) -> bool:

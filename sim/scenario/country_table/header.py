@@ -7,6 +7,7 @@ from typing import Literal, NamedTuple
 
 from sim.common.parsing.country_names import normalize_unicode_and_spaces
 from sim.common.parsing.scalars import is_fraction_unit, is_percent_unit
+from sim.common.parsing.table_numbers import SCALES
 from sim.common.schema.parameter_names import (
     find_parameters_by_search_word,
     to_display_parameter_name,
@@ -36,6 +37,8 @@ _REMARKS = re.compile(r"#.*|(.*_)?(note|comment|remark|source)s?|(indicator|seri
 _NAME_AND_UNIT = re.compile(r"(?P<name>.*?)\s*(?:[(\[](?P<unit>.*)[)\]]|(?P<percent>%))")
 _RANGE_SUFFIXES: dict[str, RangePart] = {"_low": "low", "_high": "high"}
 _PERCENT_LABELS = ("%", "percent", "per_cent", "in_%")
+_FILLER_WORDS = ("in", "of", "us", "current")
+_UNIT_SYNONYMS = {"$": "usd", "dollar": "usd", "international": "intl"}
 
 
 class CellError(ValueError):
@@ -108,7 +111,25 @@ def _is_in_percent(written_unit: str, name: str, evidence: Evidence) -> bool:
     written = normalise_label(written_unit).strip("_")
     if written in ("", unit, normalise_label(label).strip("_")):
         return False
+    words = _read_unit_words(written)
+    if get_unit_scale(unit) in words and words <= _read_unit_words(f"{unit} {label}"):
+        return False
     if written in _PERCENT_LABELS and (is_percent_unit(unit) or is_fraction_unit(unit)):
         return is_fraction_unit(unit)
     shown_name = to_display_parameter_name(name)
     raise CellError(f"the unit of {shown_name} is '{label}', not '{written_unit}'; convert the column and its header")
+
+
+def get_unit_scale(unit: str) -> float | None:
+    """Return the factor in the stored name of a unit, such as 1e9 for `billion_usd`; None if there is none."""
+    return SCALES.get(unit.partition("_")[0])
+
+
+def _read_unit_words(text: str) -> set[str | float]:
+    """Return a unit's words in one form, so that `billions of US$` and `USD bn` both give `{1e9, "usd"}`."""
+    words: set[str | float] = set()
+    for word in re.findall(r"[$]|[^\s_,$]+", text.casefold()):
+        if word not in _FILLER_WORDS:
+            singular = word.removesuffix("s")
+            words.add(SCALES.get(singular) or _UNIT_SYNONYMS.get(singular, singular))
+    return words
