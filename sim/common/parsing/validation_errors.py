@@ -175,11 +175,12 @@ class ValidationErrorConverter:
         return ErrorWithSuggestion("unknown key", close_match or self.find_only_missing_key(path[:-1]))
 
     def find_only_missing_key(self, path: KeyPath) -> str | None:
-        """Return the required key that a mapping lacks, if there is just one: an unknown key may stand for it."""
+        """Return the required key that a mapping lacks, if it lacks just one and has just one unknown key."""
         mapping = self.get_node(path)
         fields = self.get_fields(path)
         missing = [key for key, field in fields.items() if field.is_required() and mapping.child(key) is None]
-        return missing[0] if len(missing) == 1 else None
+        unknown = mapping.get_mapping().keys() - fields.keys()
+        return missing[0] if len(missing) == len(unknown) == 1 else None
 
     def _diagnose_key_syntax(self, path: KeyPath) -> ErrorWithSuggestion | None:
         """Recognise a key that is a by-product of YAML syntax, as in `{gdp: 375,5}` or `{seed:1}`."""

@@ -33,7 +33,7 @@ from sim.evidence.retired import describe_deprecated_parameter
 from sim.evidence.what_if import WHAT_IF
 from sim.policy.base import get_field_unit, get_overlap_rule
 from sim.policy.builtin import Tariff, find_policy_class, list_accepted_fields, registry
-from sim.scenario.models import ParameterUncertaintyRange
+from sim.scenario.models import DESCRIPTIVE_KEYS, ParameterUncertaintyRange
 from sim.scenario.names.country_resolvers import build_evidence_resolver
 from sim.scenario.names.short_paths import build_implied_policy, split_path
 from sim.scenario.names.suggestions import (
@@ -87,6 +87,8 @@ _MAX_YEARS = 175
 
 _EXCESSIVE_THRESHOLD = re.compile(r"(quorum|minimum) \d+ is above the (?:quorum )?(\d+)(?: countries invited)?")
 _UNKNOWN_COUNTRY = re.compile(r"unknown country '(.+)'")
+
+_EXEMPTION_ADVICE = "to exempt allies, write {ally: 100%}, or {ally: 100%, pact: 100%} to include the members of a pact"
 
 RELIABILITY_ADVICE = (
     "set trust_in_us for what a country believes, or parameters.reliability_gap for how reliable the US actually is"
@@ -249,6 +251,8 @@ class ScenarioErrorConverter(ValidationErrorConverter):
                 case ["powers", code, _] if self.evidence and not problem.nearest:
                     if advice := advise_on_third_power(code, self.evidence):
                         problem = replace(problem, sentence=f"{problem.sentence}; {advice}")
+        if path[2:3] == ("exempt",) and issubclass(find_policy_class(self.get_node(path[:2])) or object, Tariff):
+            problem = replace(problem, sentence=f"{problem.sentence}; {_EXEMPTION_ADVICE}")
         if describe_deprecated_parameter(problem.nearest or ""):
             problem = replace(problem, nearest=None)
         if path[:1] == ("policies",) and (excess := _EXCESSIVE_THRESHOLD.fullmatch(problem.sentence)):
@@ -366,7 +370,9 @@ class ScenarioErrorConverter(ValidationErrorConverter):
                 return ErrorWithSuggestion(message, _POLICY_FIELD_SYNONYMS[key])
 
         words = [name for name in nested_keys if not name.isupper()]  # `rules` is not a misspelling of `RUS`
-        suggestion = suggest_similar_name(key, [*known, *words]) or self.find_only_missing_key(parent)
+        suggestion = suggest_similar_name(key, [*known, *words])
+        if suggestion is None and key not in DESCRIPTIVE_KEYS:
+            suggestion = self.find_only_missing_key(parent)
         if suggestion in known:
             return ErrorWithSuggestion(message, suggestion)
         if suggestion is not None:
