@@ -12,6 +12,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from sim.common.schema.tables import RUN_TABLES
+from sim.common.utils.keywords import check_method_keywords
 
 if TYPE_CHECKING:
     from sim.common.schema.outcomes.table_arrays import YearlyTableArrays
@@ -65,6 +66,7 @@ _INDEX_COLUMNS = (*SIDE_COLUMNS, "government", "mean_tie", "polarisation")
 _END_SUFFIX = ", end"
 
 
+@check_method_keywords
 @dataclass(frozen=True, slots=True)
 class Outcome:
     """A number that summarises one world, computed by aggregating a column over years and units.
