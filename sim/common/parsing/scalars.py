@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import calendar
 import datetime
+import math
 import re
 from decimal import Decimal
 from typing import Any
@@ -77,7 +78,8 @@ def coerce_scalar(value: Any, kind: ScalarKind, unit: str) -> Any:
     if kind == "bool":
         return _BOOLEANS.get(text.casefold(), value)
     if _GROUPED_THOUSANDS.fullmatch(text) or (kind == "int" and _AMBIGUOUS_COMMA.fullmatch(text)):
-        return int(re.sub(r"[^-+\d]", "", text))
+        digits = re.sub(r"[^-+\d]", "", text)
+        return int(digits) if math.isfinite(float(digits)) else value
     if kind == "float" and unit == "years" and (years := _YEARS.fullmatch(text)):
         return float(years[1])
     if kind == "float" and (percentage := _PERCENTAGE.fullmatch(text)):

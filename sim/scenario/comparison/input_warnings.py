@@ -23,7 +23,8 @@ def describe_scenario_warnings(scenarios: Sequence[Scenario], evidence: Evidence
     """Yield all warnings about the scenarios of a study."""
     yield from describe_input_warnings(scenarios, evidence)
     yield from describe_ineffective_settings(scenarios)
-    yield from describe_one_sided_ranges(scenarios)
+    if all((other.start, other.roles) == (scenarios[0].start, scenarios[0].roles) for other in scenarios):
+        yield from describe_one_sided_ranges(scenarios)
 
 
 def describe_input_warnings(scenarios: Sequence[Scenario], evidence: Evidence) -> Iterator[str]:

@@ -252,7 +252,8 @@ class ScenarioErrorConverter(ValidationErrorConverter):
                     if advice := advise_on_third_power(code, self.evidence):
                         problem = replace(problem, sentence=f"{problem.sentence}; {advice}")
         if path[2:3] == ("exempt",) and issubclass(find_policy_class(self.get_node(path[:2])) or object, Tariff):
-            problem = replace(problem, sentence=f"{problem.sentence}; {_EXEMPTION_ADVICE}")
+            nearest = None if problem.nearest == "ally" else problem.nearest  # alone, it leaves out a pact's members
+            problem = replace(problem, sentence=f"{problem.sentence}; {_EXEMPTION_ADVICE}", nearest=nearest)
         if describe_deprecated_parameter(problem.nearest or ""):
             problem = replace(problem, nearest=None)
         if path[:1] == ("policies",) and (excess := _EXCESSIVE_THRESHOLD.fullmatch(problem.sentence)):

@@ -21,7 +21,7 @@ from sim.scenario.overrides.relative import RELATIVE_OPERATORS
 
 RANGE_SEPARATOR = ":"
 VALUES_SYNTAX = "LOW:HIGH, LOW:HIGH:STEP or a list such as 0,10,25"
-_RANGE_SYNTAX = "LOW:HIGH or LOW:HIGH:STEP; dates and words need a list, with commas"
+_RANGE_SYNTAX = "LOW:HIGH or LOW:HIGH:STEP; to sweep dates or words, list them with commas"
 
 MAX_RANGE_VALUES = 1001
 
@@ -139,7 +139,7 @@ class ValueRange:
         """
         try:
             value_range = cls(*(float(coerce_scalar(part, "float", unit)) for part in text.split(RANGE_SEPARATOR)))
-        except (TypeError, ValueError, OverflowError):
+        except (TypeError, ValueError):
             raise ValueError(f"a range takes numbers: expected {syntax}") from None
         if not -math.inf < value_range.low < value_range.high < math.inf:
             raise ValueError(f"the range {text} must be finite, with LOW less than HIGH")
