@@ -128,7 +128,7 @@ def test_a_dated_value_that_the_tables_do_not_show_has_a_note(parameter, column,
 
 
 def test_the_group_of_allies_is_refused_as_a_posture_with_both_postures_suggested() -> None:
-    with pytest.raises(InputError, match=r"write \{ally: 1, pact: 1\}"):
+    with pytest.raises(InputError, match=r"\{ally: 100%, pact: 100%\}"):
         load(policies("{type: tariff, rate: 40, exempt: {allies: 1}}"))
 
 

@@ -230,3 +230,51 @@ def test_dataframe_round_trip() -> None:
         assert list_changes(sim.load_scenario("asian_nato", countries=given)) == {"KOR.export_share_challenger": 9.75}
     with pytest.raises(InputError, match="must be a DataFrame"):
         sim.load_scenario("asian_nato", countries=["JPN"])
+
+
+@pytest.mark.parametrize(
+    ("header", "cell", "plain"),
+    [
+        ("gdp", "$4.2 trillion", "4200"),
+        ("gdp", "US$480 Billion", "480"),
+        ("gdp", "4100000 million USD", "4100"),
+        ("gdp_ppp", "$7000bn", "7000"),
+        ("gdp", "4..5 trillion", "4000..5000"),
+        ("gdp", "$900 billion to $4.1 trillion", "900..4100"),
+        ("hub_troops", "28.5 thousand", "28.5"),
+        ("distance_challenger", "1.5 thousand", "1500"),
+        ("gdp (billions)", "4300", "4300"),
+        ("gdp (USD billion)", "4.3 trillion", "4300"),
+        ("gdp (in billions of US dollars)", "4300", "4300"),
+        ("gdp (US$bn)", "4300", "4300"),
+        ("gdp_ppp (PPP $ billion)", "7000", "7000"),
+        ("hub_troops (thousand)", "30", "30"),
+    ],
+)
+def test_amount_in_words_is_read_in_the_unit_of_its_parameter(header: str, cell: str, plain: str) -> None:
+    scenario = load(f"country,{header}\nJapan,{cell}\n")
+    assert scenario.overrides
+    assert scenario.countries == load(f"country,{header.split()[0]}\nJapan,{plain}\n").countries
+
+
+@pytest.mark.parametrize(
+    ("header", "cell", "reason"),
+    [
+        ("gdp", "€4.2 trillion", "the unit is 'billion USD'"),
+        ("gdp", "A$4.2 trillion", "the unit is 'billion USD'"),
+        ("gdp", "4200 billion EUR", "the unit is 'billion USD'"),
+        ("gdp", "4200 billion EUR[1]", "must be a number"),
+        ("gdp", "¥4..5 trillion", "the unit is 'billion USD'"),
+        ("gdp", "$4200000000000", "must be between"),
+        ("hub_troops", "$30 thousand", "the unit is 'thousands'"),
+        ("gdp (billion €)", "4300", "convert the column"),
+        ("gdp (S$ billion)", "4300", "convert the column"),
+        ("gdp (billion PPP $)", "4300", "convert the column"),
+        ("gdp (USD)", "4300", "convert the column"),
+        pytest.param("gdp", "9" * 330, "must be a number", id="infinite"),
+        ("gdp", "1e308 trillion", "must be a number"),
+    ],
+)
+def test_amount_in_another_unit_is_refused(header: str, cell: str, reason: str) -> None:
+    with pytest.raises(InputError, match=reason):
+        load(f"country,{header}\nJapan,{cell}\n")

@@ -6,10 +6,12 @@ from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
-from fontTools.ttLib import TTFont
+from fontTools.ttLib import TTCollection, TTFont
 from matplotlib.figure import Figure
 from matplotlib.font_manager import FontEntry, findfont, fontManager
+from matplotlib.text import Text
 
+import sim
 from sim.output.plotting import fonts, missing_glyphs
 from sim.output.plotting.files import save_figure
 from sim.output.plotting.style import use_figure_style
@@ -99,7 +101,7 @@ def test_last_resort_font_of_macos_is_not_used(tmp_path: Path, caplog: pytest.Lo
 def test_fonts_installed_or_removed_since_the_cache_was_built(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, caplog: pytest.LogCaptureFixture
 ) -> None:
-    fontManager.ttflist.append(FontEntry(str(tmp_path / "removed.ttf"), "Removed", weight=400))
+    fontManager.ttflist.append(FontEntry(str(tmp_path / "removed.ttf"), name="Removed", weight=400))
     damaged = tmp_path / "damaged.ttf"
     damaged.write_bytes(b"not a font")
     installed = [str(damaged), write_font(tmp_path, "New", PRIVATE_USE)]
@@ -107,3 +109,20 @@ def test_fonts_installed_or_removed_since_the_cache_was_built(
 
     assert get_fonts_used(tmp_path, PRIVATE_USE) == [fonts.DEFAULT_FONT, "New"]
     assert not caplog.messages
+
+
+def test_each_face_of_a_collection_has_its_own_characters(tmp_path: Path) -> None:
+    """A tie goes to the first name in the alphabet, which here lacks the characters."""
+    with TTCollection() as collection:
+        collection.fonts = [TTFont(write_font(tmp_path, "Full", PRIVATE_USE)), TTFont(write_font(tmp_path, "Bare", ""))]
+        collection.save(tmp_path / "both.ttc")
+    fontManager.addfont(tmp_path / "both.ttc")
+    assert get_fonts_used(tmp_path, PRIVATE_USE) == [fonts.DEFAULT_FONT, "Full"]
+
+
+@pytest.mark.slow
+def test_figure_from_python_gets_a_fallback_font(tmp_path: Path) -> None:
+    fontManager.addfont(write_font(tmp_path, "Hangul", "한미동맹"))
+    figure = sim.run({"extends": "status_quo", "title": "한미동맹"}, replicates=2, until=2028).figure("paths")
+    assert any("한미동맹" in text.get_text() for text in figure.findobj(Text))
+    figure.savefig(tmp_path / "paths.png", dpi=30)  # the warning of a missing character would fail the test
