@@ -238,6 +238,7 @@ def test_dataframe_round_trip() -> None:
         ("gdp", "$4.2 trillion", "4200"),
         ("gdp", "US$480 Billion", "480"),
         ("gdp", "4100000 million USD", "4100"),
+        ("gdp", "4.3 thousand", "4300"),
         ("gdp_ppp", "$7000bn", "7000"),
         ("gdp", "4..5 trillion", "4000..5000"),
         ("gdp", "$900 billion to $4.1 trillion", "900..4100"),

@@ -130,10 +130,14 @@ def test_only_tariffs_that_are_paid_are_described(policies, sets, stated):
     [
         # 98 days at 22.8%, 217 at 145% and 50 at 30%
         ({"policies": TWO_RATES}, ["China.tariff=12.25"], "96.4% -> 12.25%"),
-        ({"extends": "tariffs_rise"}, ["tariff.change=1"], ": 1 point from 2027"),
+        ({}, ["tariff.change=1"], ": 1 point from 2027"),
+        ({"extends": "tariffs_rise"}, ["tariff.change=1"], "Japan, US tariff: 28.1% -> 14.1% from 2027"),
+        ({}, ["NZ.posture=ally"], "US partner -> US ally"),
+        ({}, ["all.posture=hedge"], "-> Hedging"),
+        ({}, ["Japan.duty_ceiling=1"], "strictness of legal limits (0: none): 0.80 -> 1.00"),
         ({}, ["title=my_idea"], "my_idea"),
         ({}, ["Japan.trust_in_us.low=0.1", "Japan.trust_in_us=0.4"], "-> 0.40"),
-        ({"countries": {"all": {"regime": 0.2}}}, ["Japan.regime=0.6"], "All countries, democracy: 0.20"),
+        ({"countries": {"all": {"regime": 0.2}}}, ["Japan.regime=0.6"], "All countries except Japan, democracy"),
     ],
 )
 def test_a_changed_value_is_stated(evidence, content, sets, text):

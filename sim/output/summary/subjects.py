@@ -60,6 +60,7 @@ def state_levels(results: StudyResults, selected: ScopedOutcome, row: Row) -> st
 
 def find_usual_posture(results: StudyResults, shares: Mapping[str, float]) -> tuple[str, float]:
     """Return a country's likeliest posture and its share of runs. Members of the hub's pact count as allies."""
+    shares = {name: shares.get(name, 0.0) for name in results.postures}  # their order decides a tie
     if not any(map(results.manifest.has_hubless_pact, results.scenarios)):
         shares = {**shares, ALLY: count_allies_and_members(shares), MEMBER: 0.0}
     return find_likeliest_posture(shares, members_are_allies=False)

@@ -6,6 +6,7 @@ from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass
 
 from sim.common.schema.parameter_names import to_display_path
+from sim.common.utils.messages import make_possessive
 from sim.common.utils.notes import InputNote, NoteKind
 from sim.scenario.context import ScenarioContext, iter_possible_contexts
 from sim.scenario.models import Scenario
@@ -35,7 +36,7 @@ class IneffectiveSetting:
         subject = to_display_path(self.path)
         match subject.split("."):
             case ["countries", code, name] if code in scenario.evidence.countries:
-                subject = f"{scenario.evidence.countries[code].name}'s {name}"
+                subject = f"{make_possessive(scenario.evidence.countries[code].name)} {name}"
         return InputNote(self.kind, self.path, self.message, subject)
 
 
