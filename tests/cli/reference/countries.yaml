@@ -118,8 +118,8 @@ pactsim countries --all:
   - challenger_unfavourable share of the public (elites where no poll exists) that
   - sees China unfavourably [%]
   - nonalignment strength of the non-alignment tradition [#-#]
-  - duty_ceiling constitutional or statutory limit on a duty to defend
-  - others [#-#]
+  - 'duty_ceiling strictness of legal limits on defending others (#:'
+  - none) [#-#]
   - government_orientation leaning of the present government (# closest to China,
   - '# closest to the US; # is the country''s own long-run'
   - 'mean) [-# to #]'

@@ -107,7 +107,7 @@ pactsim explain asian_nato JPN --year 2030 --until 2031 --against status_quo --w
       rows: 19
       columns: [outcome, scope, split, position, part, label, level_a, difference, ci_low, ci_high, worlds, phrase,
         note]
-      content: c7bc6033
+      content: aa848509
     failures:
       rows: 0
       columns: [scenario, replicate, error, traceback]
@@ -128,7 +128,7 @@ pactsim explain asian_nato JPN --year 2030 --until 2031 --against status_quo --w
     numbers:
       rows: 792
       columns: [scenario, path, low, value, high, first, set_for, set_to, unit, meaning]
-      content: bfb4ac34
+      content: befa5e27
     politics:
       rows: 0
       columns: [scenario, country, part, meaning, value, worlds, year]
@@ -238,7 +238,7 @@ pactsim explain asian_nato all --until 2028 --worlds 2 --no-figures --json:
     numbers:
       rows: 396
       columns: [scenario, path, low, value, high, first, set_for, set_to, unit, meaning]
-      content: 22e65f49
+      content: ae61d5c1
     politics:
       rows: 4
       columns: [scenario, country, part, meaning, value, worlds, year]
