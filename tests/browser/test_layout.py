@@ -18,7 +18,7 @@ SLIDERS = {
     "Rise in US tariffs": ("0", "60", "unchanged"),
     "Trust in the US": ("0", "1", "48%"),
     "Trade dependence on China": ("0", "60", "17.6%"),
-    "Ageing (median age)": ("35.2", "65.2", "50.2\xa0years old"),
+    "Workforce in 15 years": ("-45.9", "14.1", "\N{MINUS SIGN}15.9% change"),
 }
 """The minimum, maximum and initial value text of each main slider, by its accessible name."""
 
@@ -166,7 +166,7 @@ def test_search_finds_parameters_by_everyday_words(open_explorer: Open) -> None:
     open_tab(explorer, "More")
     expected = {
         "trade dependence": "Japan: Trade dependence on China",
-        "demographics": "Japan: Ageing (median age)",
+        "demographics": "Japan: Workforce in 15 years",
         "Vietnam ageing": "Vietnam: Ageing (median age)",
     }
     for words, title in expected.items():
