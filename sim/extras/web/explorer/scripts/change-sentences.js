@@ -5,7 +5,7 @@
  */
 
 import { countryNames, data, payerNames } from "./data.js";
-import { joinWithCommas, message } from "./messages.js";
+import { joinNames, joinWithCommas, message } from "./messages.js";
 import { formatQuantity, formatQuantityPair } from "./quantities.js";
 import { getCentralValue, getStartYear } from "./scenario.js";
 
@@ -156,6 +156,37 @@ export function describeFieldChange(policy, name, before, after) {
   }
   const values = { before: formatSettingValue(before, field), after: formatSettingValue(after, field) };
   return describeSettingChange(field.title, values, labelPolicy(policy));
+}
+
+/**
+ * Name the countries that a pact newly invites, and those that it no longer invites.
+ * @param {Policy} before
+ * @param {Policy} after
+ */
+export function describeInvitationChange(before, after) {
+  /** @type {(template: string, codes: string[], others: string[]) => Message[]} */
+  const describeDifference = (template, codes, others) => {
+    const names = codes.filter((code) => !others.includes(code)).map((code) => labelKeyword(String(code), "invited"));
+    return names.length ? [message(template, { items: joinNames(names) })] : [];
+  };
+  const added = describeDifference("with {items}", after.invited, before.invited);
+  const dropped = describeDifference("without {items}", before.invited, after.invited);
+  const clauses = [...added, ...dropped];
+  const second = clauses.length ? joinWithCommas(clauses) : "reordered";
+  return message("{first}: {second}.", { first: labelPolicy(after), second });
+}
+
+/**
+ * Give a pact's old and new quorum, each out of the countries invited.
+ * @param {Policy} original
+ * @param {Policy} pact
+ * @param {boolean} namesPolicy
+ */
+export function describeQuorumChange(original, pact, namesPolicy) {
+  const [before, after] = [original, pact].map(({ quorum, invited }) =>
+    message("{number} of {total}", { number: quorum ?? invited.length, total: invited.length }),
+  );
+  return describeSettingChange("Quorum", { before, after }, namesPolicy ? labelPolicy(pact) : undefined);
 }
 
 /**

@@ -5,9 +5,9 @@
  */
 
 import { getAssumedValues, startingScenario, TOLERANCE } from "./assumptions.js";
-import { describeFieldChange, describeParameterChange, describePolicyChange, findField } from "./change-sentences.js";
+import { describeFieldChange, describeInvitationChange, describeParameterChange, describePolicyChange, describeQuorumChange, findField } from "./change-sentences.js";
 import { BASELINE, data } from "./data.js";
-import { message } from "./messages.js";
+import { joinSentences, message, toMessage } from "./messages.js";
 import { createDraft, getEvidenceValue, setNestedValue } from "./scenario.js";
 import { state } from "./state.js";
 
@@ -125,10 +125,28 @@ function isUnanimous(policy) {
  */
 function listChangedFields(before, after) {
   return Object.keys({ ...before, ...after }).filter((name) => {
-    // A quorum of "all" follows the invitations, which are listed.
+    // A quorum of "all" follows the invitations, and is stated and undone with them.
     if (name === "id" || (name === "quorum" && isUnanimous(before) && isUnanimous(after))) return false;
     return !isSameValue(getFieldValue(before, name), getFieldValue(after, name));
   });
+}
+
+/**
+ * Describe a changed field. A pact's invitations come with its quorum, unless that is a change of its own.
+ * @param {Policy} original
+ * @param {Policy} policy
+ * @param {string} name
+ */
+function describeEditedField(original, policy, name) {
+  const isPact = [original, policy].every(({ type, invited }) => type === "formal_pact" && Array.isArray(invited));
+  if (isPact && name === "quorum") return describeQuorumChange(original, policy, true);
+  if (!isPact || name !== "invited") {
+    return describeFieldChange(policy, name, getFieldValue(original, name), getFieldValue(policy, name));
+  }
+  const invitations = describeInvitationChange(original, policy);
+  const hasSameSize = original.invited.length === policy.invited.length;
+  if (hasSameSize || policy.in_force || listChangedFields(original, policy).includes("quorum")) return invitations;
+  return toMessage(joinSentences(invitations, describeQuorumChange(original, policy, false)));
 }
 
 /**
@@ -195,7 +213,7 @@ function comparePolicies(originals, policies) {
       return;
     }
     for (const name of listChangedFields(original, policy)) {
-      const sentence = describeFieldChange(policy, name, getFieldValue(original, name), getFieldValue(policy, name));
+      const sentence = describeEditedField(original, policy, name);
       addChange(`${id}.${name}`, sentence, (draft) => restoreField(draft.policies[index], original, name));
     }
   });
