@@ -94,8 +94,6 @@ def test_main_chart_draws_the_mean_alignment_of_every_country(open_explorer: Ope
 
     away = [move.get_attribute("data-code") for move in explorer.locator(".move.away").all()]
     assert max(effects[code] for code in away) < 0
-    highlighted = explorer.locator(".move.highlighted").get_attribute("data-code")
-    assert effects[highlighted] == pytest.approx(min(effects[code] for code in away), abs=0.01)
     assert explorer.locator(".move:not(.still)", has_text="?").count() == 0
 
 
@@ -168,14 +166,16 @@ def test_chart_map_and_table_have_every_country(open_explorer: Open, study: sim.
     assert explorer.locator("#main-panel figcaption b").all_text_contents() == ["Effect of the scenario"]
 
 
-def test_country_panel_opens_on_the_largest_change_of_posture(open_explorer: Open, study: sim.Comparison) -> None:
+def test_sliders_chart_and_map_open_on_the_same_country(open_explorer: Open, study: sim.Comparison) -> None:
     explorer = open_explorer()
     explorer.locator("[name=scenario][value='2']").check()
     final = study.table("countries").query("year == year.max()")
     counts = final.groupby(["scenario", "country", "posture"], observed=False).size()
     changes = (counts[study.scenarios[2]] - counts["status_quo"]).abs().groupby("country", observed=False).sum()
     assert changes["JPN"] < changes.max()
-    assert study.manifest.country(changes.idxmax()) in explorer.locator("#country h2").text_content()
+    assert explorer.locator("#country h2").text_content() == "Japan"
+    assert "Japan" in explorer.locator(".cluster[aria-pressed=true]").text_content()
+    assert explorer.locator(".move.highlighted").get_attribute("data-code") == "JPN"
     assert explorer.locator("#slider-country").input_value() == "JPN"
 
 

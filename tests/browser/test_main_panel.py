@@ -155,6 +155,7 @@ def test_conquered_country_is_marked_and_its_mean_is_explained(address: str, pag
     [
         ("countries: {India: {trust_in_us: 0.15}}", "country_trust.IND"),
         ("policies: [{type: tariff, start: 2027, change: 30, countries: [India]}]", "crises"),
+        ("policies: [{type: formal_pact, start: 2027, invited: [India, Vietnam]}]", "crises"),
     ],
 )
 def test_page_opens_on_the_country_that_a_file_changes(
@@ -164,6 +165,7 @@ def test_page_opens_on_the_country_that_a_file_changes(
     open_file(explorer, change)
     assert explorer.locator("#slider-country").input_value() == "IND"
     assert explorer.locator(".move.highlighted").get_attribute("data-code") == "IND"
+    assert explorer.locator("#country h2").text_content() == "India"
     assert evaluate(explorer, "chartData().charts[1].outcome") == second_chart
 
 

@@ -59,6 +59,7 @@ export function listTargetedCountries({ policies = [] }) {
   const shared = (data.files[BASELINE].policies ?? []).map((policy) => JSON.stringify(policy));
   const own = policies.filter((policy) => !shared.includes(JSON.stringify(policy)));
   const named = own.flatMap((policy) => policy.country ?? policy.countries ?? []);
+  if (!named.length) named.push(...own.flatMap((policy) => policy.invited ?? []));
   return Object.keys(countryNames()).filter((code) => named.includes(code));
 }
 

@@ -15,7 +15,7 @@ import { line } from "./d3.js";
 import { data } from "./data.js";
 import { svgElement } from "./dom.js";
 import { message } from "./messages.js";
-import { classifyMove, readEffect } from "./moves.js";
+import { classifyMove } from "./moves.js";
 import { markIfPreview } from "./preview.js";
 import { state } from "./state.js";
 import { translate } from "./translation.js";
@@ -28,17 +28,6 @@ const LABEL = { indent: 14, maxNameWidth: 100, effectWidth: 62, height: 16, font
 
 /** The axis reaches at least this far below zero, so that both sides appear. */
 const HIGHEST_AXIS_START = -0.1;
-
-/**
- * Return the code of the selected country, or else of the largest clear mover that is not conquered.
- * @param {Moves} moves
- */
-export function chooseHighlightedCountry(moves) {
-  const movers = Object.keys(moves).filter((code) => ["closer", "away"].includes(classifyMove(moves[code])));
-  if (state.country >= 0 || !movers.length) return data.countries[focusedCountry()].code;
-  const sizes = movers.map((code) => Math.abs(readEffect(moves[code])));
-  return movers[sizes.indexOf(Math.max(...sizes))];
-}
 
 /**
  * Draw a country's line, its gap to the baseline, its name and its effect.
@@ -103,7 +92,7 @@ export function drawMainChart(moves, width, height) {
   const positions = separateLabels(ends, box.top, height - spacing, spacing);
 
   // Several gaps would hide each other, so the others appear only under the pointer.
-  const highlighted = chooseHighlightedCountry(moves);
+  const highlighted = data.countries[focusedCountry()].code;
   const countries = panels.map((panel, index) => {
     const code = panel.lines.country?.code ?? "";
     const country = drawCountry(panel, moves[code], { y: positions[index], right: width, fontSize });

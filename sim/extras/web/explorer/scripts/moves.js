@@ -39,7 +39,7 @@ export function formatSigned(value, decimals) {
  * Return the rounded effect that a move shows, or NaN if there is none.
  * @param {Move | undefined} move
  */
-export function readEffect(move) {
+function readEffect(move) {
   return move ? parseFloat(move.text.replace("−", "-")) : NaN;
 }
 
