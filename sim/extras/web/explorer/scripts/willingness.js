@@ -66,7 +66,7 @@ export function willingnessFigure() {
   const { title, measure } = describeBars();
   const heading = element("b", {}, title, showsPreview() ? previewLabel() : "");
   const caption = element("figcaption", {}, heading, element("small", {}, measure));
+  if (votes.some(findUnchangedVote)) caption.append(element("small", { class: "mark-key" }, "Without your changes"));
   const rows = element("ul", { tabindex: 0 }, ...votes.map(voteRow));
-  const key = element("p", {}, votes.some(findUnchangedVote) ? "Without your changes" : "");
-  return [element("figure", { id: "willingness" }, caption, rows, key)];
+  return [element("figure", { id: "willingness" }, caption, rows)];
 }
