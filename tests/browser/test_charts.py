@@ -155,7 +155,7 @@ def test_chart_map_and_table_have_every_country(open_explorer: Open, study: sim.
     for row in offered.itertuples():
         text = explorer.locator(f".move[data-code={row.scope}] .value").text_content()
         assert text.removesuffix("?") == format_signed(row.difference)
-        cells = explorer.locator("#outcomes tr", has_text=study.manifest.country(row.scope)).locator("td")
+        cells = explorer.locator(f"#outcomes th:text-is('{study.manifest.country(row.scope)}') ~ td")
         assert cells.all_text_contents()[2:] == [format_fixed_decimals(all_join[row.scope]), text]
 
     explorer.locator("#main-panel path[data-code=AUS]").dispatch_event("click")

@@ -59,7 +59,7 @@ def test_edited_scenario_gives_the_same_headline_as_python(place: str, page: Cal
     expected = sim.answer({"scenario": evaluate(explorer, "currentScenario()"), "worlds": worlds})
     assert headline.replace("\xa0", " ") == expected["say"]["lines"][0]  # The page uses no-break spaces.
     assert explorer.locator("#problems").text_content() == ""
-    assert explorer.locator(".status").first.text_content() == "The model runs on this device."
+    assert explorer.locator(".status").first.text_content() == ""
 
 
 def open_explorer(page: Callable[..., Any], url: str, **options: Any) -> Any:
@@ -110,7 +110,10 @@ def test_dashboard_refines_to_the_result_of_the_commands(served: str, page: Call
     assert headline == sim.answer({"scenario": "asian_nato", "worlds": 1000})["say"]["lines"][0]
     assert "1,000" in str(explorer.locator("#worlds").text_content())
     assert not explorer.locator("#restart").is_visible()
-    assert "China is provoked" in explorer.locator("#reversal").text_content()
+    assert "as easily provoked" in explorer.locator("#all-join").text_content()
+    assert explorer.locator("#reversal").text_content() == ""
+    before, _, all_join, _ = explorer.locator("#outcomes th:has-text('conquest of Taiwan') ~ td").all_text_contents()
+    assert f"conquest falls ({before} -> {all_join})" in explorer.locator("#all-join").text_content()
 
 
 def test_followed_world_gets_its_own_reasons(served: str, page: Callable[..., Any]) -> None:

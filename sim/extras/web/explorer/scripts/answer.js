@@ -13,10 +13,8 @@ import { listBelievedWorlds, worlds } from "./worlds.js";
 
 /** @type {Summary} */
 const TOO_FEW_WORLDS = {
-  lines: [
-    "Too few runs match these assumptions.",
-    joinSentences("The charts and the dots show all runs.", "Simulate more runs to get an answer."),
-  ],
+  lines: ["Too few runs match these assumptions."],
+  details: [joinSentences("The charts and the dots show all runs.", "Simulate more runs to get an answer.")],
   number: [0, 0],
   allJoin: "",
   cells: [],

@@ -8,13 +8,12 @@ import { measureChange } from "./preview.js";
 /** @import { ModelResponse, Phrase, Preview, Summary } from "./types.js" */
 
 /**
- * Return the main outcome of some answers and its title: whether the pact forms or, without one, whether defenders win.
- * @param {(ModelResponse | undefined)[]} answers
+ * Return the main outcome of an answer and its title: whether the pact forms or, without one, whether defenders win.
+ * @param {ModelResponse} answer
  */
-function chooseMainOutcome(answers) {
-  const withPact = answers.find((answer) => answer?.votes.length);
-  if (!withPact) return { outcome: "flashpoint_deterrence.mean", title: "Defenders prevail" };
-  const [outcome, year] = withPact.pact_outcome;
+function chooseMainOutcome(answer) {
+  if (!answer.votes.length) return { outcome: "flashpoint_deterrence.mean", title: "Defenders prevail" };
+  const [outcome, year] = answer.pact_outcome;
   return { outcome, title: message("Pact in force by {year}", { year }) };
 }
 
@@ -24,7 +23,7 @@ function chooseMainOutcome(answers) {
  * @param {Summary} shown
  */
 function describePreview({ before, after }, shown) {
-  const { outcome, title } = chooseMainOutcome([after, before]);
+  const { outcome, title } = chooseMainOutcome(after);
   const [change, low, high] = measureChange(before, after, outcome, shown.shares[outcome]).map((share) =>
     formatSigned(100 * share, 1),
   );
@@ -42,7 +41,7 @@ export function describeComparison(shown) {
   const { current, previous, unchanged } = data.live ?? {};
   if (!current || !unchanged) return "";
 
-  const { outcome, title } = chooseMainOutcome([current, previous, unchanged]);
+  const { outcome, title } = chooseMainOutcome(current);
   const levels = [current, previous ?? unchanged, unchanged].map((answer) => toEnglish(answer.levels[outcome]));
   if (new Set(levels).size === 1) return "";
 

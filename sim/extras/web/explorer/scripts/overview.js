@@ -24,18 +24,18 @@ function textSection(heading, sentences) {
  * @param {Overview} overview
  * @param {Summary} summary
  */
-function summaryTable({ heading, labels, countries }, { cells, levels }) {
+function summaryTable({ heading, labels, shownRows, countries }, { cells, levels }) {
   if (!cells.length) return [];
   // A subset of the runs lacks the column "All join" if the study cannot be repeated.
   const levelHeadings = ["Scenario", "All join"].slice(0, levels[0].length);
   const headings = [heading, data.scenarios[0].label, ...levelHeadings, "Effect"];
   const table = cells.map(([baseline, effect], row) => [baseline, ...levels[row], effect]);
-  const rows = table.map((texts, row) =>
+  const rows = shownRows.map((row, position) =>
     element(
       "tr",
-      { class: row === countries.length ? "region-starts" : undefined },
+      { class: position === countries.length ? "region-starts" : undefined },
       element("th", { scope: "row" }, labels[row]),
-      ...texts.map((text) => element("td", { class: text.endsWith("?") ? "unclear" : undefined }, new Text(text))),
+      ...table[row].map((text) => element("td", { class: text.endsWith("?") ? "unclear" : undefined }, new Text(text))),
     ),
   );
   const head = element("tr", {}, ...headings.map((text) => element("th", { scope: "col" }, text)));
@@ -48,8 +48,8 @@ function summaryTable({ heading, labels, countries }, { cells, levels }) {
  * @param {Overview} overview
  * @returns {Phrase[]}
  */
-function describeReversal({ reversal }) {
-  if (reversal && (data.live || !answeredBeliefs().length)) return [reversal];
+function describeReversal({ reversal, hasReversalAtTop }) {
+  if (reversal && (data.live || !answeredBeliefs().length)) return hasReversalAtTop ? [] : [reversal];
   if (state.opened) return [];
   const stored = data.storedOverviews[state.startingScenario ?? state.scenario].reversal;
   return stored ? ["In all runs, without your changes:", stored] : [];
@@ -59,7 +59,8 @@ function describeReversal({ reversal }) {
 export function renderOverview() {
   const overview = data.overviews[state.scenario];
   const summary = currentSummary();
-  const [, ...sentences] = summary.lines;
+  // A game hides the top of the page.
+  const sentences = state.seat ? summary.lines.slice(1) : summary.details;
   const notes = element("p", { class: "note" }, joinSentences(...overview.notes));
   byId("overview").replaceChildren(
     element("div", { id: "happens" }, ...textSection("What was simulated", overview.simulated)),
