@@ -167,7 +167,8 @@ def test_search_finds_parameters_by_everyday_words(open_explorer: Open) -> None:
     expected = {
         "trade dependence": "Japan: Trade dependence on China",
         "demographics": "Japan: Workforce in 15 years",
-        "Vietnam ageing": "Vietnam: Ageing (median age)",
+        "Vietnam ageing": "Vietnam: Workforce in 15 years",
+        "Vietnam median age": "Vietnam: Ageing (median age)",
     }
     for words, title in expected.items():
         explorer.get_by_role("searchbox").fill(words)

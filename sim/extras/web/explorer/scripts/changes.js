@@ -5,7 +5,14 @@
  */
 
 import { getAssumedValues, startingScenario, TOLERANCE } from "./assumptions.js";
-import { describeFieldChange, describeInvitationChange, describeParameterChange, describePolicyChange, describeQuorumChange, findField } from "./change-sentences.js";
+import {
+  describeFieldChange,
+  describeInvitationChange,
+  describeParameterChange,
+  describePolicyChange,
+  describeQuorumChange,
+  findField,
+} from "./change-sentences.js";
 import { BASELINE, data } from "./data.js";
 import { joinSentences, message, toMessage } from "./messages.js";
 import { createDraft, getEvidenceValue, setNestedValue } from "./scenario.js";

@@ -17,7 +17,6 @@ import { svgElement } from "./dom.js";
 import { message } from "./messages.js";
 import { classifyMove } from "./moves.js";
 import { markIfPreview } from "./preview.js";
-import { state } from "./state.js";
 import { translate } from "./translation.js";
 
 /** @import { DrawnPanel, Move, Moves } from "./types.js" */

@@ -1,0 +1,120 @@
+"""What a reader tries first is simulated as the controls show it, and is stated once."""
+
+from __future__ import annotations
+
+import json
+from urllib.parse import quote
+
+import pytest
+from explorer_browser import evaluate, load_explorer, open_tab, serve_with_native_engine, wait_until_refined
+
+from sim.scenario.loader import load_scenario
+
+pytestmark = [pytest.mark.browser, pytest.mark.smoke]
+
+
+@pytest.fixture(scope="module")
+def explorer(live_html, chromium):
+    """Load the page once for all tests."""
+    errors = []
+    with serve_with_native_engine(live_html) as url, chromium.new_page() as page:
+        page.on("pageerror", lambda error: errors.append(str(error)))
+        yield load_explorer(page, url)
+    assert errors == []
+
+
+@pytest.fixture(autouse=True)
+def start_again(explorer):
+    explorer.locator("#language").select_option("en")
+    explorer.locator("#restart").dispatch_event("click")
+
+
+def follow_link(explorer, **settings):
+    """Follow a link of format 1 that adds some settings to the page's scenario."""
+    scenario = {**evaluate(explorer, "startingScenario()"), **settings}
+    explorer.evaluate("(hash) => { location.hash = hash; }", f"change={quote(json.dumps(scenario))}&format=1")
+    explorer.wait_for_selector("html.mine")
+    wait_until_refined(explorer)
+
+
+def read_changes(explorer):
+    return explorer.locator("#change-list span").all_text_contents()
+
+
+def test_further_sliders_repeat_no_main_one_and_show_the_age_of_an_earlier_link(explorer):
+    follow_link(explorer, countries={"JPN": {"median_age": 60.2}})
+    open_tab(explorer, "A country")
+    assert explorer.locator("#controls .slider label").all_text_contents() == [
+        "Ageing (median age)",
+        "Share of the public that sees China unfavourably",
+        "Strictness of legal limits (0: none)",
+    ]
+    assert explorer.get_by_role("slider", name="Ageing").input_value() == "60.2"
+    assert "50.2 -> 60.2" in explorer.locator("#happens").text_content()
+
+
+def test_invitation_states_the_old_and_the_new_quorum(explorer):
+    explorer.locator("#invited").click()
+    explorer.locator("#invitations").get_by_label("South Korea").check()
+    wait_until_refined(explorer)
+    assert read_changes(explorer) == [
+        "Formal pact: with South Korea. “Quorum” changed from 3 of 3 to 4 of 4. Scenario only"
+    ]
+    assert "quorum: 4 of 4" in explorer.locator("#happens").text_content()
+
+    open_tab(explorer, "The US")
+    explorer.get_by_label("if two sign").check()
+    assert read_changes(explorer) == [
+        "Formal pact: with South Korea. Scenario only",
+        "Formal pact: “Quorum” changed from 3 of 3 to 2 of 4. Scenario only",
+    ]
+    explorer.locator("#language").select_option("ja")
+    invitation, quorum = read_changes(explorer)
+    assert "韓国を追加。" in invitation
+    assert "3か国中3か国から4か国中2か国" in quorum
+
+
+def test_added_policy_has_only_the_fields_of_its_form(explorer):
+    forms = evaluate(explorer, "data.controls.policies")
+    assert len(forms) >= 30
+    for name, form in forms.items():
+        assert set(form["example"]) <= {field["name"] for field in form["fields"]}, name
+        load_scenario({"extends": "status_quo", "policies": [{"type": name, **form["example"]}]})
+
+    open_tab(explorer, "More")
+    explorer.get_by_role("searchbox").fill("tariff")
+    explorer.get_by_role("button", name="Tariff:").click()
+    assert explorer.locator("#tariff-scope").text_content() == "From 2027, on the region"
+
+
+def test_posture_of_a_decision_has_its_usual_label(explorer):
+    follow_link(explorer, policies=[{"type": "decision", "start": 2028, "country": "IND", "posture": "network"}])
+    assert "Posture: US partner" in read_changes(explorer)[-1]
+
+
+def test_key_of_the_bars_is_above_them(explorer):
+    explorer.locator("#slider-hub_trust").fill("0.1")
+    wait_until_refined(explorer)
+    key = explorer.locator("#willingness").get_by_text("Without your changes").bounding_box()
+    assert key["y"] < explorer.locator("#willingness ul").bounding_box()["y"]
+
+
+def test_summary_has_the_risk_of_conquest_and_does_not_repeat_the_top(explorer):
+    assert "The pact forms" in explorer.locator(".headline").text_content()
+    summary = explorer.locator("#overview").text_content()
+    assert "Expected conquest of Taiwan by 2030" in summary
+    for text in ("The pact forms", "Willing", "If all join, defenders", "Mean alignment"):
+        assert text not in summary
+
+    explorer.locator("[name=belief-0][value='0']").check()
+    cells = explorer.locator("#outcomes th:has-text('conquest of Taiwan') ~ td").all_text_contents()
+    assert [cell[-1] for cell in cells[:2]] == ["%", "%"]
+
+
+def test_scenario_without_a_pact_is_not_compared_by_its_chance(explorer):
+    explorer.locator("#pact-switch").uncheck()
+    open_tab(explorer, "The US")
+    explorer.locator("#slider-commitment").fill("-1")
+    wait_until_refined(explorer)
+    assert explorer.locator("#comparison").text_content().startswith("Defenders prevail: ")
+    assert explorer.locator("#status").text_content() == ""
