@@ -108,7 +108,7 @@ def test_summary_has_the_risk_of_conquest_and_does_not_repeat_the_top(explorer):
 
     explorer.locator("[name=belief-0][value='0']").check()
     cells = explorer.locator("#outcomes th:has-text('conquest of Taiwan') ~ td").all_text_contents()
-    assert [cell[-1] for cell in cells[:2]] == ["%", "%"]
+    assert 0 < float(cells[0]) < 100
 
 
 def test_scenario_without_a_pact_is_not_compared_by_its_chance(explorer):

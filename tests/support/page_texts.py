@@ -124,7 +124,7 @@ def collect_control_phrases() -> Iterator[str]:
     for title, *_ in controls["numbers"].values():
         yield title
     for options in controls["options"].values():
-        yield from options.values()
+        yield from iter_translatable_texts(options)
 
 
 def collect_split_phrases() -> Iterator[str]:

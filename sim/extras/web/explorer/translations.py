@@ -45,6 +45,8 @@ _REWORDED_KEYS = {
     "{setting} is set to {value}": "a value changes ({setting}: {value})",
     "the base-year value of {setting} is set to {value}": "a base-year value changes ({setting}: {value})",
     "{setting} returns to its previous value": "a value changes back ({setting}: as before)",
+    "Constitutional or statutory limit on a duty to defend others": "Strictness of legal limits on defending others",
+    "legal limit on defending others": "strictness of legal limits (0: none)",
     "dispute": "dispute with China",
     "government orientation": "leaning of the government",
     "government spread": "spread of governments' leanings",
