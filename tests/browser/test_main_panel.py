@@ -141,6 +141,9 @@ def test_page_marks_noise_and_conquests_as_the_summary_does(address: str, page: 
     assert expected["TWN"]["colour"] == evaluate(explorer, "data.moveMap.colours.length - 1")
     assert any(move["text"].endswith("?") for move in expected.values())
 
+    answer["paired"]["finals"].reverse()  # Taiwan is now spared
+    assert evaluate(explorer, "classifyMove(previewMoves({}, arg, arg).TWN)", answer) == "closer"
+
 
 def test_conquered_country_is_marked_and_its_mean_is_explained(address: str, page: Open) -> None:
     explorer = load_explorer(page(), address)

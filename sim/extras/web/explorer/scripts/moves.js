@@ -64,7 +64,7 @@ function listDifferences({ finals: [from, to] }, code) {
 }
 
 /**
- * Return whether a country moves mainly because it is clearly conquered more or less often.
+ * Return whether a country moves mainly because it is clearly conquered more often.
  * @param {RunPair} pair
  * @param {string} code
  */
@@ -73,7 +73,7 @@ function isConquest(pair, code) {
   const spared = from.map((conquered, run) => conquered - to[run]);
   const share = computeMean(spared);
   const margin = (pair.tQuantile ?? NaN) * Math.sqrt(computeVariance(spared) / spared.length);
-  return Math.abs(share) > margin && share / computeMean(listDifferences(pair, code)) >= MIN_SHARE_OF_CONQUEST;
+  return share < -margin && share / computeMean(listDifferences(pair, code)) >= MIN_SHARE_OF_CONQUEST;
 }
 
 /**
