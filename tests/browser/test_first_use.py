@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import re
 from urllib.parse import quote
 
 import pytest
@@ -118,3 +119,23 @@ def test_scenario_without_a_pact_is_not_compared_by_its_chance(explorer):
     wait_until_refined(explorer)
     assert explorer.locator("#comparison").text_content().startswith("Defenders prevail: ")
     assert explorer.locator("#status").text_content() == ""
+
+
+def test_every_changed_value_is_stated_against_the_baseline_in_every_language(explorer):
+    follow_link(explorer, countries={"NZL": {"posture": "ally"}, "JPN": {"duty_ceiling": 0}})
+    explorer.locator("#slider-working_age_change").fill("-5.9")
+    explorer.locator("#slider-tariff").fill("10")
+    explorer.locator("#slider-challenger-tariff").fill("60")
+    open_tab(explorer, "A country")
+    for scope, remark in (("Both scenarios", "in both scenarios"), ("Scenario only", "only in My Asia")):
+        explorer.get_by_label(scope).check()
+        wait_until_refined(explorer)
+        text = explorer.locator("#happens").inner_text()
+        assert text.count("Changed:") == 5
+        assert re.search(f"15.9% -> \N{MINUS SIGN}5.9.*{remark}", text)
+        for values in ("US partner -> US ally", "(0: none): 0.80 -> 0.00", "22.8% -> 60% from 2027"):
+            assert values in text
+        for language in ("ja", "ko", "zh"):
+            explorer.locator("#language").select_option(language)
+            assert re.findall(".*[a-z].*", explorer.locator("#happens").inner_text()) == []
+        explorer.locator("#language").select_option("en")

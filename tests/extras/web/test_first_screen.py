@@ -30,7 +30,7 @@ def test_dashboard_has_the_summary_of_a_stored_study(scenario: str) -> None:
     assert summary.reversal_sentence
     live = answer_explorer_request({"scenario": scenario, "worlds": 120}, None, add_assumption_tables)
     assert live["say"] == encode_messages_for_translation(serialize_results(results, summary))
-    assert live["overview"] == encode_messages_for_translation(serialize_overview(summary))
+    assert live["overview"] == encode_messages_for_translation(serialize_overview(results, summary))
 
 
 @pytest.mark.slow

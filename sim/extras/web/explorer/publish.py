@@ -150,7 +150,7 @@ def write_explorer_page(
         ),
         "marks": [None, *(find_headline_mark(results, summary) for summary in summaries)],
         "stories": [None, *(_tell_typical_run(study, name, world_ids) for name in results.scenarios[1:])],
-        "overviews": [None, *map(serialize_overview, summaries)],
+        "overviews": [None, *(serialize_overview(results, summary) for summary in summaries)],
         "fullWorlds": len(world_ids),
         "isPreview": False,
         "scenarios": [build_scenario_display_texts(results, name) for name in results.scenarios],
