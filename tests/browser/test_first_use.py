@@ -139,3 +139,8 @@ def test_every_changed_value_is_stated_against_the_baseline_in_every_language(ex
             explorer.locator("#language").select_option(language)
             assert re.findall(".*[a-z].*", explorer.locator("#happens").inner_text()) == []
         explorer.locator("#language").select_option("en")
+
+
+def test_heading_keeps_an_underscore_of_the_title(explorer):
+    follow_link(explorer, title="Low trust_in_us", question=None, policies=[], countries={"JPN": {"hub_trust": 0.3}})
+    assert explorer.locator("#question").text_content().startswith("Low trust_in_us")
