@@ -27,7 +27,7 @@ export function readSummaryMoves() {
 }
 
 /** Return the moves on display: those of a preview, or else of the summary. */
-function currentMoves() {
+export function currentMoves() {
   return data.preview?.moves ?? readSummaryMoves();
 }
 
