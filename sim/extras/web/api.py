@@ -9,6 +9,7 @@ from sim.api.options import to_optional_path
 from sim.api.reporter import LoggingProgressReporter
 from sim.common.storage.output_files import check_output_file
 from sim.common.storage.studies import StoredStudy, find_study_folder, open_study
+from sim.common.utils.keywords import check_keywords
 from sim.pipeline.options import DEFAULT_RESULTS_DIR
 
 if TYPE_CHECKING:
@@ -16,6 +17,7 @@ if TYPE_CHECKING:
     from sim.extras.reports.brief import ComparisonBrief
 
 
+@check_keywords
 def brief(study: Study | str | Path, path: str | Path | None = None) -> ComparisonBrief:
     """Summarise a comparison on one page, in up to about 500 words.
 
@@ -44,6 +46,7 @@ def brief(study: Study | str | Path, path: str | Path | None = None) -> Comparis
     return page
 
 
+@check_keywords
 def explore(
     study: Study | str | Path,
     path: str | Path,
