@@ -32,8 +32,8 @@ def render_rich_as_html(view: RenderableType) -> str:
 
 def render_summary_as_html(results: StudyResults, scenario: str) -> str:
     """Render a scenario's summary as a heading, paragraphs and a table."""
-    from sim.output.summary.blocks import list_summary_blocks
-    from sim.output.summary.build import build_summary
+    from sim.output.compare.answer.blocks import list_summary_blocks
+    from sim.output.compare.answer.build import build_summary
 
     summary = build_summary(results, scenario)
     return _render_blocks_as_html(summary.heading, list_summary_blocks(summary))
@@ -41,8 +41,8 @@ def render_summary_as_html(results: StudyResults, scenario: str) -> str:
 
 def render_split_as_html(results: StudyResults) -> str:
     """Render why a comparison came out as it did: the finding, paragraphs and tables."""
-    from sim.output.explanation.effect_parts import EffectPage
-    from sim.output.summary.context import build_context
+    from sim.output.compare.answer.context import build_context
+    from sim.output.explain.effect_parts import EffectPage
 
     page = EffectPage(results)
     return _render_blocks_as_html(

@@ -10,7 +10,7 @@ from sim.common.schema.outcomes import ALL
 from sim.common.schema.parameter_names import to_display_path
 from sim.common.utils.formatting import strip_setting_path_section
 from sim.errors import InputError, log_warning
-from sim.output.sweeps.outcomes import find_overview_outcome, find_swept_outcome
+from sim.output.sweep.outcomes import find_overview_outcome, find_swept_outcome
 from sim.studies.analysis.caveats import list_study_caveats
 from sim.studies.sweeps.overview import OVERVIEW_TABLES
 

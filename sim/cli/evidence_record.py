@@ -1,4 +1,4 @@
-"""Print one evidence record, as returned by `sim.output.text.evidence_lookup.look_up_evidence`."""
+"""Print one evidence record, as returned by `sim.output.inputs.evidence_lookup.look_up_evidence`."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any
 from sim.common.schema.parameter_names import to_display_path
 from sim.common.utils.formatting import humanize_unit
 from sim.evidence.provenance import FIXED, FIXED_LEGEND, PROVENANCE_LEGEND
-from sim.output.terminal_layout import wrap_lines
+from sim.output.shared.terminal_layout import wrap_lines
 
 if TYPE_CHECKING:
     from rich.console import Console

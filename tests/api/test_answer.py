@@ -13,7 +13,7 @@ import pytest
 
 import sim
 from sim.extras.web.endpoint import answer_explorer_request
-from sim.output.summary.build import build_summary
+from sim.output.compare.answer.build import build_summary
 from sim.studies.explanation.utility_breakdown import BREAKDOWN_TERMS
 
 ROOT = Path(__file__).parents[2]

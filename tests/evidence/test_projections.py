@@ -9,7 +9,7 @@ import pytest
 
 from sim.cli.evidence_checks import validate_evidence_folder
 from sim.evidence.loader import load_evidence
-from sim.output.text.evidence_lookup import look_up_evidence
+from sim.output.inputs.evidence_lookup import look_up_evidence
 
 EditFile = Callable[[str, str, str], None]
 

@@ -13,7 +13,7 @@ from sim.evidence.citations import iter_parameters
 from sim.evidence.loader import Evidence, read_evidence
 from sim.evidence.paths import find_evidence_folder
 from sim.evidence.provenance import PROVENANCES
-from sim.output.text.evidence_lookup import look_up_evidence
+from sim.output.inputs.evidence_lookup import look_up_evidence
 
 
 def iterate_values(data: Any) -> Iterator[dict[str, Any]]:

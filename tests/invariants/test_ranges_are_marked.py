@@ -17,7 +17,7 @@ from archives import extract_archive
 
 from sim.cli.app import run_cli_app
 from sim.evidence.loader import load_evidence
-from sim.output.text.evidence_lookup import look_up_evidence
+from sim.output.inputs.evidence_lookup import look_up_evidence
 from sim.scenario.loader import load_scenario
 from sim.studies.simulation.factory import ModelFactory
 

@@ -6,8 +6,8 @@ import pytest
 from summary_checks import simulate_with_parent
 
 import sim
-from sim.output.summary.blocks import tabulate_countries, tabulate_region
-from sim.output.summary.build import build_summary
+from sim.output.compare.answer.blocks import tabulate_countries, tabulate_region
+from sim.output.compare.answer.build import build_summary
 
 KINDS_OF_SUMMARY = {
     "a run": "status_quo",

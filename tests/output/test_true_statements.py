@@ -9,11 +9,11 @@ import pytest
 from matplotlib.text import Text
 
 import sim
-from sim.output.summary.build import build_summary
-from sim.output.summary.focus import scope_outcome
-from sim.output.summary.subjects import find_usual_posture, state_levels
-from sim.output.summary.title import find_conquests, find_new_conquests
-from sim.output.text.details import build_details_page
+from sim.output.compare.answer.build import build_summary
+from sim.output.compare.answer.focus import scope_outcome
+from sim.output.compare.answer.subjects import find_usual_posture, state_levels
+from sim.output.compare.answer.title import find_conquests, find_new_conquests
+from sim.output.details import build_details_page
 
 pytestmark = pytest.mark.slow
 

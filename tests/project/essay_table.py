@@ -9,7 +9,7 @@ from odd import BLOCK, ROOT, format_table
 from sim.common.schema.parameter_names import to_display_parameter_name
 from sim.evidence.loader import Evidence, load_evidence
 from sim.evidence.records import EssayClaim
-from sim.output.text.evidence_lookup import find_claims_about_value
+from sim.output.inputs.evidence_lookup import find_claims_about_value
 
 DOCUMENT = ROOT / "sim" / "docs" / "evidence.md"
 PARAMETERS = ("hub_trust", "export_share_challenger", "working_age_change", "median_age")

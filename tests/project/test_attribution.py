@@ -11,7 +11,7 @@ import pytest
 from sim.evidence.citations import list_country_and_power_evidence
 from sim.evidence.loader import Evidence
 from sim.evidence.provenance import count_provenances
-from sim.output.wording.limitations import load_validation_scores
+from sim.output.shared.limitations import load_validation_scores
 
 ROOT = Path(__file__).parents[2]
 FOLDERS = ("sim", "seeds", "scenarios", "tests", "results/claims", "results/example")

@@ -7,7 +7,7 @@ import re
 import essay_table
 
 from sim.evidence.loader import Evidence
-from sim.output.text.evidence_lookup import look_up_evidence
+from sim.output.inputs.evidence_lookup import look_up_evidence
 
 
 def test_table_matches_the_evidence(evidence: Evidence) -> None:

@@ -11,7 +11,7 @@ import yaml
 import sim
 from sim.common.schema.stored_policies import ANNOUNCEABLE_TYPES
 from sim.errors import InputError
-from sim.output.summary.reactions import describe_all_reactions, describe_reactions
+from sim.output.compare.answer.reactions import describe_all_reactions, describe_reactions
 from sim.policy.builtin import BUILTIN_TYPES, get_policy_type_name
 from sim.scenario.ineffective import find_ineffective_settings
 from sim.scenario.loader import load_scenario

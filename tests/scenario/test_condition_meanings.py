@@ -5,7 +5,7 @@ import yaml
 
 import sim
 from sim.errors import InputError
-from sim.output.sections.ranking_matrix import RankingMatrix
+from sim.output.ranking.ranking_matrix import RankingMatrix
 from sim.scenario.comparison.input_warnings import describe_scenario_warnings
 from sim.scenario.files.catalogue import list_scenarios
 from sim.scenario.loader import load_scenario

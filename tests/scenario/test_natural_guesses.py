@@ -10,7 +10,7 @@ import pytest
 import sim
 from sim.errors import InputError
 from sim.evidence.loader import Evidence
-from sim.output.text.evidence_lookup import look_up_evidence
+from sim.output.inputs.evidence_lookup import look_up_evidence
 from sim.scenario.comparison.study import restrict_overrides_to_second_scenario
 from sim.studies.sweeps.plan import SweepCommandLineOverrides
 from sim.studies.sweeps.reading.loader import load_sweep_file

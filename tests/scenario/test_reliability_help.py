@@ -7,7 +7,7 @@ import pytest
 from sim.cli.commands.check import _validate_and_summarise_scenario
 from sim.cli.commands.levers import show_policy_types
 from sim.errors import InputError
-from sim.output.text.evidence_lookup import look_up_evidence
+from sim.output.inputs.evidence_lookup import look_up_evidence
 
 
 @pytest.mark.parametrize(

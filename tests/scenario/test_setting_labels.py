@@ -7,8 +7,8 @@ import re
 import pytest
 
 import sim
-from sim.output.explanation.step_labels import StepLabeller
-from sim.output.wording.changes import describe_values, list_scenario_changes
+from sim.output.explain.step_labels import StepLabeller
+from sim.output.shared.changes import describe_values, list_scenario_changes
 from sim.policy.builtin import BUILTIN_TYPES
 from sim.scenario.comparison.steps import list_steps
 from sim.scenario.loader import load_scenario

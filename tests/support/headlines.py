@@ -1,7 +1,7 @@
 """Regenerate the snapshot of headlines: `python tests/support/headlines.py`.
 
 Read each line that changes beside its table from `pactsim compare` or `pactsim sweep`, with the same number of runs.
-If it misses the result, adjust the order or a threshold in `sim/output/summary/title.py`.
+If it misses the result, adjust the order or a threshold in `sim/output/compare/answer/title.py`.
 """
 
 from __future__ import annotations
@@ -12,8 +12,8 @@ from typing import Any
 
 import sim
 from sim.extras.web.endpoint import simulate_web_request
-from sim.output.summary.build import build_summary
-from sim.output.sweeps.summary import build_sweep_summary
+from sim.output.compare.answer.build import build_summary
+from sim.output.sweep.summary import build_sweep_summary
 from sim.scenario.loader import load_scenario
 from sim.studies.analysis.results import StudyResults
 

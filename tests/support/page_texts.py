@@ -23,10 +23,10 @@ from sim.extras.web.endpoint import simulate_web_request
 from sim.extras.web.explorer.page import build_explorer_and_dashboard_data, build_scenario_display_texts
 from sim.extras.web.explorer.translations import TRANSLATIONS_FILE, iter_translatable_texts
 from sim.model.utility import HOME_PARTS
-from sim.output.explanation.step_labels import POLICY_LABELS
+from sim.output.explain.step_labels import POLICY_LABELS
 from sim.output.plotting.basemap import BORDERS_NOTE
-from sim.output.wording.limitations import describe_model_limitations
-from sim.output.wording.phrases import format_posture_as_verb_phrase
+from sim.output.shared.limitations import describe_model_limitations
+from sim.output.shared.phrases import format_posture_as_verb_phrase
 from sim.policy.builtin import BUILTIN_TYPES, registry
 from sim.scenario.files.catalogue import list_scenarios
 from sim.scenario.loader import load_scenario

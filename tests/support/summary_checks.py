@@ -13,8 +13,8 @@ from sentence_checks import matches_share, normalise, rounds_to
 
 import sim
 from sim.errors import InputError
-from sim.output.summary.blocks import tabulate_region
-from sim.output.summary.build import build_summary
+from sim.output.compare.answer.blocks import tabulate_region
+from sim.output.compare.answer.build import build_summary
 from sim.scenario.comparison.comparability import check_scenarios_comparable
 from sim.scenario.files.catalogue import list_scenarios
 

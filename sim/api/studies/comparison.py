@@ -15,7 +15,7 @@ from sim.common.schema.repeating import describe_skipped_tables
 from sim.common.schema.tables import TOTAL, UTILITY_COLUMNS
 from sim.common.utils.keywords import check_method_keywords
 from sim.errors import InputError, log_warning, suggest_similar_name
-from sim.output.sections.result_tables import (
+from sim.output.compare.details.result_tables import (
     OutcomeDifference,
 )
 from sim.studies.analysis.caveats import explain_incomparable_utilities, is_void
@@ -209,7 +209,7 @@ class Comparison(Study):
         """
         import pandas as pd
 
-        from sim.output.sections.ranking_matrix import list_ranking_caveats
+        from sim.output.ranking.ranking_matrix import list_ranking_caveats
         from sim.pipeline.stages.ranking import read_ranked_values, tabulate_ranking
         from sim.studies.analysis.runs.stored_worlds import StoredWorldTrajectories
 
@@ -234,9 +234,9 @@ class Comparison(Study):
             >>> print(sim.compare("status_quo", "tariffs_rise", replicates=30).in_short()[1])
             Alignment in 2045 (...), mean: effect ...
         """
-        from sim.output.summary.blocks import describe_regional_changes
-        from sim.output.summary.build import build_summary
-        from sim.output.summary.title import describe_alignment
+        from sim.output.compare.answer.blocks import describe_regional_changes
+        from sim.output.compare.answer.build import build_summary
+        from sim.output.compare.answer.title import describe_alignment
 
         if self.kind == "ranking":
             raise InputError.at("in_short", "needs the yearly tables; pass keep= to sim.compare, or use ranking()")
@@ -265,7 +265,7 @@ class Comparison(Study):
             >>> conclusions.loc[("all", "trust.mean", "all"), "conclusion"]
             'less trust in the US (too few runs to tell if it holds)'
         """
-        from sim.output.sections.reversal_tables import build_conclusions_frame
+        from sim.output.compare.details.reversal_tables import build_conclusions_frame
 
         if "pact_reversals" in self.manifest.skipped_tables:
             log_warning(describe_skipped_tables(self.manifest))
@@ -284,7 +284,7 @@ class Comparison(Study):
         return scenario
 
     def _repr_html_(self) -> str:
-        from sim.output.sections.ranking import shows_ranking, tabulate_ranking_in_full
+        from sim.output.ranking.ranking import shows_ranking, tabulate_ranking_in_full
 
         if shows_ranking(self.material):
             return tabulate_ranking_in_full(self.material).to_html()

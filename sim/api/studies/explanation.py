@@ -17,7 +17,7 @@ from sim.scenario.names.country_resolvers import build_study_resolver
 if TYPE_CHECKING:
     import pandas as pd
 
-    from sim.output.explanation.choices import ChoiceKey
+    from sim.output.explain.choices import ChoiceKey
 
 
 @check_method_keywords
@@ -52,8 +52,8 @@ class Explanation(Study):
             >>> sim.explain("status_quo", "JPN", 2030, replicates=5).answer()[0].startswith("Japan: US ally in ")
             True
         """
-        from sim.output.explanation.choices import describe_posture_choice
-        from sim.output.explanation.effect_parts import EffectPage
+        from sim.output.explain.choices import describe_posture_choice
+        from sim.output.explain.effect_parts import EffectPage
 
         finding = []
         if "effect_parts" in self.tables and scenario is None and country is None:
@@ -81,7 +81,7 @@ class Explanation(Study):
             >>> terms.loc["yielding"].idxmin()
             'accommodate'
         """
-        from sim.output.explanation.choices import compute_mean_utility_terms
+        from sim.output.explain.choices import compute_mean_utility_terms
 
         choice = self._find_choice(scenario, country)
         scenario_name, _, _ = choice
@@ -105,7 +105,7 @@ class Explanation(Study):
         """
         import pandas as pd
 
-        from sim.output.explanation.choices import compute_mean_posture_probabilities
+        from sim.output.explain.choices import compute_mean_posture_probabilities
 
         probabilities = compute_mean_posture_probabilities(self.material, self._find_choice(scenario, country))
         return pd.Series(probabilities, name="probability")
@@ -128,7 +128,7 @@ class Explanation(Study):
             >>> sim.explain("asian_nato", "JPN", 2030, replicates=5).flips().loc["limit", "sets"]
             '--set JPN.duty_ceiling=0'
         """
-        from sim.output.explanation.choices import select_rows_of_explained_choice
+        from sim.output.explain.choices import select_rows_of_explained_choice
 
         frame = select_rows_of_explained_choice(self.material, "flips", self._find_choice(scenario, country))
         return frame.set_index("knob").drop(columns=["scenario", "country", "year"])
@@ -156,7 +156,7 @@ class Explanation(Study):
         """
         import pandas as pd
 
-        from sim.output.explanation.drift import label_drift_cause, read_drift_causes
+        from sim.output.explain.drift import label_drift_cause, read_drift_causes
 
         rows = read_drift_causes(self.material, self._find_choice(scenario, country))
         if not rows:
@@ -167,7 +167,7 @@ class Explanation(Study):
 
     def _find_choice(self, scenario: str | None, country: str | None) -> ChoiceKey:
         """Return the scenario, country and year of an explained choice, defaulting to the first of each."""
-        from sim.output.explanation.choices import list_explained_choices
+        from sim.output.explain.choices import list_explained_choices
 
         if scenario is None:
             scenario = self.scenarios[0]

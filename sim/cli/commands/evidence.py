@@ -77,7 +77,7 @@ def show_input_evidence(
     new value, so the results differ from those of --set.
     """
     from sim.evidence.loader import load_evidence
-    from sim.output.text.evidence_lookup import list_evidence_entries, list_evidence_entry_names, look_up_evidence
+    from sim.output.inputs.evidence_lookup import list_evidence_entries, list_evidence_entry_names, look_up_evidence
 
     _check_option_conflicts(name, check, copy, edition)
     console = stdout_console()
@@ -205,7 +205,7 @@ def _build_evidence_overview(evidence: Evidence) -> tuple[dict[str, Any], list[B
     from sim.common.parsing.files import display_path
     from sim.evidence.citations import iter_parameters, list_country_and_power_evidence
     from sim.evidence.posture_levels import varies_between_runs
-    from sim.output.text.evidence_lookup import list_evidence_entry_names
+    from sim.output.inputs.evidence_lookup import list_evidence_entry_names
 
     names_by_category = list_evidence_entry_names(evidence)
     parameters = list(iter_parameters(evidence))

@@ -13,7 +13,7 @@ import typer
 from sim.cli.terminal import print_json, print_page, stdout_console
 from sim.common.utils.text_table import RowStyle, TextTable
 from sim.errors import EXIT_OK, InputError, suggest_similar_name
-from sim.output.terminal_layout import MIN_TWO_COLUMN_WIDTH
+from sim.output.shared.terminal_layout import MIN_TWO_COLUMN_WIDTH
 from sim.pipeline.options import JsonOption
 
 if TYPE_CHECKING:

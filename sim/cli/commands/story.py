@@ -14,7 +14,7 @@ from sim.errors import EXIT_OK, InputError
 from sim.pipeline.options import DEFAULT_RESULTS_DIR, DEFAULT_STUDY, ResultsOption, StudyArgument, make_cli_value_option
 
 if TYPE_CHECKING:
-    from sim.output.explanation.story_page import RunStory
+    from sim.output.story.story_page import RunStory
 
 EXAMPLES = {
     "story": ("pactsim story", "pactsim story latest --run 7", 'pactsim story latest --where "pact_in_force.end > 0"')
@@ -53,8 +53,8 @@ def tell_story_of_run(
     """
     from sim.cli.footer import format_story_footer
     from sim.common.storage.studies import open_study
-    from sim.output.explanation.story_page import RunStory
-    from sim.output.text.terminal import render_story
+    from sim.output.story.story_page import RunStory
+    from sim.output.terminal import render_story
     from sim.studies.analysis.runs.selection import select_run
 
     stored = open_study(_find_or_create_study(study, results or DEFAULT_RESULTS_DIR, as_json=json))

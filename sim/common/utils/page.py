@@ -1,6 +1,6 @@
 """The structure of every page of text, and its Markdown renderer.
 
-`sim.output.terminal_page` renders it for the terminal, and `sim.extras.reports.markup` as HTML.
+`sim.output.shared.terminal_page` renders it for the terminal, and `sim.extras.reports.markup` as HTML.
 """
 
 from __future__ import annotations

@@ -1,4 +1,4 @@
-"""Tables of formatted text, as Markdown or HTML. `sim.output.terminal_layout` lays them out for the terminal."""
+"""Tables of formatted text, as Markdown or HTML. `sim.output.shared.terminal_layout` lays them out for the terminal."""
 
 from __future__ import annotations
 

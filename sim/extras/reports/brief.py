@@ -28,8 +28,8 @@ from sim.extras.reports.opening import Opening, build_opening, build_page_css, r
 from sim.extras.reports.question import compose_comparison_question
 from sim.extras.reports.templating import REPORT_PACKAGE, render_template
 from sim.output.plotting.figures.comparisons.votes import group_pact_votes_by_scenario
-from sim.output.sections.ranking import tabulate_ranking_in_full
-from sim.output.wording.limitations import describe_model_limitations, explain_the_term_run
+from sim.output.ranking.ranking import tabulate_ranking_in_full
+from sim.output.shared.limitations import describe_model_limitations, explain_the_term_run
 from sim.studies.analysis.loader import analyse_stored_worlds
 from sim.studies.analysis.results import StudyResults
 

@@ -11,7 +11,7 @@ from sim.common.schema.events import RunEvent
 from sim.common.schema.manifest import Manifest
 from sim.common.utils.formatting import format_year
 from sim.model.events import list_events_of_world
-from sim.output.explanation.story_events import describe_how_to_read_reasons, tell_events
+from sim.output.story.story_events import describe_how_to_read_reasons, tell_events
 from sim.scenario.models import Scenario
 from sim.studies.simulation.factory import ModelFactory, WorldIds
 

@@ -9,8 +9,8 @@ from sim.common.schema.outcomes import Outcome
 from sim.common.schema.provenance import format_provenance_with_data_year
 from sim.common.storage.sheets import Sheet, SheetCell, SheetNumber
 from sim.common.utils.page import Block
-from sim.output.summary.parts import UNCLEAR_MARK, Change
-from sim.output.summary.rows import rounds_to_zero
+from sim.output.compare.answer.parts import UNCLEAR_MARK, Change
+from sim.output.compare.answer.rows import rounds_to_zero
 
 INTERVAL_HEADINGS = ("90% interval, low", "90% interval, high")
 EFFECT_HEADINGS = ("Effect", *INTERVAL_HEADINGS)

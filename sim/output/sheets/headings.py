@@ -16,8 +16,8 @@ from sim.common.schema.outcomes.resolver import ScopedOutcome
 from sim.common.utils.formatting import MINUS, append_unit_to_label, format_number, format_unit
 from sim.common.utils.messages import capitalize_first
 from sim.common.utils.released_words import OUTCOMES
-from sim.output.sweeps.summary_parts import SweepRow
-from sim.output.wording.outcome_headings import find_outcome_years
+from sim.output.shared.outcome_headings import find_outcome_years
+from sim.output.sweep.summary_parts import SweepRow
 from sim.scenario.wording.released_labels import label_released_dimension
 from sim.studies.analysis.results import Row, StudyResults
 from sim.studies.sweeps.results.grid_axes import label_numbers

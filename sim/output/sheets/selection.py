@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from sim.common.storage.sheets import Sheet, SheetCell
 from sim.errors import SourceLocation
+from sim.output.compare.answer.rows import build_change
 from sim.output.sheets.cells import EFFECT_HEADINGS, convert_change, convert_level
 from sim.output.sheets.headings import head_selected_outcome
-from sim.output.summary.rows import build_change
 from sim.studies.analysis.results import SELECTION_OPTION
 from sim.studies.analysis.stored_outcomes import StoredOutcomeLookup
 

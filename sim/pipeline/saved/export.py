@@ -54,7 +54,7 @@ def export_tables(
 
 def _build_main_sheets(study: StoredStudy) -> list[Sheet]:
     # These imports are slow, and other exports do not need them.
-    from sim.output.sections.ranking import shows_ranking
+    from sim.output.ranking.ranking import shows_ranking
     from sim.output.sheets.scenarios import build_ranking_sheets, build_summary_sheets
     from sim.output.sheets.selection import build_selection_sheet
     from sim.output.sheets.sweeps import build_sweep_sheets

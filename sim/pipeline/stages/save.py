@@ -87,7 +87,7 @@ def save_answer_as_study(
     if manifest is None:
         manifest = build_answer_manifest(answer.kind or question_name, answer.basis, seconds)
         if not pages:
-            from sim.output.summary.context import build_context
+            from sim.output.compare.answer.context import build_context
             from sim.studies.analysis.results import StudyResults
 
             context = build_context(StudyResults(manifest, {}))
@@ -368,8 +368,8 @@ def _select_new_analysis_tables(results: StudyResults) -> dict[str, TableData]:
 
 def _write_summary_markdown(study_dir: Path, results: StudyResults, figure_files: Sequence[Path]) -> None:
     """Write `summary.md` for a simulation or sweep."""
-    from sim.output.sweeps.page import render_sweep_summary
-    from sim.output.text.summary_file import format_study_summary_markdown
+    from sim.output.summary_file import format_study_summary_markdown
+    from sim.output.sweep.page import render_sweep_summary
 
     if results.manifest.kind == "sweep":
         text = render_sweep_summary(results, figure_files) + format_figure_list(figure_files)

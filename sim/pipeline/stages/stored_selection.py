@@ -14,8 +14,8 @@ from sim.common.storage.study_writer import write_manifest
 from sim.common.utils.hashing import hash_file_content
 from sim.common.utils.retry import replace_file
 from sim.errors import InputError
+from sim.output.compare.answer.focus import find_selected_country, pick_selected
 from sim.output.plotting.renderer import render_figures
-from sim.output.summary.focus import find_selected_country, pick_selected
 from sim.pipeline.outcome_selection import OutcomeSelection
 from sim.pipeline.stages.outcome_rows import resolve_selection
 from sim.pipeline.stages.save import FIGURE_FOLDER

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 import sim
-from sim.output.terminal_layout import SCREEN_WIDTH
+from sim.output.shared.terminal_layout import SCREEN_WIDTH
 
 SCREEN_LINES = 45
 QUICK = ("--runs", "4", "--until", "2028", "--no-figures")

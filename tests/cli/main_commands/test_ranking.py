@@ -12,7 +12,7 @@ import pytest
 from cli_results import RunCli
 
 import sim
-from sim.output.sections.ranking_matrix import RankingMatrix
+from sim.output.ranking.ranking_matrix import RankingMatrix
 from sim.pipeline.stages import long_lists
 from sim.studies.sweeps import ranking as sweep_ranking
 from sim.studies.sweeps.execution.checkpoint import SweepCheckpoint

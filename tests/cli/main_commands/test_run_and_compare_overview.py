@@ -83,5 +83,7 @@ def test_arrows_and_minus_signs_survive_an_ascii_terminal(run_cli_subprocess: Ru
 
 @pytest.mark.slow
 def test_headline_does_not_wait_for_pandas() -> None:
-    program = "import sys, sim.output.text.screen; print(*{'pandas', 'pyarrow', 'matplotlib'} & set(sys.modules))"
+    program = (
+        "import sys, sim.output.compare.screen.screen; print(*{'pandas', 'pyarrow', 'matplotlib'} & set(sys.modules))"
+    )
     assert subprocess.run([sys.executable, "-c", program], capture_output=True, text=True, check=True).stdout == "\n"

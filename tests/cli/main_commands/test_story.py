@@ -16,7 +16,7 @@ import sim
 from sim.common.schema.events import GAIN_TERMS, RunEvent
 from sim.common.storage.studies import StoredStudy, open_study
 from sim.errors import InputError
-from sim.output.explanation.story_events import explain_event
+from sim.output.story.story_events import explain_event
 from sim.studies.analysis.runs.selection import find_typical_run, select_run
 
 

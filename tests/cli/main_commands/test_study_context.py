@@ -5,8 +5,8 @@ from __future__ import annotations
 import pytest
 
 import sim
+from sim.output.compare.answer.context import build_context
 from sim.output.plotting.renderer import draw_figure_by_name
-from sim.output.summary.context import build_context
 from sim.pipeline.stages.simulate import build_simulation_manifest
 from sim.scenario.comparison.study import load_and_harmonise_scenarios
 from sim.studies.analysis.loader import load_and_analyse_study

@@ -12,7 +12,7 @@ from pydantic import ValidationError
 import sim
 from sim.common.schema.manifest import SEAL_KEY, Manifest, is_manifest_edited
 from sim.common.schema.provenance import format_data_year
-from sim.output.wording.changes import list_all_changes
+from sim.output.shared.changes import list_all_changes
 
 
 def round_trip(manifest: Manifest) -> Manifest:

@@ -9,7 +9,7 @@ import pytest
 
 import sim
 from sim.extras.reports.brief import ComparisonBrief, build_brief
-from sim.output.wording.limitations import describe_model_limitations, load_validation_scores
+from sim.output.shared.limitations import describe_model_limitations, load_validation_scores
 from sim.studies.analysis.results import StudyResults
 
 pytestmark = pytest.mark.slow  # the tests share a study that takes seconds

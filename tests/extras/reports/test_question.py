@@ -4,7 +4,7 @@ import pytest
 
 import sim
 from sim.extras.reports.question import compose_scenario_question
-from sim.output.summary.context import build_context
+from sim.output.compare.answer.context import build_context
 
 TARIFF = {"extends": "status_quo", "policies": [{"type": "tariff", "start": 2027, "rate": 25}]}
 QUESTION = "What if the United States sets its tariffs on the region at 25%"

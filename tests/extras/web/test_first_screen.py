@@ -12,7 +12,7 @@ from sim.common.utils.messages import encode_messages_for_translation
 from sim.extras.web.endpoint import answer_explorer_request, simulate_web_request
 from sim.extras.web.first_screen import MAP_COLOURS, describe_hub_consent, serialize_overview, serialize_results
 from sim.extras.web.live_reversals import add_assumption_tables
-from sim.output.summary.build import build_summary
+from sim.output.compare.answer.build import build_summary
 
 NEUTRAL = "#e2e0db"
 DARKEST_BLUE = "#123f78"

@@ -12,7 +12,7 @@ from sim.common.utils import resumable
 from sim.extras.web import endpoint, live_runs, live_split
 from sim.extras.web.explorer.translations import iter_translatable_texts, load_translations, normalize_translation_key
 from sim.model.batch_model import BatchModel
-from sim.output.explanation.effect_parts import EffectPage
+from sim.output.explain.effect_parts import EffectPage
 
 pytestmark = pytest.mark.slow
 

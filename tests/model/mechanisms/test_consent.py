@@ -8,7 +8,7 @@ from model_runs import IMPOSED_PACT, build_model, run_model
 
 import sim
 from sim.model.recorder import THEATRE_COLUMNS
-from sim.output.wording.pacts import describe_hub_as_obstacle
+from sim.output.shared.pacts import describe_hub_as_obstacle
 
 OFFERED_PACT = IMPOSED_PACT | {"in_force": False}
 ALL_SIGN = [{"type": "decision", "start": 2027, "country": code, "sign": True} for code in ("AUS", "JPN", "PHL")]

@@ -10,7 +10,7 @@ from scipy.stats import binom, spearmanr
 
 import sim
 from sim.common.schema.outcomes import DISPUTED_PARAMETERS, Array
-from sim.output.wording.beliefs import list_significant_parameters
+from sim.output.shared.beliefs import list_significant_parameters
 from sim.studies.analysis.runs.stored_worlds import StoredWorldTrajectories, open_outcome_source
 from sim.studies.analysis.uncertainty.correlations import centred_unit_length_ranks
 from sim.studies.analysis.uncertainty.trends import FALSE_DISCOVERY_RATE, MIN_RUNS, rank_trends, read_disputed_draws

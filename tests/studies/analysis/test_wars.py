@@ -11,8 +11,8 @@ import pandas as pd
 import pytest
 
 import sim
-from sim.output.sections.war_tables import tabulate_scripted_war_results
-from sim.output.summary.wars import build_wars
+from sim.output.compare.answer.wars import build_wars
+from sim.output.compare.details.war_tables import tabulate_scripted_war_results
 from sim.studies.analysis.runs.stored_worlds import StoredWorldTrajectories
 from sim.studies.analysis.tables.build import build_study_analysis_tables
 from sim.studies.analysis.tables.wars import ScriptedWarStatistics

@@ -10,7 +10,7 @@ import numpy as np
 
 import sim
 from sim.evidence.loader import load_evidence
-from sim.output.wording.changes import describe_changes
+from sim.output.shared.changes import describe_changes
 from sim.pipeline.stages.simulate import build_simulation_manifest
 from sim.scenario.comparison.study import load_and_harmonise_scenarios
 from sim.studies.analysis.changes import list_changes

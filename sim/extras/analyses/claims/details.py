@@ -22,7 +22,7 @@ from sim.extras.essays.experiments import (
 )
 from sim.extras.essays.loader import THEORY, UNTESTED_REASONS, ClaimExperiment
 from sim.extras.essays.speakers import get_claim_author_and_text
-from sim.output.wording.holds import describe_scenario_holds
+from sim.output.shared.holds import describe_scenario_holds
 from sim.scenario.names.power_metadata import build_great_power_metadata
 from sim.studies.analysis.uncertainty.correlations import centred_unit_length_ranks, min_significant_correlation
 

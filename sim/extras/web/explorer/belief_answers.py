@@ -15,9 +15,9 @@ from sim.common.schema.outcomes import ALL
 from sim.common.utils.formatting import format_outcome_value, format_percent
 from sim.common.utils.messages import Message, join_commas
 from sim.common.utils.statistics import MIN_RUNS_FOR_SHARE, wilson_interval
-from sim.output.summary.rows import build_alignment
-from sim.output.wording.beliefs import BELIEF_STEPS, DisputedParameterDraws, scenario_involves_pact
-from sim.output.wording.phrases import (
+from sim.output.compare.answer.rows import build_alignment
+from sim.output.shared.beliefs import BELIEF_STEPS, DisputedParameterDraws, scenario_involves_pact
+from sim.output.shared.phrases import (
     format_country_name,
     format_first_decade_end,
     format_share_interval,

@@ -45,16 +45,16 @@ from sim.extras.web.explorer.translations import describe_unused_translations
 from sim.extras.web.first_screen import compose_headline, find_headline_mark, serialize_overview, serialize_results
 from sim.extras.web.run_story import serialize_story
 from sim.extras.web.series import SERIES_TABLES, build_yearly_series
-from sim.output.summary.build import build_summary
-from sim.output.summary.parts import ScenarioSummary
-from sim.output.wording.beliefs import (
+from sim.output.compare.answer.build import build_summary
+from sim.output.compare.answer.parts import ScenarioSummary
+from sim.output.shared.beliefs import (
     BELIEF_STEPS,
     DisputedParameterDraws,
     Ints,
     list_disputed_parameters,
     list_significant_parameters,
 )
-from sim.output.wording.phrases import get_great_power_names
+from sim.output.shared.phrases import get_great_power_names
 from sim.studies.analysis.loader import load_stored_study_results
 from sim.studies.analysis.results import StudyResults
 from sim.studies.analysis.runs.selection import select_run

@@ -21,7 +21,7 @@ from sim.extras.analyses.validation.historical_pacts import (
     summarise_nato_and_pacific_pact_rates,
 )
 from sim.extras.analyses.validation.report import format_pact_backtest_section
-from sim.output.wording.limitations import (
+from sim.output.shared.limitations import (
     describe_model_limitations,
     describe_nato_backtest,
     format_nato_backtest_rates,

@@ -1,7 +1,7 @@
 /**
  * Measure changes in alignment by comparing answers run by run, for the main panel of a preview.
  *
- * The rules for noise, colours and conquests are those of `sim/output/summary`; tests/browser checks that they agree.
+ * The rules for noise, colours and conquests are those of `sim/output/compare/answer`; tests/browser checks that they agree.
  */
 
 import { data } from "./data.js";

@@ -1,4 +1,4 @@
-/** The summary of a scenario, with its parts in the order of the terminal. See `sim/output/summary`. */
+/** The summary of a scenario, with its parts in the order of the terminal. See `sim/output/compare/answer`. */
 
 import { currentSummary } from "./answer.js";
 import { data } from "./data.js";

@@ -9,6 +9,7 @@ from matplotlib.figure import Figure
 
 from sim.common.schema.outcomes.reserved_names import find_columns_replaced_by_rule
 from sim.common.utils.formatting import MINUS
+from sim.output.compare.answer.rows import build_alignment
 from sim.output.plotting.figures.comparisons.alignment_runs import draw_runs
 from sim.output.plotting.figures.comparisons.yearly import has_yearly_paths, plot_yearly_levels, read_yearly_paths
 from sim.output.plotting.figures.level_panels import (
@@ -19,9 +20,8 @@ from sim.output.plotting.figures.level_panels import (
 )
 from sim.output.plotting.panel_grid import build_year_axis
 from sim.output.plotting.quantities import ALIGNMENT, SIDE, YearlyQuantity, find_yearly_quantity
-from sim.output.summary.rows import build_alignment
-from sim.output.sweeps.summary import NOT_A_FORECAST
-from sim.output.wording.figure_titles import describe_compared_scenarios, name_scenario
+from sim.output.shared.figure_titles import describe_compared_scenarios, name_scenario
+from sim.output.sweep.summary import NOT_A_FORECAST
 from sim.studies.analysis.results import StudyResults
 
 

@@ -7,7 +7,7 @@ from enum import Enum
 from typing import NamedTuple
 
 from sim.common.utils.messages import capitalize_first
-from sim.output.wording.figure_titles import is_finding
+from sim.output.shared.figure_titles import is_finding
 from sim.studies.analysis.results import StudyResults, dataframe_to_dicts
 
 MIN_DRAWN_SHARE = 0.05

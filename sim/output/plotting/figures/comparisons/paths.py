@@ -12,6 +12,9 @@ from matplotlib.figure import Figure
 
 from sim.common.schema.tables import CONQUERED
 from sim.common.utils.formatting import MINUS, SMALLEST_MOVE, format_fixed_decimals, format_year, truncate_text
+from sim.output.compare.answer.build import warn_of_few_runs
+from sim.output.compare.answer.moves import MIN_RELIABLE_RUNS
+from sim.output.compare.answer.rows import has_alignment
 from sim.output.plotting.charts import EDGE_COORDS, FigureLayout, add_text_annotation, format_year_axis, spread_labels
 from sim.output.plotting.colours import POSTURE_COLOURS
 from sim.output.plotting.differences import choose_direction_colour, format_signed_tick
@@ -28,10 +31,7 @@ from sim.output.plotting.style import (
     wrap_label,
 )
 from sim.output.plotting.tooltips import add_point_tooltip
-from sim.output.summary.build import warn_of_few_runs
-from sim.output.summary.moves import MIN_RELIABLE_RUNS
-from sim.output.summary.rows import has_alignment
-from sim.output.wording.figure_titles import format_study_period
+from sim.output.shared.figure_titles import format_study_period
 from sim.studies.analysis.results import StudyResults
 
 _MAX_SCENARIOS = 4

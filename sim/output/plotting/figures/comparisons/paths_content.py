@@ -9,14 +9,14 @@ import pandas as pd
 
 from sim.common.schema.outcomes import ALL
 from sim.common.schema.tables import ALL_RUNS, IF_IMPOSED
+from sim.output.compare.answer.build import build_summary
+from sim.output.compare.answer.moves import MIN_RELIABLE_RUNS
+from sim.output.compare.answer.parts import Change, ScenarioSummary
+from sim.output.compare.answer.shares import format_share_of_runs
+from sim.output.compare.answer.title import find_moves, find_new_conquests
 from sim.output.plotting.quantities import YearlyQuantity
-from sim.output.summary.build import build_summary
-from sim.output.summary.moves import MIN_RELIABLE_RUNS
-from sim.output.summary.parts import Change, ScenarioSummary
-from sim.output.summary.shares import format_share_of_runs
-from sim.output.summary.title import find_moves, find_new_conquests
-from sim.output.wording.changes import is_before_after
-from sim.output.wording.wars import group_war_rows_by_year_and_target
+from sim.output.shared.changes import is_before_after
+from sim.output.shared.wars import group_war_rows_by_year_and_target
 from sim.scenario.wording.description import list_countries_attacked_on_condition, list_policy_changes
 from sim.studies.analysis.caveats import list_imposed_conquests
 from sim.studies.analysis.results import StudyResults

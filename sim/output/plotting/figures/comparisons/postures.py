@@ -11,7 +11,7 @@ from sim.output.plotting.colours import posture_colour
 from sim.output.plotting.forms.areas import Stack, draw_areas
 from sim.output.plotting.forms.chart import Chart
 from sim.output.plotting.forms.rows import PERCENT_SCALE, Entry, RowPanel, describe_margin_of_shares, draw_rows
-from sim.output.wording.figure_titles import name_series
+from sim.output.shared.figure_titles import name_series
 from sim.studies.analysis.results import StudyResults
 
 _MAX_BARS = 60

@@ -12,6 +12,7 @@ from matplotlib.patches import Rectangle
 
 from sim.common.schema.manifest import distinguish_scenario_texts
 from sim.common.utils.formatting import SMALLEST_MOVE, join_words, truncate_text
+from sim.output.compare.answer.parts import UNCLEAR_MARK, UNCLEAR_NOTE
 from sim.output.plotting.captioned_figure import CaptionedFigure
 from sim.output.plotting.charts import FigureLayout
 from sim.output.plotting.colours import move_colour
@@ -25,9 +26,8 @@ from sim.output.plotting.style import (
     pick_contrasting_text_colour,
 )
 from sim.output.plotting.tooltips import add_area_tooltip
-from sim.output.sections.ranking_matrix import OutcomeColumn, RankingMatrix, TextColumn
-from sim.output.summary.parts import UNCLEAR_MARK, UNCLEAR_NOTE
-from sim.output.terminal_layout import shorten_to_width
+from sim.output.ranking.ranking_matrix import OutcomeColumn, RankingMatrix, TextColumn
+from sim.output.shared.terminal_layout import shorten_to_width
 from sim.studies.analysis.results import StudyResults
 
 MAX_ROWS = 80

@@ -12,13 +12,13 @@ from matplotlib.figure import Figure
 from sim.common.schema.tables import REFUSAL_THRESHOLD
 from sim.common.utils.formatting import format_signed
 from sim.common.utils.messages import capitalize_first
+from sim.output.compare.answer.votes import list_relevant_pact_vote_terms, name_largest_cost, needs_hub_consent
 from sim.output.plotting.colours import TERM_COLOURS
 from sim.output.plotting.forms.chart import Chart
 from sim.output.plotting.forms.rows import PERCENT_SCALE, Entry, RowPanel, build_share_entry, draw_rows
-from sim.output.summary.votes import list_relevant_pact_vote_terms, name_largest_cost, needs_hub_consent
-from sim.output.wording.changes import is_before_after
-from sim.output.wording.figure_titles import name_series
-from sim.output.wording.pacts import read_hub_share, read_terms
+from sim.output.shared.changes import is_before_after
+from sim.output.shared.figure_titles import name_series
+from sim.output.shared.pacts import read_hub_share, read_terms
 from sim.studies.analysis.results import Row, StudyResults
 
 

@@ -15,8 +15,6 @@ from sim.common.schema.labels import fill_power_name_placeholders, label_posture
 from sim.common.schema.provenance import format_study_provenance
 from sim.common.utils.formatting import format_percent, format_year, truncate_text
 from sim.common.utils.messages import capitalize_first
-from sim.output.explanation.story_events import LARGE_SWING, StoryLine
-from sim.output.explanation.story_page import RunStory
 from sim.output.plotting.charts import FigureLayout
 from sim.output.plotting.colours import POSTURE_COLOURS, posture_colour
 from sim.output.plotting.style import (
@@ -27,6 +25,8 @@ from sim.output.plotting.style import (
     choose_font_weight,
     pick_contrasting_text_colour,
 )
+from sim.output.story.story_events import LARGE_SWING, StoryLine
+from sim.output.story.story_page import RunStory
 
 if TYPE_CHECKING:
     import pandas as pd

@@ -11,11 +11,11 @@ from sim.common.schema.outcomes import ALL
 from sim.common.schema.outcomes.labels import PACT_CHANCE_LABEL
 from sim.common.schema.tables import ALL_RUNS
 from sim.common.utils.formatting import format_percent
+from sim.output.compare.answer.parts import Change, Pact, ScenarioSummary, SummaryRow
+from sim.output.compare.answer.reversals import build_reversals
+from sim.output.compare.answer.rows import rounds_to_zero
+from sim.output.compare.answer.shares import format_share
 from sim.output.plotting.style import MUTED_COLOUR, count_wrapped_text_lines, wrap_label
-from sim.output.summary.parts import Change, Pact, ScenarioSummary, SummaryRow
-from sim.output.summary.reversals import build_reversals
-from sim.output.summary.rows import rounds_to_zero
-from sim.output.summary.shares import format_share
 from sim.studies.analysis.results import StudyResults
 
 _KEY_OUTCOMES = ("crises.sum", "flashpoint_deterrence.mean")

@@ -22,6 +22,13 @@ from sim.common.utils.formatting import (
     join_words,
     truncate_text,
 )
+from sim.output.compare.answer.build import build_summary, has_summary
+from sim.output.compare.answer.context import build_context
+from sim.output.compare.answer.focus import find_selected_country
+from sim.output.compare.answer.futures import find_futures, measure_future
+from sim.output.compare.answer.moves import is_move
+from sim.output.compare.answer.parts import UNCLEAR_NOTE, Change, ScenarioSummary
+from sim.output.compare.answer.title import PACT_MOVES_NOTE, compose_figure_title, find_new_conquests
 from sim.output.plotting.charts import (
     EDGE_COORDS,
     FigureLayout,
@@ -47,13 +54,6 @@ from sim.output.plotting.style import (
     wrap_to_width,
 )
 from sim.output.plotting.tooltips import add_point_tooltip
-from sim.output.summary.build import build_summary, has_summary
-from sim.output.summary.context import build_context
-from sim.output.summary.focus import find_selected_country
-from sim.output.summary.futures import find_futures, measure_future
-from sim.output.summary.moves import is_move
-from sim.output.summary.parts import UNCLEAR_NOTE, Change, ScenarioSummary
-from sim.output.summary.title import PACT_MOVES_NOTE, compose_figure_title, find_new_conquests
 from sim.studies.analysis.results import StudyResults
 
 _FUTURE_LABELS = {"falls": "falls", "holds": "holds out"}

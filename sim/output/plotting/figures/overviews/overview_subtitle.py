@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+from sim.output.compare.answer.parts import ScenarioSummary
 from sim.output.plotting.style import CHAR_WIDTH
-from sim.output.summary.parts import ScenarioSummary
-from sim.output.terminal_layout import wrap_lines
-from sim.output.wording.changes import is_before_after
+from sim.output.shared.changes import is_before_after
+from sim.output.shared.terminal_layout import wrap_lines
 from sim.studies.analysis.results import StudyResults
 
 

@@ -19,9 +19,9 @@ from sim.output.plotting.figures.sweeps.panels import (
 )
 from sim.output.plotting.forms.chart import Chart
 from sim.output.plotting.forms.rows import Entry, RowPanel, draw_rows
-from sim.output.sweeps.effect_tables import describe_averaging
-from sim.output.sweeps.outcomes import SweptOutcome, select_shown_outcomes
-from sim.output.wording.figure_titles import name_series
+from sim.output.shared.figure_titles import name_series
+from sim.output.sweep.effect_tables import describe_averaging
+from sim.output.sweep.outcomes import SweptOutcome, select_shown_outcomes
 from sim.scenario.wording.setting_labels import label_parameter_with_unit
 from sim.studies.analysis.results import Row, StudyResults
 

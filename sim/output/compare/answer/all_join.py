@@ -1,0 +1,87 @@
+"""Say what a pact would change for security if every invited country joined it."""
+
+from __future__ import annotations
+
+from sim.common.schema.outcomes import ALL
+from sim.common.schema.tables import IF_IMPOSED
+from sim.common.utils.formatting import format_percent
+from sim.common.utils.messages import Message, join_list, make_possessive, translatable
+from sim.output.compare.answer.moves import MIN_RELIABLE_RUNS
+from sim.output.compare.answer.parts import ScenarioSummary
+from sim.output.compare.answer.reversal_phrases import Conclusion, find_effect_rows
+from sim.output.compare.answer.reversals import describe_threshold, find_exception
+from sim.output.compare.answer.rows import find_clear_change
+from sim.output.shared.phrases import format_country_name, get_great_power_names
+from sim.studies.analysis.results import StudyResults
+from sim.studies.analysis.scenario_facts import is_pact_the_only_change
+
+_CRISES = "crises.sum"
+
+# The words for a fall and for a rise.
+_CONQUEST = translatable(("{owner} risk of conquest falls ({levels})", "{owner} risk of conquest rises ({levels})"))
+_REGION = translatable(
+    {
+        "flashpoint_deterrence.mean": (
+            "defenders win fewer clashes ({levels})",
+            "defenders win more clashes ({levels})",
+        ),
+        _CRISES: ("crises to {year} fall ({levels})", "crises to {year} rise ({levels})"),
+    }
+)
+
+
+def state_all_join(results: StudyResults, summary: ScenarioSummary) -> str:
+    """Name the clear gains and then the clear losses. They need further runs, so the headline cannot have them."""
+    # With other changes, the level without the pact is not the baseline's, so the table would not show it.
+    if not is_pact_the_only_change(results, summary.scenario) or summary.runs < MIN_RELIABLE_RUNS:
+        return ""
+    gains, losses = [], []
+    for row in filter(None, [*map(summary.find_row, _REGION), *summary.conquests]):
+        change = find_clear_change(row, IF_IMPOSED)
+        if change is None or not row.is_builtin:
+            continue
+        before, after = row.format_level(change.before), row.format_level(change.after)
+        if before == after:
+            continue
+        rises = change.difference > 0
+        template = _REGION.get(row.outcome.name, _CONQUEST)[rises]
+        owner = "" if row.scope == ALL else make_possessive(format_country_name(results, row.scope))
+        levels = Message("{before} -> {after}", before=before, after=after)
+        clause = Message(template, levels=levels, year=summary.last_year, owner=owner)
+        if rises == (row.outcome.better == "higher"):
+            gains.append(clause)
+        else:
+            losses.append(clause)
+
+    effects = join_list(gains or losses)
+    if not effects:
+        return ""
+    if gains and losses:
+        effects = Message("{gains}, but {losses}", gains=effects, losses=join_list(losses))
+    return Message("If all join, {effects}.", effects=effects)
+
+
+def state_reversal_of_crises(results: StudyResults, summary: ScenarioSummary) -> str:
+    """Say under which assumption the study's runs reverse the effect on crises. Empty if they show none."""
+    row = summary.find_row(_CRISES)
+    if row is None or not row.is_builtin:
+        return ""
+    reversal = find_exception(results, summary.scenario, IF_IMPOSED, row)
+    if reversal is None:
+        return ""
+
+    conclusion = Conclusion(results, find_effect_rows(results, summary.scenario, IF_IMPOSED)[_CRISES, ALL])
+    name = reversal.assumption.name
+    condition = Message("the assumption “{name}” were {threshold}", name=name, threshold=describe_threshold(reversal))
+    share = round(conclusion.turning_point / conclusion.central_value, 1) if conclusion.central_value else 0
+    if (name, reversal.side) == ("provocation", "below") and 0 < share < 1:
+        condition = Message(
+            "{challenger} were less than half as easily provoked"
+            if share == 0.5
+            else "{challenger} were less than {share} as easily provoked",
+            share=format_percent(share),
+            **get_great_power_names(results),
+        )
+    if conclusion.row["sign"] > 0:
+        return Message("Crises would fall instead if {condition}.", condition=condition)
+    return Message("Crises would rise instead if {condition}.", condition=condition)

@@ -1,0 +1,190 @@
+"""Say what every view of a study must state: its changed values, its omitted policies and its caveats."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from dataclasses import dataclass
+from functools import partial
+from typing import TYPE_CHECKING
+
+from sim.common.schema.manifest import Manifest, ManifestOverrideEntry
+from sim.common.utils.messages import Message, translatable
+from sim.output.compare.answer.simulated import SHARED_CHANGES_NOTE, has_shared_changes
+from sim.output.compare.answer.wars import list_blockade_caveats
+from sim.output.shared.changed_countries import list_unsimulated_changes
+from sim.output.shared.changes import (
+    describe_changes,
+    is_before_after,
+    list_all_changes,
+)
+from sim.output.shared.holds import describe_study_holds
+from sim.output.shared.phrases import get_great_power_names
+from sim.scenario.comparison.calibration_mode import (
+    describe_calibration_modes,
+    describe_replaced_ranges,
+    summarise_calibration_modes,
+)
+from sim.scenario.models import LatePolicy
+from sim.scenario.names.lookup import get_scenario_entry
+from sim.scenario.validation.late_policies import explain_late_policies
+from sim.scenario.wording.setting_labels import label_path
+from sim.studies.analysis.caveats import list_study_caveats
+from sim.studies.analysis.changes import ChangedValue, list_changes, list_written_values
+from sim.studies.analysis.results import StudyResults
+from sim.studies.analysis.scenario_facts import changes_output_of_powers, has_tariff_on_challenger
+
+if TYPE_CHECKING:
+    from sim.common.schema.outcomes.resolver import ScopedOutcome
+
+BASELINE_OVERRIDES_OPTION = "against_overrides"
+"""Where a threshold's manifest records the overrides of the scenario that `--against` names."""
+
+_MAX_CHANGES = 4
+_BALANCING = translatable(
+    "Assumed (appetite): {challenger} presses harder as it outgrows {hub}, which can draw countries to {hub}."
+)
+_TRADE_WAR = translatable("Tariff on {challenger}: winners probably gain more; an effect on trust is not modelled.")
+
+
+def build_context(results: StudyResults) -> StudyContext:
+    """Return the context of any study. An effect's split, or a threshold with a baseline, has that of a comparison."""
+    manifest = results.manifest
+    options = manifest.options
+    if "split" in options:
+        scenarios = dict(reversed(manifest.scenarios.items()))
+        return StudyContext(_vary_manifest(manifest, kind="compare", scenarios=scenarios))
+    if BASELINE_OVERRIDES_OPTION in options:
+        name = options["against"]["name"]
+        scenarios = {name: options["against"], **manifest.scenarios}
+        records = [ManifestOverrideEntry(**record) for record in options[BASELINE_OVERRIDES_OPTION]]
+        return StudyContext(
+            _vary_manifest(manifest, scenarios=scenarios, overrides={name: records, **manifest.overrides})
+        )
+    return StudyContext(results)
+
+
+def _vary_manifest(manifest: Manifest, **fields: object) -> StudyResults:
+    return StudyResults(manifest.model_copy(update=fields), {})
+
+
+@dataclass(frozen=True)
+class StudyContext:
+    """What a reader must know of a study besides its numbers. The first scenario of `results` is the baseline."""
+
+    results: StudyResults
+
+    def list_opening(self, *, names_what_if: bool = False) -> list[str]:
+        """Return the lines below the heading of a screen: the changes, and the notes on them."""
+        return self.list_changes() + self.list_notes(names_what_if=names_what_if)
+
+    def list_changes(self, first: Iterable[str] = ()) -> list[str]:
+        """Return a line for each of the first few changed values, after `first`, and one for the omitted policies."""
+        return _list_first_changes(self._describe_values(), first) + self._list_closing_sentences()
+
+    def list_split_changes(self) -> list[str]:
+        """Return the lines that `list_changes` leaves to the steps of a split."""
+        changes = [change for change in list_changes(self.results.manifest) if self._is_step(change)]
+        return _list_first_changes(describe_changes(self.results, changes))
+
+    def list_details(self, *, each_country: bool = True) -> list[str]:
+        """Return a line for every changed value, and for the omitted policies."""
+        lines = list_all_changes(self.results.manifest, each_country=each_country)
+        if not self._explains_point:
+            lines += [Message("Changed: {change}", change=change) for change in self._describe_written_values()]
+        return lines + self._list_closing_sentences()
+
+    def state_changes(self) -> list[str]:
+        """Return the changed values as one sentence for a figure, followed by the omitted policies."""
+        values = self.join_values()
+        sentences = [f"Changed: {values}."] if values else []
+        return sentences + self._list_closing_sentences()
+
+    def join_values(self, scenario: str | None = None) -> str:
+        """Join the first few changed values with semicolons. With `scenario`, omit the differences of the others."""
+        changes = self._describe_values(scenario, with_ranges=False)
+        if len(changes) > _MAX_CHANGES:
+            changes[_MAX_CHANGES - 1 :] = [f"{len(changes) - _MAX_CHANGES + 1} more"]
+        return "; ".join(changes)
+
+    def list_notes(self, *, names_what_if: bool = False) -> list[str]:
+        """Say how to read the changed values, such as whether they are a what-if or recalibrate the base year."""
+        results = self.results
+        manifest = results.manifest
+        # A held value never spoils an effect, but it does spoil a comparison of a ranking's levels.
+        notes = describe_study_holds(manifest) if names_what_if or manifest.kind == "ranking" else []
+        if manifest.varies is not None:
+            notes.append(f"Varies {manifest.varies.study}")
+        if has_shared_changes(results):
+            notes.append(SHARED_CHANGES_NOTE)
+
+        label = partial(label_path, manifest)
+        modes = {mode: paths for mode, paths in manifest.modes.items() if paths}
+        has_changes = bool(modes and self._describe_values())
+        # A theatre of its own has no earlier calibration to depart from.
+        has_own_theatre = "the countries that the scenario defines" in modes.get("recalibrated", ())
+        if has_changes and (names_what_if or "recalibrated" in modes):
+            notes += summarise_calibration_modes(modes, label)[0 if names_what_if else -1 :]  # the what-ifs come first
+        elif not (has_changes or has_own_theatre or list_unsimulated_changes(manifest, results.scenarios[-1])):
+            notes += describe_calibration_modes(modes, label)
+        return [*notes, *describe_replaced_ranges(manifest.replaced_ranges, label)]
+
+    def state_notes(self) -> list[str]:
+        """Return the notes as sentences for a paragraph."""
+        return [f"{note.removesuffix('.')}." for note in self.list_notes()]
+
+    def list_caveats(self, outcomes: Iterable[ScopedOutcome] = (), scenario: str | None = None) -> list[str]:
+        """Return the caveats of the outcomes that are shown, and those of all scenarios or of one and its baseline."""
+        results = self.results
+        names = results.scenarios if scenario is None else (results.scenarios[0], scenario)
+        caveats = list_study_caveats(results.manifest, outcomes, scenario) + list_blockade_caveats(results, names)
+        if any(changes_output_of_powers(results, name) for name in names):
+            caveats.append(Message(_BALANCING, **get_great_power_names(results)))
+        if names and has_tariff_on_challenger(results.manifest, names):
+            caveats.append(Message(_TRADE_WAR, **get_great_power_names(results)))
+        return caveats
+
+    @property
+    def _explains_point(self) -> bool:
+        """Whether this explains a sweep or a threshold, whose changes are stored only as the sentence `shared`."""
+        return bool(self.results.manifest.options.get("split", {}).get("point"))
+
+    def _describe_values(self, scenario: str | None = None, *, with_ranges: bool = True) -> list[str]:
+        if self._explains_point:
+            return []
+        changes = list_changes(self.results.manifest)
+        if scenario:
+            changes = [change for change in changes if change.scenario == scenario or not change.is_difference]
+        if "split" in self.results.manifest.options:
+            changes = [change for change in changes if not self._is_step(change)]
+            # The label of a new pact says whether it is in force.
+            changes = [one for one in changes if not (one.is_difference and one.record.path.endswith(".in_force"))]
+        return describe_changes(self.results, changes, with_ranges=with_ranges) + self._describe_written_values()
+
+    def _describe_written_values(self) -> list[str]:
+        return describe_changes(self.results, list_written_values(self.results.manifest))
+
+    def _is_step(self, change: ChangedValue) -> bool:
+        """Return whether a split states a change. It omits the fields of a policy that another baseline lacks."""
+        section, _, rest = change.record.path.partition(".")
+        if section != "policies" or change.record.is_tariff or is_before_after(self.results):
+            return change.is_difference
+        baseline = self.results.manifest.scenarios[self.results.scenarios[0]]
+        return change.is_difference and bool(get_scenario_entry(baseline, f"policies.{rest.partition('.')[0]}"))
+
+    def _list_closing_sentences(self) -> list[str]:
+        """Say what an explained point takes from its sweep, and which policies start after the last year."""
+        manifest = self.results.manifest
+        shared = manifest.options.get("split", {}).get("shared")
+        sentences = [shared] if shared else []
+        shortened = [resolved for resolved in manifest.scenarios.values() if resolved.get("late_policies")]
+        if shortened:
+            late = [LatePolicy(**policy) for resolved in shortened for policy in resolved["late_policies"]]
+            sentences.append(f"Left out: {explain_late_policies(late, shortened[0]['horizon']['end'])}.")
+        return sentences
+
+
+def _list_first_changes(changes: Iterable[str], first: Iterable[str] = ()) -> list[str]:
+    lines = [*first, *(Message("Changed: {change}", change=change) for change in changes)]
+    if len(lines) > _MAX_CHANGES:
+        lines[_MAX_CHANGES - 1 :] = [f"{len(lines) - _MAX_CHANGES + 1} more changes: see --details or summary.md."]
+    return lines

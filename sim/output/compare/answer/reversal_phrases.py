@@ -1,0 +1,179 @@
+"""Put the `reversals` and `pact_reversals` tables into short phrases: each conclusion, and what would reverse it.
+
+This module is part of the browser bundle, so it must not import pandas.
+"""
+
+from __future__ import annotations
+
+import math
+from dataclasses import dataclass
+
+from sim.common.schema.outcomes import ALL
+from sim.common.schema.tables import ALL_RUNS, IF_IMPOSED
+from sim.common.utils.formatting import attach_unit, format_number, format_unit
+from sim.common.utils.messages import Message, translatable
+from sim.output.compare.answer.assumptions import format_assumption_name
+from sim.output.shared.phrases import format_country_name, format_posture_as_verb_phrase, get_great_power_names
+from sim.studies.analysis.results import OutcomeAndScope, Row, StudyResults
+
+_MAX_EXCEPTIONAL_SHARE = 0.4
+"""A reversal in a larger share of runs is no exception, so both sides of the turning point are stated alike."""
+
+_REGIONAL_DIRECTIONS = translatable(
+    {
+        "flashpoint_deterrence.mean": ("defenders win more often", "defenders win less often"),
+        "crises.sum": ("more crises", "fewer crises"),
+        "wars.sum": ("more wars", "fewer wars"),
+        "expected_wars.sum": ("more wars", "fewer wars"),
+        "war_loss.sum": ("higher losses from wars", "lower losses from wars"),
+        "effort.mean": ("higher defence spending", "lower defence spending"),
+        "trust.mean": ("more trust in {hub}", "less trust in {hub}"),
+        "trade_loss.mean": ("higher trade losses", "lower trade losses"),
+        "alignment.end": ("closer alignment with {hub}", "looser alignment with {hub}"),
+        "hub_countries.end": ("more countries with {hub}", "fewer countries with {hub}"),
+        "challenger_countries.end": ("more countries with {challenger}", "fewer countries with {challenger}"),
+        "members.end": ("more pact members", "fewer pact members"),
+        "economic_loss.sum": ("higher economic losses", "lower economic losses"),
+        "nuclear.end": ("more nuclear-armed countries", "fewer nuclear-armed countries"),
+        "pact_in_force.ten_years": ("a pact forms more often", "a pact forms less often"),
+    }
+)
+"""The words for a rise and for a fall in each outcome of the region."""
+
+_COUNTRY_DIRECTIONS = translatable(
+    {
+        "attack_risk.mean": ("more risk of attack on {country}", "less risk of attack on {country}"),
+        "alignment.end": ("{country} moves towards {hub}", "{country} moves away from {hub}"),
+        "nuclear.end": ("{country} goes nuclear more often", "{country} goes nuclear less often"),
+        "conquered.end": ("{country} is conquered more often", "{country} is conquered less often"),
+    }
+)
+
+_POSTURE_DIRECTIONS = translatable(("{country} {predicate} more often", "{country} {predicate} less often"))
+_OTHER_DIRECTIONS = translatable(("{outcome} rises", "{outcome} falls"))
+
+_CONDITIONS = translatable(
+    {
+        ("exception", "below"): "unless {parameter} is below {value}",
+        ("exception", "above"): "unless {parameter} is above {value}",
+        ("split", "below"): "if {parameter} is above {value}, else the reverse",
+        ("split", "above"): "if {parameter} is below {value}, else the reverse",
+        ("doubt", "below"): "unclear if {parameter} is low",
+        ("doubt", "above"): "unclear if {parameter} is high",
+    }
+)
+
+
+@dataclass(frozen=True)
+class Conclusion:
+    """The direction of one effect, and whether it holds across the sampled assumptions.
+
+    Attributes:
+        results: The study.
+        row: The effect's row of `reversals` or `pact_reversals`.
+    """
+
+    results: StudyResults
+    row: Row
+
+    @property
+    def verdict(self) -> str:
+        """`holds`, `reverses` or `undecided`."""
+        return str(self.row["verdict"])
+
+    @property
+    def direction(self) -> str:
+        """The usual direction of the effect, such as "more crises"."""
+        results = self.results
+        outcome = self.row["outcome"]
+        is_custom = outcome in results.custom_outcomes
+        arguments = {**get_great_power_names(results), "outcome": results.outcomes[outcome].label}
+        if is_custom:
+            templates = _OTHER_DIRECTIONS
+        elif self.row["scope"] == ALL:
+            templates = _REGIONAL_DIRECTIONS.get(outcome, _OTHER_DIRECTIONS)
+        else:
+            arguments["country"] = format_country_name(results, self.row["scope"])
+            templates = _COUNTRY_DIRECTIONS.get(outcome, _POSTURE_DIRECTIONS)
+            if outcome.startswith("posture."):
+                arguments["predicate"] = format_posture_as_verb_phrase(results, outcome.split(".")[1])
+        return Message(templates[0 if self.row["sign"] > 0 else 1], **arguments)
+
+    @property
+    def condition(self) -> str:
+        """What the direction rests on, such as "unless provocation is below 0.6"."""
+        row = self.row
+        if self.verdict == "holds":
+            return Message("holds across the sampled assumptions")
+        if not row["candidates"]:
+            return Message("no assumption is sampled")
+        if not row["parameter"]:
+            return Message("too few runs to tell if it holds")
+        parameter = self.name_assumption(row["parameter"])
+        if self.verdict == "undecided":
+            return Message(_CONDITIONS["doubt", row["side"]], parameter=parameter)
+        case = "split" if self._is_split else "exception"
+        value = attach_unit(format_number(self.turning_point, 4), format_unit(row["unit"]))
+        return Message(_CONDITIONS[case, row["side"]], parameter=parameter, value=value)
+
+    @property
+    def turning_point(self) -> float:
+        """The turning point to about a tenth of its assumption's range, by which it varies between samples."""
+        point = float(self.row["turning_point"])
+        low, _, high = _find_range(self.results, self.row["scenario"], self.row["parameter"]) or (point,) * 3
+        if low == high:
+            return point
+        rounded = round(point, -round(math.log10((high - low) / 10)))
+        return rounded if low < rounded < high else point
+
+    @property
+    def central_value(self) -> float:
+        """The assumption's central value. NaN if a policy sets it."""
+        for number in self.results.scenario_rows("numbers", self.row["scenario"]):
+            if number["path"] == self.row["parameter"] and not number["set_for"]:
+                return float(number["value"])
+        return math.nan
+
+    @property
+    def phrase(self) -> str:
+        """The direction and its condition, such as "more crises, unless provocation is below 0.6"."""
+        parts = {"direction": self.direction, "condition": self.condition}
+        if self.verdict != "reverses":
+            return Message("{direction} ({condition})", **parts)
+        return Message("{direction} {condition}" if self._is_split else "{direction}, {condition}", **parts)
+
+    def is_changed(self, path: str) -> bool:
+        """Return whether a parameter has different values on the two sides of the comparison."""
+        if self.row["basis"] == IF_IMPOSED:  # both sides are the same scenario
+            return False
+        before, after = (
+            _find_range(self.results, scenario, path) for scenario in (self.results.scenarios[0], self.row["scenario"])
+        )
+        return bool(before and after and before != after)
+
+    def name_assumption(self, path: str) -> str:
+        """Name a parameter. A study of version 0.5.0 may name a changed one, so say whose sampled value is meant."""
+        name = format_assumption_name(path)
+        if not self.is_changed(path):
+            return name
+        low, _, high = _find_range(self.results, self.row["scenario"], path)
+        return Message(
+            "{parameter} after the change" if low < high else "{parameter} before the change", parameter=name
+        )
+
+    @property
+    def _is_split(self) -> bool:
+        is_significant = self.row["ci_low"] > 0 or self.row["ci_high"] < 0
+        return not is_significant or self.row["reversed_share"] > _MAX_EXCEPTIONAL_SHARE
+
+
+def _find_range(results: StudyResults, scenario: str, path: str) -> tuple[float, ...]:
+    """Return the low, central and high value of a parameter in a scenario, or nothing if they are not known."""
+    rows = (row for row in results.scenario_rows("numbers", scenario) if row["path"] == path)
+    return next(((row["low"], row["value"], row["high"]) for row in rows), ())
+
+
+def find_effect_rows(results: StudyResults, scenario: str, basis: str = ALL_RUNS) -> dict[OutcomeAndScope, Row]:
+    """Return the rows on a scenario's main effects, by outcome and scope. Empty if the study has none on this basis."""
+    rows = results.scenario_rows("pact_reversals" if basis == IF_IMPOSED else "reversals", scenario)
+    return {(row["outcome"], row["scope"]): row for row in rows if row["basis"] == basis}

@@ -1,0 +1,251 @@
+"""Build the rows of the summary's table: each country's alignment, the sides, and the fixed list of outcomes."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from sim.common.schema.outcomes import ALL, FIRST_YEARS, Outcome
+from sim.common.schema.outcomes.builtin import CONQUERED_AT_END
+from sim.common.schema.outcomes.labels import (
+    CONQUEST_LABELS,
+    SUMMARY_LABELS,
+    label_summary_outcome,
+    remove_year,
+)
+from sim.common.schema.tables import ALL_RUNS, IF_IMPOSED
+from sim.common.utils.formatting import (
+    MINUS,
+    MISSING_VALUE,
+    PERCENT,
+    ZERO_MARK,
+    format_outcome_difference,
+    format_outcome_value,
+)
+from sim.common.utils.messages import Message, translatable
+from sim.output.compare.answer.parts import UNCLEAR_MARK, Alignment, Change, SummaryRow
+from sim.output.shared.phrases import get_great_power_names, is_significant_row, pact_effect_to_comparison_row
+from sim.studies.analysis.caveats import list_imposed_conquests
+from sim.studies.analysis.main_outcomes import (
+    ALIGNMENT,
+    ECONOMIC_LOSS,
+    MEMBERS,
+    TRADE_LOSS,
+    list_fixed_outcomes,
+    list_side_outcomes,
+)
+from sim.studies.analysis.results import Row, StudyResults
+from sim.studies.analysis.scenario_facts import offers_pact
+
+_UNITS = translatable({"effort.mean": "% of GDP", ECONOMIC_LOSS: "% of a year's GDP", TRADE_LOSS: "% of GDP a year"})
+
+SUMMARY_DECIMALS = {
+    "hub_countries.end": 1,
+    "challenger_countries.end": 1,
+    MEMBERS: 2,
+    "crises.sum": 1,
+    ECONOMIC_LOSS: 1,
+}
+"""The decimals of comparisons, rankings and sweeps, where they are not those of the outcome."""
+
+MEAN_ALIGNMENT_DECIMALS = 3
+
+COST_HEADINGS = {
+    "effort.mean": ("mean", "spending"),
+    ECONOMIC_LOSS: ("GDP", "lost"),
+    TRADE_LOSS: ("trade", "loss"),
+}
+"""The headings of the columns of each country's costs, in two lines."""
+
+_PERIODS = translatable(
+    {"end": "{outcome} in {year}", "mean": "{outcome}, mean to {year}", "other": "{outcome} by {year}"}
+)
+"""Labels of the user's own outcomes, by how they are aggregated over the years."""
+
+
+def list_bases(results: StudyResults, scenario: str) -> list[str]:
+    """List the bases of a scenario's changes. That all join says nothing about a baseline that has a pact too."""
+    bases = [ALL_RUNS] if results.is_comparison else []
+    has_own_pact = offers_pact(results, scenario) and not (bases and offers_pact(results, results.scenarios[0]))
+    if has_own_pact and results.scenario_rows("pact_effects", scenario):
+        bases.append(IF_IMPOSED)
+    return bases
+
+
+def has_alignment(results: StudyResults, scenario: str) -> bool:
+    """Return whether a study has measured alignment. An older one has only the side of each country's posture."""
+    return ALIGNMENT not in results.custom_outcomes and bool(results.level_rows(scenario, ALIGNMENT))
+
+
+def build_alignment(results: StudyResults, scenario: str) -> Alignment:
+    """Build a row for each country, with its alignment or else its side."""
+    is_measured = has_alignment(results, scenario)
+    outcome = results.outcomes[ALIGNMENT if is_measured else "side.end"]
+    heading = Message(
+        "Alignment in {year} ({challenger} \N{MINUS SIGN}1, {hub} +1)"
+        if is_measured
+        else "Side in {year} ({challenger} \N{MINUS SIGN}1, {hub} +1)",
+        year=results.last_year,
+        **get_great_power_names(results),
+    )
+    codes = sort_countries(results)
+    rows = [_build_row(results, scenario, outcome, code, results.manifest.country(code)) for code in codes]
+    finer = replace(outcome, decimals=MEAN_ALIGNMENT_DECIMALS)
+    return Alignment(
+        quantity="Alignment" if is_measured else "Side",
+        heading=heading,
+        countries=tuple(filter(None, rows)),
+        mean=_build_row(results, scenario, finer, ALL, Message("Mean alignment of unconquered countries")),
+    )
+
+
+def build_side_rows(results: StudyResults, scenario: str) -> tuple[SummaryRow, ...]:
+    """Build the rows on how many countries end on each side. An older study lacks those of the two powers."""
+    return build_builtin_rows(results, scenario, list_side_outcomes(results, scenario))
+
+
+def build_outcome_rows(results: StudyResults, scenario: str) -> tuple[SummaryRow, ...]:
+    """Build the rows of the fixed outcomes, followed by those of the user's own."""
+    custom = [_build_custom_row(results, scenario, results.outcomes[name]) for name in results.custom_outcomes]
+    return (*build_builtin_rows(results, scenario, list_fixed_outcomes(results)), *filter(None, custom))
+
+
+def build_conquest_rows(
+    results: StudyResults, scenario: str, measure: str = CONQUERED_AT_END.name
+) -> tuple[SummaryRow, ...]:
+    """Build a row for each country that is at risk of conquest, or whose conquest a scenario scripts."""
+    if measure in results.custom_outcomes:
+        return ()
+    at_risk: set[str] = set()
+    for name in (results.scenarios[0], scenario):
+        risks = results.level_rows(name, "conquest_risk.mean", "country")
+        at_risk.update(code for code, row in risks.items() if row["mean"] > 0)
+        at_risk.update(list_imposed_conquests(results.manifest.scenarios[name]))
+
+    outcome = replace(results.outcomes[measure], display="percent", decimals=1)
+    rows = []
+    for code in sorted(at_risk):
+        country = results.manifest.country(code)
+        label = Message(CONQUEST_LABELS[measure], country=country, year=results.last_year)
+        if row := _build_row(results, scenario, outcome, code, label):
+            rows.append(replace(row, undated_label=remove_year(CONQUEST_LABELS[measure]).format(country=country)))
+    return tuple(rows)
+
+
+def build_change(outcome: Outcome, row: Row, *, is_clear: bool | None = None) -> Change:
+    """Convert a row of the `comparison` table. A difference that rounds to zero needs no mark.
+
+    Pass `is_clear` if the difference had to pass a stricter test than its 90% interval.
+    """
+    if is_clear is None:
+        is_clear = is_significant_row(row)
+    text = format_outcome_difference(outcome, row["difference"])
+    if not is_clear and not rounds_to_zero(outcome, row["difference"]):
+        text += UNCLEAR_MARK
+    interval = float(row["ci_low"]), float(row["ci_high"])
+    return Change(float(row["level_a"]), float(row["level_b"]), float(row["difference"]), is_clear, text, *interval)
+
+
+def rounds_to_zero(outcome: Outcome, difference: float) -> bool:
+    """Return whether a difference is too small to show."""
+    return not format_outcome_difference(outcome, difference).strip(f"+{MINUS}0.")
+
+
+def is_clear_effect(outcome: Outcome, row: Row) -> bool:
+    """Return whether a difference is neither noise nor too small to show. Answers and explanations share this test."""
+    return is_significant_row(row) and not rounds_to_zero(outcome, row["difference"])
+
+
+def find_clear_change(row: SummaryRow, basis: str) -> Change | None:
+    """Return a row's change on one basis, unless it may be noise or is too small to show."""
+    change = row.changes.get(basis)
+    return change if change and change.is_clear and not rounds_to_zero(row.outcome, change.difference) else None
+
+
+def format_effect(outcome: Outcome, change: Change) -> str:
+    """Format a change for a screen, which shows a zero as a dot so that the effects stand out."""
+    return ZERO_MARK if rounds_to_zero(outcome, change.difference) else change.text
+
+
+def sort_countries(results: StudyResults) -> list[str]:
+    """Order the countries by their posture in the base year and then by name, so that no result moves a row."""
+    observed = results.manifest.facts.countries
+    ranks = {code: results.postures.index(country.posture) for code, country in observed.items()}
+    return sorted(results.countries, key=lambda code: (-ranks.get(code, 0), results.manifest.country(code)))
+
+
+def build_builtin_rows(
+    results: StudyResults, scenario: str, names: Sequence[str], scope: str = ALL
+) -> tuple[SummaryRow, ...]:
+    """Build the rows of those of some built-in outcomes that the study has, and that the user has not redefined."""
+    rows = []
+    for name in names:
+        if name in results.custom_outcomes or name not in results.outcomes:
+            continue
+        outcome = results.outcomes[name]
+        if not results.has_meaning(name, scenario):
+            continue
+        outcome = replace(outcome, decimals=SUMMARY_DECIMALS.get(name, outcome.decimals))
+        label = label_summary_outcome(name, results.last_year, get_great_power_names(results))
+        unit = Message(_UNITS[name]) if name in _UNITS else ""
+        if name == "hub_countries.end" and any(map(results.manifest.has_hubless_pact, results.scenarios)):
+            unit = Message("not counting members of a pact without {hub}", **get_great_power_names(results))
+        row = _build_row(results, scenario, outcome, scope, label, unit)
+        if row is None:
+            continue
+        if results.is_comparison and name in (ECONOMIC_LOSS, TRADE_LOSS):
+            # The base year's tariffs count as no loss, so a level would mislead.
+            row = replace(row, level_text="", scenario_text="", all_join_text="")
+        rows.append(replace(row, undated_label=results.insert_power_names(remove_year(SUMMARY_LABELS[name]))))
+    return tuple(rows)
+
+
+def _build_custom_row(results: StudyResults, scenario: str, outcome: Outcome) -> SummaryRow | None:
+    year = outcome.until or results.last_year
+    if outcome.when == "first_ten_years":
+        year = min(year, int(results.years[0]) + FIRST_YEARS - 1)
+    label = Message(_PERIODS.get(outcome.when, _PERIODS["other"]), outcome=outcome.base_label, year=year)
+    return _build_row(results, scenario, outcome, ALL, label, outcome.unit)
+
+
+def _build_row(
+    results: StudyResults, scenario: str, outcome: Outcome, scope: str, label: str, unit: str = ""
+) -> SummaryRow | None:
+    """Build a row, or return None if the study lacks the outcome."""
+    kind = ALL if scope == ALL else "country"
+    level, own = (results.level_rows(name, outcome.name, kind).get(scope) for name in (results.scenarios[0], scenario))
+    if level is None or own is None:
+        return None
+    changes = {}
+    for basis in list_bases(results, scenario):
+        if row := _find_difference(results, scenario, basis, (outcome.name, kind, scope)):
+            changes[basis] = build_change(outcome, row)
+    mean = float(level["mean"])
+    unit = PERCENT if outcome.display == "percent" else unit
+    return SummaryRow(
+        outcome,
+        scope,
+        label,
+        unit,
+        mean,
+        level_text=_format_level(outcome, mean),
+        scenario_text=_format_level(outcome, own["mean"]),
+        all_join_text=_format_level(outcome, changes[IF_IMPOSED].after) if IF_IMPOSED in changes else MISSING_VALUE,
+        changes=changes,
+        is_builtin=outcome.name not in results.custom_outcomes,
+    )
+
+
+def _find_difference(results: StudyResults, scenario: str, basis: str, key: tuple[str, str, str]) -> Row | None:
+    """Return the difference in an outcome, kind and scope as a row of the `comparison` table."""
+    outcome, kind, scope = key
+    if basis == ALL_RUNS:
+        return results.effect_rows(outcome, scenario, kind).get(scope)
+    for row in results.rows("pact_effects"):
+        if row["scope"] == scope and (row["scenario"], row["outcome"], row["kind"]) == (scenario, outcome, kind):
+            return pact_effect_to_comparison_row(row)
+    return None
+
+
+def _format_level(outcome: Outcome, value: float) -> str:
+    return format_outcome_value(outcome, value).removesuffix(PERCENT)

@@ -1,0 +1,114 @@
+"""Give an outcome the name, unit and decimals of the first screen, wherever it is one row or column among others."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, replace
+
+from sim.common.schema.outcomes import ALL, Outcome
+from sim.common.schema.outcomes.labels import (
+    CONQUEST_LABELS,
+    MATRIX_LABELS,
+    PACT_CHANCE_LABEL,
+    SUMMARY_LABELS,
+    remove_year,
+)
+from sim.common.schema.outcomes.resolver import ScopedOutcome
+from sim.common.utils.formatting import format_unit
+from sim.errors import SourceLocation
+from sim.output.compare.answer.rows import MEAN_ALIGNMENT_DECIMALS, SUMMARY_DECIMALS
+from sim.output.shared.outcome_headings import find_outcome_years, name_outcome
+from sim.studies.analysis.main_outcomes import ALIGNMENT, PACT_CHANCES
+from sim.studies.analysis.results import StudyResults
+
+_MEAN_POSITIONS = (ALIGNMENT, "side.end")
+_REGIONAL_NAMES = SUMMARY_LABELS | MATRIX_LABELS | dict.fromkeys(PACT_CHANCES, PACT_CHANCE_LABEL)
+_REGIONAL_DECIMALS = SUMMARY_DECIMALS | dict.fromkeys(_MEAN_POSITIONS, MEAN_ALIGNMENT_DECIMALS) | {"war_loss.sum": 1}
+_PREPOSITIONS = {"end": "in", "mean": "mean to"}
+_NAMED_AS_MEAN = ("effort.mean",)
+_UNITS_IN_LABEL = ("countries", "crises over the horizon", "wars over the horizon")
+"""Units that would repeat the outcome's label."""
+
+
+@dataclass(frozen=True)
+class ShownOutcome:
+    """An outcome as it is printed.
+
+    Attributes:
+        selected: The outcome and its scope, with the decimals to show.
+        name: A short name, such as `Crises`.
+        unit: The unit, if the name does not imply it.
+        period: The years, such as `by 2045`.
+    """
+
+    selected: ScopedOutcome
+    name: str
+    unit: str
+    period: str
+
+    @property
+    def outcome(self) -> Outcome:
+        """The definition, with the decimals to show."""
+        return self.selected.outcome
+
+    @property
+    def dated_name(self) -> str:
+        """The name and the period."""
+        separator = ", " if self.outcome.when == "mean" else " "
+        return self.name + separator + self.period
+
+    @property
+    def label(self) -> str:
+        """The name, the period and the unit."""
+        return f"{self.dated_name}, {self.unit}" if self.unit else self.dated_name
+
+
+def show_stored_outcome(results: StudyResults, name: str, scope: str = ALL) -> ShownOutcome:
+    """Return how to print the outcome of a row in a stored table."""
+    regional = ScopedOutcome(results.outcomes[name])
+    return show_outcome(results, results.outcome_resolver.add_scope(regional, scope, SourceLocation(name)))
+
+
+def show_outcome(results: StudyResults, selected: ScopedOutcome, *, with_place: bool = True) -> ShownOutcome:
+    """Return how to print an outcome of the region, or of a country, a group or a flashpoint."""
+    outcome = selected.outcome
+    builtin = results.get_builtin_name(outcome.name)
+    name = name_outcome(results, selected)
+    undated = replace(outcome, unit=outcome.unit.replace(f"to {outcome.until}", "over the horizon"))
+    unit = abbreviate_unit(replace(selected, outcome=undated)).removesuffix(" over the horizon")
+    preposition = _PREPOSITIONS.get(outcome.when, "by")
+
+    if selected.kind != "country" and builtin in _REGIONAL_NAMES:
+        name = results.insert_power_names(remove_year(_REGIONAL_NAMES[builtin]))
+        if builtin in _NAMED_AS_MEAN:
+            preposition = "to"
+    if selected.scope == ALL:
+        outcome = replace(outcome, decimals=_REGIONAL_DECIMALS.get(builtin, outcome.decimals))
+        if builtin in _MEAN_POSITIONS:
+            unit = ""
+            name += " of unconquered countries" if outcome.omits_conquered else ""
+    elif builtin in CONQUEST_LABELS and not selected.is_group:
+        name = remove_year(CONQUEST_LABELS[builtin]).format(country=selected.scope_name)
+        outcome = replace(outcome, decimals=1)
+        preposition = "by"
+    elif with_place:
+        name += f" ({selected.scope_name})"
+
+    years = find_outcome_years(results, outcome)
+    last_year = years[1] if years else outcome.until or "the last year"
+    return ShownOutcome(replace(selected, outcome=outcome), name, unit, f"{preposition} {last_year}")
+
+
+def abbreviate_unit(selected: ScopedOutcome) -> str:
+    """Return the unit in which an outcome's values are shown. Empty if its label needs none."""
+    outcome = selected.outcome
+    unit = outcome.unit
+    if outcome.display == "percent":
+        is_mean_of_countries = outcome.table == "countries" and outcome.across == "mean" and len(selected.members) != 1
+        share = "% of countries" if is_mean_of_countries else "% of runs"
+        unit = {"share of runs": share, "per year": "% per year"}.get(unit, "%")
+    elif outcome.is_index:
+        lowest, _ = outcome.bounds
+        unit = "\N{MINUS SIGN}1 to +1" if lowest < 0 else "0 to 1"
+    elif unit in _UNITS_IN_LABEL:
+        unit = ""
+    return format_unit(unit)

@@ -1,0 +1,90 @@
+"""Put the subject of an answer, its levels and a country's posture into words."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+
+from sim.common.schema.outcomes import ALL
+from sim.common.schema.outcomes.resolver import ScopedOutcome
+from sim.common.utils.formatting import format_outcome_value, format_outcome_value_pair, format_percent
+from sim.common.utils.messages import Message, make_possessive, make_sentence, translatable
+from sim.output.compare.answer.rows import is_clear_effect
+from sim.output.compare.answer.shown_outcomes import show_outcome
+from sim.output.compare.answer.standings import ALLY, MEMBER, count_allies_and_members, find_likeliest_posture
+from sim.output.shared.changed_countries import list_unsimulated_changes
+from sim.output.shared.outcome_headings import find_outcome_years
+from sim.output.shared.phrases import format_country_name
+from sim.studies.analysis.main_outcomes import ALIGNMENT, PACT_CHANCES
+from sim.studies.analysis.results import Row, StudyResults
+
+_LEVELS = translatable(
+    {
+        "equal": "{subject} stays at {after}",
+        "unclear": "{subject} does not clearly change: {after}, against {before}",
+        "higher": "{subject} rises from {before} to {after}",
+        "lower": "{subject} falls from {before} to {after}",
+    }
+)
+_KEPT_POSTURES = translatable(
+    {
+        ALLY: "It stays a {posture} in {share} of runs.",
+        "network": "It stays a {posture} in {share} of runs.",
+        "": "Its likeliest posture stays “{posture}”, in {share} of runs.",
+    }
+)
+
+
+def name_subject(results: StudyResults, selected: ScopedOutcome) -> str:
+    """Name an outcome with its place and its years, for use within a sentence."""
+    if selected.key in PACT_CHANCES:
+        return f"the pact's chance {show_outcome(results, selected).period}"
+    if results.get_builtin_name(selected.outcome.name) == ALIGNMENT and selected.members == (selected.scope,):
+        years = find_outcome_years(results, selected.outcome)
+        owner = make_possessive(format_country_name(results, selected.scope))
+        return Message("{owner} alignment in {year}", owner=owner, year=years[1] if years else "the last year")
+    label = f"“{show_outcome(results, selected).label}”"
+    return f"the region's {label}" if selected.scope == ALL and selected.outcome.across != "only" else label
+
+
+def state_levels(results: StudyResults, selected: ScopedOutcome, row: Row) -> str:
+    """State an outcome in the baseline and in a scenario, given its row of the table `comparison`."""
+    outcome = show_outcome(results, selected).outcome
+    before, after = (format_outcome_value(outcome, row[level]) for level in ("level_a", "level_b"))
+    if is_clear_effect(outcome, row):
+        kind = "higher" if row["difference"] > 0 else "lower"
+        before, after = format_outcome_value_pair(outcome, row["level_a"], row["level_b"])
+    else:
+        kind = "equal" if before == after else "unclear"
+    return make_sentence(Message(_LEVELS[kind], subject=name_subject(results, selected), before=before, after=after))
+
+
+def find_usual_posture(results: StudyResults, shares: Mapping[str, float]) -> tuple[str, float]:
+    """Return a country's likeliest posture and its share of runs. Members of the hub's pact count as allies."""
+    shares = {name: shares.get(name, 0.0) for name in results.postures}  # their order decides a tie
+    if not any(map(results.manifest.has_hubless_pact, results.scenarios)):
+        shares = {**shares, ALLY: count_allies_and_members(shares), MEMBER: 0.0}
+    return find_likeliest_posture(shares, members_are_allies=False)
+
+
+def state_posture(results: StudyResults, before: Mapping[str, float], after: Mapping[str, float]) -> str:
+    """Say whether a country keeps its likeliest posture, given its share of runs in each."""
+    (old, _), (new, share) = find_usual_posture(results, before), find_usual_posture(results, after)
+    words = {"posture": results.posture_label(new), "share": format_percent(share)}
+    if old == new:
+        if after.get(MEMBER) and any(map(results.manifest.has_hubless_pact, results.scenarios)):
+            return Message(_KEPT_POSTURES[""], **words)  # members may stay allies too, but are not counted
+        return Message(_KEPT_POSTURES.get(new, _KEPT_POSTURES[""]), **words)
+    return Message(
+        "Its likeliest posture changes from “{old}” to “{posture}”, in {share} of runs.",
+        old=results.posture_label(old),
+        **words,
+    )
+
+
+def state_unsimulated_changes(results: StudyResults, scenario: str) -> list[str]:
+    """Return a headline that says how to add a country, if no change reaches one that is simulated."""
+    codes = list_unsimulated_changes(results.manifest, scenario)
+    if not codes:
+        return []
+    advice = Message("To simulate {code}, add --set add+={code}.", code=codes[0])
+    return [Message("No change reaches a simulated country."), advice]

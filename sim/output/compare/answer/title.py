@@ -1,0 +1,445 @@
+"""Choose and word the headline of a summary, which the screen, the figures, the reports and the page share."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping, Sequence
+from functools import partial
+from typing import NamedTuple
+
+from sim.common.schema.outcomes import ALL
+from sim.common.schema.stored_policies import list_builtin_policies
+from sim.common.schema.tables import ALL_RUNS, CONQUERED, IF_IMPOSED
+from sim.common.utils.formatting import format_fixed_decimals, format_number, format_percent
+from sim.common.utils.messages import Message, capitalize_first, make_possessive, make_sentence, translatable
+from sim.output.compare.answer.capability import list_countries_with_other_demographics, measure_capability
+from sim.output.compare.answer.country_rows import CAPABILITY, MIN_POSTURE_SHARE
+from sim.output.compare.answer.focus import Focus, choose_focus, find_selected_country, scope_outcome
+from sim.output.compare.answer.moves import LARGE_MOVE, MIN_RELIABLE_RUNS, describe_moves, is_move, is_moved_by_conquest
+from sim.output.compare.answer.offers import describe_refusal, list_new_offers
+from sim.output.compare.answer.parts import Change, Headline, ScenarioSummary, Topic
+from sim.output.compare.answer.rows import find_clear_change, has_alignment, rounds_to_zero
+from sim.output.compare.answer.standings import read_final_posture_shares
+from sim.output.compare.answer.subjects import state_levels, state_posture, state_unsimulated_changes
+from sim.output.shared.changed_countries import find_named_countries, list_changed_countries
+from sim.output.shared.figure_titles import is_finding
+from sim.output.shared.phrases import format_country_name, get_great_power_names, is_significant_row
+from sim.studies.analysis.caveats import list_imposed_conquests
+from sim.studies.analysis.main_outcomes import ALIGNMENT, ECONOMIC_LOSS
+from sim.studies.analysis.results import Row, StudyResults
+from sim.studies.analysis.scenario_facts import get_pact_formation_outcome, is_pact_the_only_change
+
+PACT_MOVES_NOTE = Message("A pact's members move by definition; its effect on outsiders is assumed.")
+
+_MAX_SENTENCES = 2
+_WITH_HUB = "hub_countries.end"
+
+# The largest effect on a cost, by its outcome, whether it is a rise, and whether other countries have one too.
+_COSTS = translatable(
+    {
+        (ECONOMIC_LOSS, True, True): "{country} loses most by {year}: {size}% of a year's GDP",
+        (ECONOMIC_LOSS, True, False): "{country} loses {size}% of a year's GDP by {year}",
+        (ECONOMIC_LOSS, False, True): "{country} gains most by {year}: {size}% of a year's GDP",
+        (ECONOMIC_LOSS, False, False): "{country} gains {size}% of a year's GDP by {year}",
+        ("effort.mean", True, True): "mean defence spending to {year} rises most in {country}, by {size}% of GDP",
+        ("effort.mean", True, False): "mean defence spending to {year} rises in {country}, by {size}% of GDP",
+        ("effort.mean", False, True): "mean defence spending to {year} falls most in {country}, by {size}% of GDP",
+        ("effort.mean", False, False): "mean defence spending to {year} falls in {country}, by {size}% of GDP",
+    }
+)
+
+# The smallest effects that make a headline.
+_MIN_SHARE_OF_RUNS = 0.10
+_MIN_LOSS = 5.0  # % of a year's GDP
+_MIN_SPENDING = 0.3  # % of GDP
+_MIN_CRISES = 0.05  # share of the baseline's crises
+_MIN_CLASHES = 0.005  # share of all clashes
+_MIN_CAPABILITY = 0.1  # % of the baseline's, in a country whose demographics differ
+
+# If none does, these are large enough that a sentence on alignment alone would read as "no effect".
+_MINOR_LOSS = 1.0
+
+
+class _Finding(NamedTuple):
+    """A sentence, with the outcome and the scope of its first number if `explain` can split that. False if empty."""
+
+    sentence: str = ""
+    subject: tuple[str, str] | None = None
+
+    def __bool__(self) -> bool:
+        return bool(self.sentence)
+
+
+def build_headline(results: StudyResults, summary: ScenarioSummary) -> Headline:
+    """State the focus, and then the most important other finding."""
+    findings = _collect_main_findings(results, summary)
+    refusal = {
+        Topic.REFUSAL: _Finding(describe_refusal(results, summary.scenario) if _can_tell_effects(summary) else "")
+    }
+    if any(findings.values()):
+        findings |= refusal
+    else:  # a refusal is the reason why little happens, so it comes first
+        findings = refusal | _collect_minor_findings(results, summary)
+    topics = [topic for topic, finding in findings.items() if finding]
+
+    if not summary.alignment.countries:  # the study lacks its table of levels, so it can have no subject
+        topics = topics[:_MAX_SENTENCES]
+        return Headline(tuple(topics), tuple(findings[topic].sentence for topic in topics))
+
+    find_largest = partial(_find_largest_effect, results, summary, [findings[topic] for topic in topics])
+    focus = choose_focus(results, summary.scenario, (), _find_pact_chance(results, summary), find_largest)
+    if focus is None:
+        return Headline((Topic.MOVES, Topic.MOVES), tuple(state_unsimulated_changes(results, summary.scenario)))
+
+    opening: list[str] = []
+    if focus.rule == "pact":
+        topics.sort(key=lambda topic: topic is not Topic.PACT)
+    elif focus.rule == "changed" and _can_tell_effects(summary) and has_alignment(results, summary.scenario):
+        opening = state_country(results, summary.scenario, focus.country)
+        stated = (None, (ALIGNMENT, focus.country))
+        topics = [topic for topic in topics if topic is Topic.REFUSAL or findings[topic].subject not in stated]
+        topics.sort(key=lambda topic: topic not in (Topic.WAR, Topic.PACT, Topic.CAPABILITY, Topic.REFUSAL))
+    topics = topics[: 1 if opening else _MAX_SENTENCES]
+    sentences = (*opening, *(findings[topic].sentence for topic in topics))
+    focus = focus.with_effect(sentences[0], _read_effect(results, summary, focus))
+    return Headline((*[Topic.MOVES] * len(opening), *topics), sentences, focus)
+
+
+def _find_largest_effect(results: StudyResults, summary: ScenarioSummary, findings: Sequence[_Finding]) -> Focus:
+    """Return the subject of the first number in some findings, or else an effect that fades, at its peak."""
+    for finding in findings[:_MAX_SENTENCES]:
+        if finding.subject and finding.subject[0] in results.outcomes:
+            return Focus("largest", scope_outcome(results, *finding.subject))
+    code, year = choose_country(results, summary)
+    return Focus("largest", scope_outcome(results, summary.alignment.countries[0].outcome.name, code), year)
+
+
+def _read_effect(results: StudyResults, summary: ScenarioSummary, focus: Focus) -> Row | None:
+    """Return the effect on the focus, as a row of the table `comparison`."""
+    selected = focus.selected
+    if not summary.baseline:
+        return None
+    if not focus.year and selected.outcome.name != CAPABILITY:
+        return results.effect_rows(selected.outcome.name, summary.scenario, selected.kind).get(selected.scope)
+    key = (f"countries.{selected.outcome.column}", selected.scope, focus.year or results.last_year)
+    for row in reversed(results.scenario_rows("paths", summary.scenario)):
+        if (row["quantity"], row["scope"], int(row["year"])) == key:
+            return {"level_a": row["mean"] - row["difference"], "level_b": row["mean"], "difference": row["difference"]}
+    return None
+
+
+def state_country(results: StudyResults, scenario: str, code: str) -> list[str]:
+    """Return a sentence on a country's alignment in the baseline and in a scenario, and one on its posture."""
+    row = results.effect_rows(ALIGNMENT, scenario, "country")[code]
+    shares = [read_final_posture_shares(results, name)[code] for name in (results.scenarios[0], scenario)]
+    posture = _describe_split(results, scenario, code) or state_posture(results, *shares)
+    return [state_levels(results, scope_outcome(results, ALIGNMENT, code), row), posture]
+
+
+def compose_figure_title(results: StudyResults, summary: ScenarioSummary) -> str:
+    """Return the title of the overview: the headline or, after `--country`, that country's."""
+    sentences: Sequence[str] = summary.headline.sentences
+    code = find_selected_country(results.manifest)
+    if code and _can_tell_effects(summary):
+        sentences = state_country(results, summary.scenario, code)
+    return "\n".join(sentences).removesuffix(".")
+
+
+def choose_country(results: StudyResults, summary: ScenarioSummary) -> tuple[str, int | None]:
+    """Return the largest mover that is not conquered and, if its move fades, the peak's year.
+
+    If nobody moves, it is a country that holds back, is attacked or is named by a change, or else the least committed.
+    """
+    moves, peaks = find_moves(summary), {effect.country: int(effect.year) for effect in summary.faded}
+    conquered = {*list_imposed_conquests(results.manifest.scenarios[summary.scenario])}
+    conquered.update(find_conquests(results, summary) if summary.baseline else ())
+    movers = sorted(moves, key=lambda code: -abs(moves[code].difference))
+    undecided = [row.scope for row in sorted(summary.alignment.countries, key=lambda row: abs(row.level))]
+    if summary.baseline:
+        named = set(list_changed_countries(results.manifest, summary.scenario))
+    else:
+        named = find_named_countries(results.manifest.scenarios[summary.scenario])
+    for _, invited in list_new_offers(results, summary.scenario):
+        named.update(invited)
+    undecided.sort(key=lambda code: code not in named)
+    candidates = [
+        *movers,
+        *peaks,
+        *list_holdouts(results, summary),
+        *(war.attacked for war in summary.wars),
+        *undecided,
+    ]
+    code = next((code for code in candidates if code not in conquered), candidates[0])
+    return code, peaks.get(code)
+
+
+def list_holdouts(results: StudyResults, summary: ScenarioSummary) -> list[str]:
+    """List the countries whose answers to an offer are not those of the baseline, the least willing first."""
+    votes = summary.pact.votes if summary.pact and summary.pact.has_new_votes else ()
+    return [vote.code for vote in sorted(votes, key=lambda vote: vote.willing) if vote.code in results.countries]
+
+
+def _find_pact_chance(results: StudyResults, summary: ScenarioSummary) -> str | None:
+    """Return the outcome of a pact's chance, if the baseline offers the pact too or the offer is the only change."""
+    pact = summary.pact
+    if pact is None or pact.is_imposed or not summary.baseline or summary.wars:
+        return None
+    is_asked = pact.change is not None or is_pact_the_only_change(results, summary.scenario)
+    return get_pact_formation_outcome(results, summary.scenario)[0] if is_asked else None
+
+
+def _collect_main_findings(results: StudyResults, summary: ScenarioSummary) -> dict[Topic, _Finding]:
+    """Return a sentence on each topic, the most important first. It is empty if the effect is small or unclear."""
+    has_effects = _can_tell_effects(summary)
+    findings = {}
+    if summary.wars:
+        war = summary.wars[0]
+        findings[Topic.WAR] = _Finding(
+            war.sentences[0], (results.find_conquest_outcome(summary.scenario), war.attacked)
+        )
+    elif has_effects:
+        findings[Topic.WAR] = _describe_conquest(results, summary, _MIN_SHARE_OF_RUNS)
+    findings[Topic.MOVES] = _describe_moves(results, summary, LARGE_MOVE) if has_effects else _Finding()
+    if summary.pact and not summary.pact.is_imposed:
+        chance, _ = get_pact_formation_outcome(results, summary.scenario)
+        findings[Topic.PACT] = _Finding(summary.pact.chance_sentence, (chance, ALL))
+    if has_effects:
+        aged = list_countries_with_other_demographics(results, summary.scenario)
+        findings[Topic.SIDE] = _describe_siding_with_challenger(results, summary)
+        findings[Topic.LOSS] = _describe_cost(results, _list_losses(results, summary), _MIN_LOSS)
+        spending = _list_clear_effects(results, summary, "effort.mean")
+        findings[Topic.SPENDING] = _describe_cost(results, spending, _MIN_SPENDING)
+        findings[Topic.CRISES] = _describe_crises(results, summary)
+        if aged:
+            findings[Topic.CAPABILITY] = _describe_capability(results, summary, aged)
+    return findings
+
+
+def _collect_minor_findings(results: StudyResults, summary: ScenarioSummary) -> dict[Topic, _Finding]:
+    """Say how little the countries move, and what changes nevertheless."""
+    if not _can_tell_effects(summary):
+        return {Topic.MOVES: _Finding(describe_alignment(results, summary))}
+    return {
+        Topic.MOVES: _describe_moves(results, summary, 0) or _Finding(describe_alignment(results, summary)),
+        Topic.LOSS: _describe_cost(results, _list_clear_effects(results, summary, ECONOMIC_LOSS), _MINOR_LOSS),
+    }
+
+
+def _can_tell_effects(summary: ScenarioSummary) -> bool:
+    return summary.baseline is not None and summary.runs >= MIN_RELIABLE_RUNS
+
+
+# --- Alignment ---
+
+
+def describe_alignment(results: StudyResults, summary: ScenarioSummary) -> str:
+    """Name the largest moves, however small. Without a baseline, count the countries on the hub's side."""
+    if summary.baseline is None:
+        row = summary.find_row(_WITH_HUB)
+        if row is None:
+            return Message("Where the countries stand in {year}.", year=summary.last_year)
+        return Message(
+            "On average, {count} of {total} countries are with {hub} in {year}.",
+            count=row.level_text,
+            total=len(summary.alignment.countries),
+            year=summary.last_year,
+            **get_great_power_names(results),
+        )
+    if summary.runs < MIN_RELIABLE_RUNS:
+        return Message("Too few runs to tell who moves.")
+    nobody = Message("By {year}, {moves}.", year=summary.last_year, moves=Message("no country has clearly moved"))
+    return (_describe_moves(results, summary, 0) or _describe_conquest(results, summary, 0)).sentence or nobody
+
+
+def _describe_moves(results: StudyResults, summary: ScenarioSummary, minimum: float) -> _Finding:
+    """Name the countries that move by choice. Empty if none moves by the minimum."""
+    conquests = find_conquests(results, summary)
+    moves = {code: move.difference for code, move in find_moves(summary).items() if code not in conquests}
+    if not any(round(abs(size), 2) >= minimum for size in moves.values()):
+        return _Finding()
+    sentence = Message("By {year}, {moves}.", year=summary.last_year, moves=describe_moves(results, moves))
+    largest = max(moves, key=lambda code: abs(moves[code]))
+    return _Finding(sentence, (summary.alignment.countries[0].outcome.name, largest))
+
+
+def _describe_conquest(results: StudyResults, summary: ScenarioSummary, minimum: float) -> _Finding:
+    rows = results.effect_rows(results.find_conquest_outcome(summary.scenario), summary.scenario, "country")
+    row = _select_largest([rows[code] for code in find_conquests(results, summary)], minimum)
+    if row is None:
+        return _Finding()
+    clause = Message(
+        "{country} is conquered by {year} in {share} of runs, instead of {before}", **_name_shares(results, row)
+    )
+    return _Finding(make_sentence(clause), (row["outcome"], row["scope"]))
+
+
+def _find_rise_with_challenger(results: StudyResults, scenario: str, code: str) -> Row | None:
+    """Add up the postures on the challenger's side, because a country's `side` counts its conquest too."""
+    postures = [name for name, side in results.posture_sides.items() if side < 0 and name != CONQUERED]
+    by_posture = [results.effect_rows(f"posture.{name}.end", scenario, "country") for name in postures]
+    rows = [effects[code] for effects in by_posture if code in effects]
+    total = {name: sum(row[name] for row in rows) for name in ("level_a", "level_b", "difference")}
+    is_clear = any(is_finding(row, len(results.countries)) for row in rows)
+    return {**total, "scope": code} if is_clear and total["difference"] > 0 else None
+
+
+def _describe_split(results: StudyResults, scenario: str, code: str) -> str:
+    """Say that a country ends on each side clearly more often, which its mean alignment hides. Else empty."""
+    with_challenger = _find_rise_with_challenger(results, scenario, code)
+    with_hub = results.effect_rows(_WITH_HUB, scenario, "country").get(code)
+    if not with_challenger or not with_hub or _WITH_HUB in results.custom_outcomes:
+        return ""
+    if (
+        not is_significant_row(with_hub)
+        or min(with_hub["difference"], with_challenger["difference"]) < MIN_POSTURE_SHARE
+    ):
+        return ""
+    clause = Message(
+        "{country} goes either way by {year}: it sides with {hub} in {hub_share} of runs instead of {hub_before}, "
+        "and with {challenger} in {share} instead of {before}",
+        hub_share=format_percent(with_hub["level_b"]),
+        hub_before=format_percent(with_hub["level_a"]),
+        **_name_shares(results, with_challenger),
+        **get_great_power_names(results),
+    )
+    return make_sentence(clause)
+
+
+def _describe_siding_with_challenger(results: StudyResults, summary: ScenarioSummary) -> _Finding:
+    rises = [_find_rise_with_challenger(results, summary.scenario, code) for code in results.countries]
+    row = _select_largest(list(filter(None, rises)), _MIN_SHARE_OF_RUNS)
+    if row is None:
+        return _Finding()
+    if split := _describe_split(results, summary.scenario, row["scope"]):
+        return _Finding(split, (ALIGNMENT, row["scope"]))
+    clause = Message(
+        "{country} sides with {challenger} in {year} in {share} of runs, instead of {before}",
+        **_name_shares(results, row),
+        **get_great_power_names(results),
+    )
+    return _Finding(make_sentence(clause), (ALIGNMENT, row["scope"]))
+
+
+def _name_shares(results: StudyResults, row: Row) -> dict[str, str]:
+    """Return a country's share of runs in both scenarios as template arguments."""
+    return {
+        "country": format_country_name(results, row["scope"]),
+        "year": str(results.last_year),
+        "share": format_percent(row["level_b"]),
+        "before": format_percent(row["level_a"]),
+    }
+
+
+def find_moves(summary: ScenarioSummary, basis: str = ALL_RUNS) -> dict[str, Change]:
+    """Return the changes in alignment that a map colours, because they are clear and not tiny, by country code."""
+    moves = {}
+    for row in summary.alignment.countries:
+        change = row.changes.get(basis)
+        if change and is_move(change):
+            moves[row.scope] = change
+    return moves
+
+
+def find_conquests(results: StudyResults, summary: ScenarioSummary, basis: str = ALL_RUNS) -> list[str]:
+    """List the countries that move mainly because they are clearly conquered more or less often, which is no choice."""
+    if basis == IF_IMPOSED:
+        effects = results.scenario_rows("pact_effects", summary.scenario)
+        rows = {row["scope"]: row for row in effects if row["outcome"] == "conquered.end"}
+    else:
+        rows = dict(results.effect_rows("conquered.end", summary.scenario, "country"))
+    more_conquered = {code: row["difference"] for code, row in rows.items() if is_significant_row(row)}
+    moves = find_moves(summary, basis)
+    return [code for code, move in moves.items() if is_moved_by_conquest(move.difference, more_conquered.get(code, 0))]
+
+
+def find_new_conquests(results: StudyResults, summary: ScenarioSummary, basis: str = ALL_RUNS) -> list[str]:
+    """List the countries that figures mark as conquered: those that move because they are conquered more often."""
+    moves = find_moves(summary, basis)
+    return [code for code in find_conquests(results, summary, basis) if moves[code].difference < 0]
+
+
+# --- Costs, crises and capability ---
+
+
+def _describe_cost(results: StudyResults, effects: list[Row], minimum: float) -> _Finding:
+    """State the largest of some countries' effects on their economic loss or their defence spending."""
+    row = _select_largest(effects, minimum)
+    if row is None:
+        return _Finding()
+    outcome, size = results.outcomes[row["outcome"]], row["difference"]
+    others = [other["difference"] for other in effects if other is not row]
+    is_shared = any(other * size > 0 and not rounds_to_zero(outcome, other) for other in others)
+    clause = Message(
+        _COSTS[outcome.name, size > 0, is_shared],
+        country=format_country_name(results, row["scope"]),
+        year=results.last_year,
+        size=format_fixed_decimals(abs(size), outcome.decimals),
+    )
+    return _Finding(make_sentence(clause), (outcome.name, row["scope"]))
+
+
+def _describe_crises(results: StudyResults, summary: ScenarioSummary) -> _Finding:
+    """State the change in crises, and that in clashes won if one of them is a gain and the other a loss."""
+    before, after = (results.manifest.scenarios[name] for name in (results.scenarios[0], summary.scenario))
+    if list_builtin_policies(before, "war", "conquest") != list_builtin_policies(after, "war", "conquest"):
+        return _Finding()  # the scenario itself adds or ends crises
+    crises = _find_regional_effect(results, summary, "crises.sum")
+    if crises is None or crises.before == 0 or abs(crises.difference) < _MIN_CRISES * crises.before:
+        return _Finding()
+    rises = crises.difference > 0
+    clause = Message(
+        "crises to {year} rise by {share}" if rises else "crises to {year} fall by {share}",
+        share=format_percent(abs(crises.difference) / crises.before),
+        year=summary.last_year,
+    )
+    clashes = _find_regional_effect(results, summary, "flashpoint_deterrence.mean")
+    if clashes and abs(clashes.difference) >= _MIN_CLASHES and (clashes.difference > 0) == rises:
+        clause = Message(
+            "{crises}, but defenders win more often" if rises else "{crises}, but defenders win less often",
+            crises=clause,
+        )
+    return _Finding(make_sentence(clause), ("crises.sum", ALL))
+
+
+def _describe_capability(results: StudyResults, summary: ScenarioSummary, codes: Collection[str]) -> _Finding:
+    changes = measure_capability(results, summary.scenario)
+    code = _find_largest_change(changes, codes)
+    if code is None or abs(changes[code].difference) < _MIN_CAPABILITY:
+        return _Finding()
+    sentence = Message(
+        "{owner} forces are {share} weaker in {year}."
+        if changes[code].difference < 0
+        else "{owner} forces are {share} stronger in {year}.",
+        owner=make_possessive(format_country_name(results, code)),
+        share=f"{format_number(abs(changes[code].difference), 2)}%",
+        year=summary.last_year,
+    )
+    return _Finding(capitalize_first(sentence), (CAPABILITY, code))
+
+
+def _find_largest_change(changes: Mapping[str, Change], codes: Collection[str]) -> str | None:
+    clear = [code for code, change in changes.items() if change.is_clear and code in codes]
+    return max(clear, key=lambda code: abs(changes[code].difference), default=None)
+
+
+def _list_losses(results: StudyResults, summary: ScenarioSummary) -> list[Row]:
+    return [row for row in _list_clear_effects(results, summary, ECONOMIC_LOSS) if row["difference"] > 0]
+
+
+def _list_clear_effects(results: StudyResults, summary: ScenarioSummary, outcome: str) -> list[Row]:
+    """List the countries' effects on a built-in outcome that are not noise, given that the largest will be picked."""
+    regional = summary.find_row(outcome)
+    if regional is None or not regional.is_builtin:
+        return []
+    rows = results.effect_rows(outcome, summary.scenario, "country")
+    return [row for row in rows.values() if is_finding(row, len(rows))]
+
+
+def _select_largest(rows: list[Row], minimum: float) -> Row | None:
+    large = [row for row in rows if round(abs(row["difference"]), 6) >= minimum]
+    return max(large, key=lambda row: abs(row["difference"]), default=None)
+
+
+def _find_regional_effect(results: StudyResults, summary: ScenarioSummary, outcome: str) -> Change | None:
+    """Return the effect on a built-in outcome, unless it may be noise or is too small to show."""
+    row = summary.find_row(outcome)
+    return find_clear_change(row, ALL_RUNS) if row and row.is_builtin else None

@@ -1,0 +1,130 @@
+"""Summarise the answers to the first offer of a pact: who holds back, and its largest cost."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Sequence
+
+from sim.common.schema.tables import PACT_TERMS
+from sim.common.utils.formatting import NEGLIGIBLE_UTILITY, format_signed
+from sim.common.utils.messages import Message, join_commas
+from sim.common.utils.text_table import TextTable
+from sim.output.compare.answer.parts import Vote
+from sim.output.compare.answer.shares import format_share
+from sim.output.shared.pacts import (
+    NEAR_CERTAIN,
+    describe_domestic_obstacles,
+    is_voluntary_refusal,
+    read_hub_share,
+    read_terms,
+)
+from sim.output.shared.phrases import get_great_power_names
+from sim.studies.analysis.results import Row, StudyResults
+from sim.studies.analysis.scenario_facts import find_year_of_offer
+
+
+def list_votes(results: StudyResults, scenario: str, *, compares: bool = False) -> list[Vote]:
+    """List the answers of the invited countries and of the hub. With `compares`, add the baseline's if it differs."""
+    shares = _format_shares(results, scenario)
+    before = _format_shares(results, results.scenarios[0]) if compares else {}
+
+    def build_vote(code: str, name: str, willing: float, cost: str) -> Vote:
+        share = shares[code]
+        if before.get(code, share) != share:
+            share = Message("{before} -> {after}", before=before[code], after=share)
+        text = Message(
+            "{country} {share} ({cost})" if cost else "{country} {share}",
+            country=name,
+            share=share,
+            cost=cost,
+        )
+        return Vote(code, name, float(willing), share, cost, text)
+
+    votes = []
+    for row in sorted(results.scenario_rows("pact_votes", scenario), key=lambda row: str(row["country"])):
+        name = results.manifest.country(row["country"])
+        cost = name_largest_cost(results, row) if row["signs"] < NEAR_CERTAIN else ""
+        votes.append(build_vote(row["country"], name, row["signs"], cost))
+
+    hub = results.manifest.facts.hub
+    is_asked = needs_hub_consent(results, scenario)
+    if hub and hub.code in shares and (is_asked or (before and needs_hub_consent(results, results.scenarios[0]))):
+        consents = read_hub_share(results, scenario, "hub_consents")
+        cost = Message("America First") if is_asked else ""
+        votes.append(build_vote(hub.code, get_great_power_names(results)["hub"], consents, cost))
+    return votes
+
+
+def has_new_votes(results: StudyResults, scenario: str) -> bool:
+    """Return whether a scenario has answers that, as they are shown, are not those of the baseline."""
+    shares = _format_shares(results, scenario)
+    return bool(shares) and not (results.is_comparison and shares == _format_shares(results, results.scenarios[0]))
+
+
+def needs_hub_consent(results: StudyResults, scenario: str) -> bool:
+    """Return whether the hub refuses a scenario's pact in some runs."""
+    return read_hub_share(results, scenario, "hub_consents") < 1
+
+
+def find_common_year_of_offer(results: StudyResults, scenario: str) -> int | None:
+    """Return the year of a scenario's first offer, unless the baseline's answers are those of another year."""
+    year = find_year_of_offer(results, scenario)
+    baseline = results.scenarios[0]
+    if results.scenario_rows("pact_votes", baseline) and find_year_of_offer(results, baseline) != year:
+        return None
+    return year
+
+
+def describe_votes(votes: Sequence[Vote], year: int | None) -> str:
+    """Put the answers in a sentence. Empty if there are none."""
+    if not votes:
+        return ""
+    return Message(
+        "Willing at the first offer, in {year} (largest cost): {votes}."
+        if year
+        else "Willing at the first offer (largest cost): {votes}.",
+        year=year or "",
+        votes=join_commas([vote.text for vote in votes]),
+    )
+
+
+def _format_shares(results: StudyResults, scenario: str) -> dict[str, str]:
+    """Return how often each invited country and the hub are willing to sign, by code."""
+    shares = {row["country"]: row["signs"] for row in results.scenario_rows("pact_votes", scenario)}
+    consents = read_hub_share(results, scenario, "hub_consents")
+    if results.manifest.facts.hub and not math.isnan(consents):
+        shares[results.manifest.facts.hub.code] = consents
+    return {code: format_share(share, results.world_count) for code, share in shares.items()}
+
+
+def name_largest_cost(results: StudyResults, vote: Row) -> str:
+    """Name what weighs most against signing: a utility term, or the part of domestic politics behind it."""
+    if not is_voluntary_refusal(vote):
+        return Message("set by the scenario")
+    terms = read_terms(vote)
+    term = min(terms, key=terms.__getitem__)
+    obstacle = describe_domestic_obstacles(results, vote["scenario"], vote["country"], 1) if term == "home" else ""
+    return obstacle or results.term_label(term)
+
+
+def list_relevant_pact_vote_terms(votes: Sequence[Row]) -> list[str]:
+    """List the utility terms that are not negligible for at least one row of the `pact_votes` table."""
+
+    def is_relevant(term: str) -> bool:
+        return any(abs(read_terms(vote)[term]) >= NEGLIGIBLE_UTILITY for vote in votes)
+
+    return [term for term in PACT_TERMS if is_relevant(term)]
+
+
+def build_pact_utility_table(results: StudyResults, scenario: str) -> TextTable:
+    """Tabulate what each utility term adds to signing, for each invited country."""
+    votes = results.scenario_rows("pact_votes", scenario)
+    terms = list_relevant_pact_vote_terms(votes)
+    rows = []
+    for vote in votes:
+        utilities = [format_signed(vote[column]) for column in (*terms, "worth")]
+        rows.append((results.manifest.country(vote["country"]), *utilities))
+
+    headers = ("Country", *map(results.term_label, terms), "Net")
+    note = "Utility is relative to the country's current posture, if all who are still willing sign too."
+    return TextTable(headers, rows, "Utility of signing the pact, % of GDP a year", note)

@@ -1,0 +1,1 @@
+"""Lay out the screen of a run or comparison."""

@@ -1,1 +1,0 @@
-"""Say why a country chooses its posture, and tell the story of one run."""

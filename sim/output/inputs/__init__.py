@@ -1,0 +1,1 @@
+"""What `countries` and `evidence` print."""

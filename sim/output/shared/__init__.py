@@ -1,0 +1,1 @@
+"""Phrases and terminal layouts that several commands share."""

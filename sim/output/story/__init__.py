@@ -1,0 +1,1 @@
+"""Tell the story of one run."""

@@ -1,0 +1,199 @@
+"""State the leading effects of a grid, and the baseline from which they are measured."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from itertools import product
+
+import numpy as np
+
+from sim.common.schema.tables import CONQUERED
+from sim.common.utils.formatting import format_outcome_value, format_percent, join_words
+from sim.common.utils.messages import make_sentence
+from sim.output.compare.answer.capability import DEMOGRAPHIC_PARAMETERS
+from sim.output.compare.answer.country_rows import CAPABILITY, MIN_POSTURE_SHARE
+from sim.output.compare.answer.moves import LARGE_MOVE, MIN_RELIABLE_RUNS
+from sim.output.compare.answer.parts import Change
+from sim.output.compare.answer.subjects import find_usual_posture, name_subject
+from sim.output.sweep.country_rows import read_country_rows
+from sim.output.sweep.outcomes import SweptOutcome, is_country_alignment
+from sim.output.sweep.row_reader import SweepRowReader
+from sim.output.sweep.summary_parts import BASELINE, Cell, SweepEffect
+from sim.studies.sweeps.overview import SCENARIO_NUMBER
+from sim.studies.sweeps.results.unswept import format_baseline_value
+
+_MAX_ENDS = 3
+_NO_BASELINE = "This sweep has no baseline, so effects are measured from its first value."
+
+
+class HeadlineWriter:
+    """Words the effects of a grid."""
+
+    def __init__(self, reader: SweepRowReader) -> None:
+        self._reader = reader
+        self._results = reader.results
+        self._manifest = reader.results.manifest
+        self._axes = [factor for factor in reader.factors if factor.number != SCENARIO_NUMBER]
+
+    def list_ends(self, effect: SweepEffect) -> list[Cell]:
+        """Return the cells that a headline gives: the two ends or, of many corners or names, the two extreme ones."""
+        levels: list[Sequence[int]] = [[level] for level in effect.cell]
+        for position in self._list_reaching_axes(effect.cell):
+            axis = self._axes[position]
+            levels[position] = (0, len(axis) - 1) if axis.values else range(len(axis))
+        cells = list(product(*levels))
+        if len(cells) > _MAX_ENDS:
+            cells.sort(key=lambda cell: effect.row.means[cell])
+            cells = sorted([cells[0], cells[-1]])
+        return cells
+
+    def list_varied(self, scenario: str) -> Iterator[str]:
+        """Yield the range of each dimension, with its value in a scenario's baseline."""
+        for axis in self._axes:
+            row = self._results.rows("dimensions")[axis.number - 1]
+            old = format_baseline_value(self._results, row, scenario)
+            varied = (name for name in self._results.scenarios if self._manifest.is_varied(name, axis.number))
+            if old and any(format_baseline_value(self._results, row, name) != old for name in varied):
+                old = f"of “{self._manifest.title(scenario)}”: {old}"
+            yield axis.span + (f" (baseline {old})" if old else "")
+
+    def state(self, effect: SweepEffect) -> str:
+        """Give a row's level at both ends. A verb such as "rises" would guess from which end the user reads."""
+        cells = sorted({*self.list_ends(effect), effect.cell})  # the largest effect may lie between them
+        levels = self._format_levels(effect, cells)
+        *first, last = (f"{levels[cell]} {self._name_levels(cell)}" for cell in cells)
+        subject = name_subject(self._results, effect.row.selected) + self._place(effect.cell)
+        if not self._manifest.is_varied(self._reader.get_scenario(effect.cell)):
+            return make_sentence(f"{subject} is {levels[effect.cell]}; that scenario is not varied")
+        verb = "is" if self._differ_clearly(effect, cells) else "does not clearly change:"
+        return make_sentence(f"{subject} {verb} {', '.join(first)}, and {last}")
+
+    def state_course(self, effect: SweepEffect) -> str:
+        """Give a row's level in the baseline and, for a country, where it crosses zero and changes its posture."""
+        row = effect.row
+        sentences = [_NO_BASELINE]
+        if row.baselines is not None:
+            level = format_outcome_value(row.selected.outcome, row.baselines[effect.cell])
+            baseline = "the baseline" if len(self._results.scenarios) == 1 else "that scenario, unvaried,"
+            sentences = [f"In {baseline} it is {level}."]
+        if is_country_alignment(self._results, row.selected) and effect.change.is_clear and effect.size >= LARGE_MOVE:
+            sentences += [self._locate_zero(effect), self._state_postures(effect)]
+        if is_country_alignment(self._results, row.selected):
+            sentences.append(self._state_split(effect))
+        if any(path.endswith(DEMOGRAPHIC_PARAMETERS) for path in self._manifest.options["dimensions"]):
+            sentences.append(self._state_capability(effect))
+        return " ".join(filter(None, sentences))
+
+    def _state_capability(self, effect: SweepEffect) -> str:
+        """Give a country's capability at both ends, because demographics change that more than its alignment."""
+        if not is_country_alignment(self._results, effect.row.selected):
+            return ""
+        for row, _ in read_country_rows(self._reader, effect.row.selected.scope):
+            change = row.find_change(BASELINE, effect.cell)
+            if row.selected.outcome.name == CAPABILITY and change and change.is_clear:
+                index = row.relate_to_baseline(as_index=True).means
+                phrases = [f"{index[cell]:.0f} {self._name_levels(cell)}" for cell in self.list_ends(effect)]
+                return f"Its military capability (baseline = 100) is {join_words(phrases)}."
+        return ""
+
+    def _state_split(self, effect: SweepEffect) -> str:
+        """Say that a country ends on each side clearly more often, which its mean alignment hides."""
+        by_side: dict[float, list[Change]] = {1: [], 0: [], -1: []}
+        for row, posture in read_country_rows(self._reader, effect.row.selected.scope):
+            if posture not in ("", CONQUERED) and (change := row.find_change(BASELINE, effect.cell)):
+                by_side[np.sign(self._results.posture_sides[posture])].append(change)
+        shares = []
+        for changes in (by_side[1], by_side[-1]):
+            before, after = sum(change.before for change in changes), sum(change.after for change in changes)
+            if after - before < MIN_POSTURE_SHARE or not any(change.is_clear for change in changes):
+                return ""
+            shares.append(f"in {format_percent(after)} of runs instead of {format_percent(before)}")
+        sides = self._results.insert_power_names(f"with {{hub}} {shares[0]}, and with {{challenger}} {shares[1]}")
+        return f"It goes either way {self._name_levels(effect.cell)}: it sides {sides}."
+
+    def _locate_zero(self, effect: SweepEffect) -> str:
+        across, *others = self._axes
+        is_below = np.moveaxis(effect.row.means, 0, -1)[effect.cell[1:]] < 0
+        crossings = np.flatnonzero(is_below[1:] != is_below[:-1]).tolist()
+        if others or len(across.values) < 3 or len(crossings) != 1:
+            return ""
+        return f"Alignment crosses zero between {across.labels[crossings[0]]} and {across.labels[crossings[0] + 1]}."
+
+    def _state_postures(self, effect: SweepEffect) -> str:
+        """Name the likeliest posture at each end, if it differs between them."""
+        rows = {posture: row for row, posture in read_country_rows(self._reader, effect.row.selected.scope) if posture}
+        if not rows:
+            return ""
+        postures = {}
+        for cell in self.list_ends(effect):
+            posture, _ = find_usual_posture(self._results, {name: row.means[cell] for name, row in rows.items()})
+            postures[cell] = self._results.posture_label(posture)
+        phrases = [f"“{posture}” {self._name_levels(cell)}" for cell, posture in postures.items()]
+        return f"Its likeliest posture is {join_words(phrases)}." if len(set(postures.values())) > 1 else ""
+
+    def name_point(self, cell: Cell) -> str:
+        """Name a cell by its values, such as "US tariff: 50%"."""
+        levels = {axis.number: level for axis, level in zip(self._axes, cell, strict=False)}
+        scenario = self._reader.get_scenario(cell)
+        changes = []
+        for dimension, axis in zip(self._results.rows("dimensions"), self._reader.grid.axes, strict=True):
+            if not self._manifest.is_varied(scenario, dimension["number"]):
+                continue
+            new = axis.format_level(levels.get(dimension["number"], 0))
+            changes.append(f"{axis.bare_title}: {new}")
+        return "; ".join(changes)
+
+    def _format_levels(self, effect: SweepEffect, cells: Sequence[Cell]) -> dict[Cell, str]:
+        return {cell: format_outcome_value(effect.row.selected.outcome, effect.row.means[cell]) for cell in cells}
+
+    def _differ_clearly(self, effect: SweepEffect, cells: Sequence[Cell]) -> bool:
+        """Return whether some cells have visibly different levels, and a paired change along a dimension is clear."""
+        changes = [effect.row.find_change(axis, cell) for axis in range(len(self._axes)) for cell in cells]
+        known = list(filter(None, changes)) or [effect.change]
+        return len(set(self._format_levels(effect, cells).values())) > 1 and any(change.is_clear for change in known)
+
+    def state_no_effect(self, selected: SweptOutcome | None) -> str:
+        """Say that no country moves, or that an outcome has no effect to state."""
+        if self._manifest.replicates < MIN_RELIABLE_RUNS:
+            return "Too few runs to tell who moves."
+        if selected is None:
+            return "The varied values move no country clearly."
+        return make_sentence(f"{name_subject(self._results, selected)} cannot be compared after a scripted conquest")
+
+    def state_difference(self, effect: SweepEffect | None) -> str:
+        """State a difference from the first scenario and, along a single dimension, its size at both ends."""
+        if effect is None:
+            reaches_all = all(map(self._manifest.is_varied, self._results.scenarios))
+            condition = " at equal values" if self._axes and reaches_all else ""
+            return f"{self._reader.factors[-1].span}: no country moves clearly{condition}."
+        cells = {effect.cell}
+        if len(self._axes) == 1:
+            cells.update((level, effect.cell[-1]) for level in (0, len(self._axes[0]) - 1))
+        unit = " points" if effect.row.selected.outcome.display == "percent" else ""
+        sizes = []
+        for cell in sorted(cells):
+            if change := effect.row.find_change(effect.reference, cell):
+                place = f" {self._name_levels(cell, range(len(self._axes)))}" if self._axes else ""
+                sizes.append(f"{change.text}{unit}{place}")
+        first, other = map(self._manifest.title, (self._results.scenarios[0], self._reader.get_scenario(effect.cell)))
+        subject = name_subject(self._results, effect.row.selected)
+        return f"“{other}” instead of “{first}” changes {subject} by {join_words(sizes)}."
+
+    def _list_reaching_axes(self, cell: Cell) -> Sequence[int]:
+        """Return the positions of the dimensions that vary in a cell's scenario, or of all if none does."""
+        scenario = self._reader.get_scenario(cell)
+        positions = range(len(self._axes))
+        reaching = [index for index in positions if self._manifest.is_varied(scenario, self._axes[index].number)]
+        return reaching or positions
+
+    def _name_levels(self, cell: Cell, positions: Sequence[int] = ()) -> str:
+        positions = positions or self._list_reaching_axes(cell)
+        axes = [self._reader.grid.axes[factor.number - 1] for factor in self._axes]
+        levels = join_words([axes[position].format_level(cell[position]) for position in positions])
+        first = positions[0]
+        return levels if axes[first].prefix else f"{self._axes[first].preposition} {levels}"
+
+    def _place(self, cell: Cell) -> str:
+        if len(self._results.scenarios) == 1:
+            return ""
+        return f" in “{self._manifest.title(self._reader.get_scenario(cell))}”"

@@ -1,0 +1,283 @@
+"""Assemble the summary of a grid of up to two dimensions from a sweep's tables."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+
+import numpy as np
+
+from sim.common.schema.manifest import find_measured_years
+from sim.common.schema.outcomes import ALL
+from sim.common.schema.outcomes.resolver import ScopedOutcome
+from sim.common.utils.formatting import MINUS, SMALLEST_MOVE, append_unit_to_label
+from sim.output.compare.answer.build import warn_of_few_runs
+from sim.output.compare.answer.capability import INDEX_UNIT, iter_power_outcomes
+from sim.output.compare.answer.context import build_context
+from sim.output.compare.answer.focus import Focus, choose_focus, scope_outcome
+from sim.output.compare.answer.moves import LARGE_MOVE, MIN_RELIABLE_RUNS
+from sim.output.compare.answer.rows import build_alignment, build_outcome_rows, build_side_rows
+from sim.output.compare.answer.simulated import list_changed_paths
+from sim.output.compare.answer.subjects import state_unsimulated_changes
+from sim.output.sweep.headline import HeadlineWriter
+from sim.output.sweep.labels import name_last_year, relabel_outcome
+from sim.output.sweep.leading_effects import EffectFinder
+from sim.output.sweep.outcomes import (
+    KEY_OUTCOMES,
+    SweptOutcome,
+    find_swept_outcome,
+    is_country_alignment,
+    list_outcomes_in_table_order,
+    list_requested_outcomes,
+    list_stored_keys,
+    select_shown_outcomes,
+)
+from sim.output.sweep.pact_offers import choose_pact_chance, describe_late_offers, is_offer_varied
+from sim.output.sweep.row_reader import SweepRowReader
+from sim.output.sweep.summary_parts import SweepRow, SweepSummary
+from sim.studies.analysis.main_outcomes import ECONOMIC_LOSS, PACT_CHANCES, list_cost_outcomes
+from sim.studies.analysis.results import SELECTION_OPTION, StudyResults
+from sim.studies.analysis.scenario_facts import has_pact, has_tariff_on_challenger
+from sim.studies.sweeps.overview import ALIGNMENT, BASELINE_TABLE
+
+NOT_A_FORECAST = "This is not a forecast."
+_MEANS_NOTE = f"Means of all runs; a conquered country counts as {MINUS}1. {NOT_A_FORECAST}"
+
+_MIN_LOSS = 0.05
+"""A smaller change in the economic loss, in % of a year's GDP, would be shown as zero."""
+
+
+def has_sweep_summary(results: StudyResults) -> bool:
+    """Return whether a sweep is a grid of up to two dimensions whose points are shown one by one."""
+    return "summary" in results.tables and "points" in results.tables
+
+
+def build_sweep_summary(results: StudyResults, selected: Sequence[ScopedOutcome] = ()) -> SweepSummary:
+    """Summarise a grid. If outcomes are `selected`, they replace the countries and the other outcomes."""
+    reader = SweepRowReader(results)
+    outline = _outline_comparison(results)
+    countries = list(_iter_country_rows(reader, outline))
+    outcomes = _list_outcome_rows(reader, outline, has_countries=bool(countries))
+    settings = list(_describe_settings(reader))
+    notes = [*warn_of_few_runs(results), _MEANS_NOTE]
+    if countries and not selected and has_tariff_on_challenger(results.manifest, results.scenarios):
+        notes.insert(0, "GDP is that of the last year. GDP lost is a total, in % of a year's GDP.")
+        shown = {row.selected.key for row in outcomes}
+        outcomes += [row for row in _list_trade_war_rows(reader, countries) if row.selected.key not in shown]
+    if countries and not selected:
+        settings += _point_to_economic_loss(reader, countries, outcomes)
+    elif "overview" not in results.tables and not selected:
+        notes.insert(0, "An older version made this sweep; run it again to see each country.")
+    scale = results.insert_power_names(f"{{challenger}} {MINUS}1, {{hub}} +1")
+    summary = SweepSummary(
+        factors=reader.factors,
+        findings=(),
+        settings=tuple(settings),
+        alignment_heading=f"Alignment in {name_last_year(results.manifest)} ({scale})",
+        countries=tuple(countries),
+        outcomes=tuple(outcomes),
+        notes=tuple(notes),
+    )
+    if countries:
+        rows = {row.selected.key: row for row in (*countries, *outcomes)}
+        asked = [rows[outcome.key] for outcome in list_requested_outcomes(results) if outcome.key in rows]
+        for_countries = [row for row in asked if row.selected.key in results.manifest.options.get(SELECTION_OPTION, ())]
+        summary = _add_findings(reader, summary, for_countries or asked)
+    return select_from_summary(reader, summary, list(map(SweptOutcome.from_scoped, selected))) if selected else summary
+
+
+def select_from_summary(reader: SweepRowReader, whole: SweepSummary, selected: Sequence[SweptOutcome]) -> SweepSummary:
+    """Summarise only some outcomes."""
+    if all(is_country_alignment(reader.results, outcome) for outcome in selected):
+        rows = tuple(reader.read(outcome, outcome.scope_name) for outcome in selected)
+        summary = replace(whole, countries=rows, outcomes=())
+    else:
+        rows = tuple(replace(reader.read_selected(outcome), is_requested=True) for outcome in selected)
+        summary = replace(whole, countries=(), outcomes=rows)
+    return _add_findings(reader, summary, rows, is_selection=True) if whole.findings else summary
+
+
+def list_row_caveats(results: StudyResults, rows: Sequence[SweepRow]) -> list[str]:
+    """Return the caveats of a sweep and of some of its rows."""
+    caveats = build_context(results).list_caveats(row.selected for row in rows)
+    if len(results.scenarios) > 1 and any(row.is_relative for row in rows):
+        title = results.manifest.title(results.scenarios[0])
+        caveats.append(f"Indices and extra losses are relative to the baseline of “{title}”.")
+    return caveats
+
+
+def select_outcomes_to_draw(results: StudyResults, text: str | None, countries: Sequence[str]) -> list[SweptOutcome]:
+    """Return the outcome that a user names, once for each of the given countries, or else the screen's main one."""
+    if countries:
+        return [find_swept_outcome(results, f"{text or 'alignment'}.{code}") for code in countries]
+    if text:
+        return [find_swept_outcome(results, text)]
+    focus = build_sweep_summary(results).focus if "overview" in results.tables else None
+    if requested := list_requested_outcomes(results):
+        subject = SweptOutcome.from_scoped(focus.selected) if focus and focus.rule == "selected" else requested[0]
+        return [outcome for outcome in requested if _is_same_measure(outcome, subject)]
+    if focus and focus.selected.outcome.name in results.manifest.options["outcomes"]:
+        return [find_swept_outcome(results, focus.selected.key)]
+    return select_shown_outcomes(results)[0][:1]
+
+
+def _is_same_measure(one: SweptOutcome, other: SweptOutcome) -> bool:
+    return one.outcome.name == other.outcome.name and one.kind == other.kind
+
+
+# --- The findings ---
+
+
+def _add_findings(
+    reader: SweepRowReader, summary: SweepSummary, asked: Sequence[SweepRow], *, is_selection: bool = False
+) -> SweepSummary:
+    """Lead with the focus. The pact's chance and a large move get a line each."""
+    results = reader.results
+    finder = EffectFinder(results, reader.factors)
+    writer = HeadlineWriter(reader)
+    rows = {row.selected.key: row for row in (*summary.countries, *summary.outcomes, *asked)}
+    chance = next((key for key in rows if key in PACT_CHANCES and is_offer_varied(results)), None)
+    largest = None if is_selection else finder.find_largest(summary.countries, summary.outcomes)
+    by_size = Focus("largest", largest.row.selected) if largest else None
+    focus = choose_focus(results, "", [row.selected for row in asked], chance, lambda: by_size)
+    subject = rows.get(focus.selected.key) if focus else None
+    is_reliable = results.manifest.replicates >= MIN_RELIABLE_RUNS
+    headline = finder.locate(subject) if subject and finder.axes and is_reliable else None
+
+    findings = state_unsimulated_changes(results, "")
+    if focus and headline:
+        findings += [writer.state(headline), writer.state_course(headline)]
+        numbers = reader.describe_change(headline.cell, headline.change)
+        spans = tuple(axis.span for axis in reader.grid.axes if len(axis) > 1)
+        focus = focus._replace(sentence=findings[0], numbers=numbers, varied=spans)
+    elif finder.axes and not findings:
+        findings.append(writer.state_no_effect(subject.selected if subject else None))
+    scenario = reader.get_scenario(headline.cell) if headline else results.scenarios[-1]
+    if finder.axes:
+        if summary.has_baseline and list_changed_paths(results, scenario):
+            findings.append("The baseline has the changed values too.")
+        others = [finder.locate(rows[chance]) if chance and is_reliable and not is_selection else None]
+        if largest and (largest.size >= LARGE_MOVE or not is_country_alignment(results, largest.row.selected)):
+            others.append(largest)
+        findings += [writer.state(other) for other in others if other and other.row is not subject]
+        findings += describe_late_offers(results)
+    if len(results.scenarios) > 1 and is_reliable:
+        named = [row for row in asked if _is_same_measure(row.selected, asked[0].selected)]
+        subjects = (named, finder.select_named(summary.countries), summary.countries)
+        difference = next(filter(None, map(finder.find_between_scenarios, subjects)), None)
+        if difference or not is_selection:
+            findings.append(writer.state_difference(difference))
+    ranges = tuple(writer.list_varied(scenario))
+    return replace(summary, findings=tuple(filter(None, findings)), focus=focus, headline=headline, ranges=ranges)
+
+
+def _list_trade_war_rows(reader: SweepRowReader, countries: Sequence[SweepRow]) -> list[SweepRow]:
+    """List the powers' GDP and the loss of the country that is affected most, all relative to the baseline."""
+    results = reader.results
+    rows = []
+    for _, outcome, label in iter_power_outcomes(results):
+        rows.append(reader.read(SweptOutcome(outcome), f"{label}, {INDEX_UNIT}").relate_to_baseline(as_index=True))
+    losses = []
+    for country in countries:
+        loss = SweptOutcome.from_scoped(scope_outcome(results, ECONOMIC_LOSS, country.selected.scope))
+        losses.append(reader.read(loss, f"Extra GDP lost ({loss.scope_name}), %").relate_to_baseline(as_index=False))
+    rows.append(max(losses, key=lambda row: np.abs(row.means).max()))
+    return [
+        replace(row, is_requested=True) for row in rows if row.baselines is not None and np.isfinite(row.means).all()
+    ]
+
+
+def _point_to_economic_loss(
+    reader: SweepRowReader, countries: Sequence[SweepRow], outcomes: Sequence[SweepRow]
+) -> Iterator[str]:
+    """Yield a sentence if no country moves but the economic loss, which has no row, changes clearly."""
+    results = reader.results
+    is_measured = (ECONOMIC_LOSS, ALL) in list_stored_keys(results)
+    if not is_measured or any(row.selected.key == ECONOMIC_LOSS for row in outcomes):
+        return
+    if any((np.abs(row.changes[:, 0]) >= SMALLEST_MOVE).any() for row in countries):
+        return
+    loss = SweptOutcome(results.outcomes[ECONOMIC_LOSS])
+    _, low, high = reader.read(loss, loss.label).changes.swapaxes(0, 1)
+    if ((low > _MIN_LOSS) | (high < -_MIN_LOSS)).any():
+        yield "The economic loss changes; to see it, add --outcome economic_loss."
+
+
+# --- Which rows ---
+
+
+def _outline_comparison(results: StudyResults) -> StudyResults:
+    """Return a stand-in for a run that measured what the sweep did, from which a comparison's rows can be listed."""
+    manifest = results.manifest
+    scenario = results.scenarios[0]
+    levels = [
+        {"scenario": scenario, "outcome": name, "kind": ALL if scope == ALL else "country", "scope": scope, "mean": 0.0}
+        for name, scope in list_stored_keys(results)
+    ]
+    horizon = manifest.scenarios[scenario]["horizon"]
+    years = find_measured_years(manifest) or (horizon["start"], horizon["end"])
+    postures = [{"country": code, "year": year} for code in manifest.facts.countries for year in years]
+    return StudyResults(manifest, {"levels": [{**row, "worlds": 1} for row in levels], "postures": postures})
+
+
+def _iter_country_rows(reader: SweepRowReader, outline: StudyResults) -> Iterator[SweepRow]:
+    """Yield each country's alignment. An older sweep measured only the countries that it named."""
+    rows = build_alignment(outline, outline.scenarios[0]).countries
+    if "overview" in reader.results.tables or len(rows) == len(outline.countries):
+        for row in rows:
+            if row.outcome.name == ALIGNMENT:
+                yield reader.read(SweptOutcome(row.outcome, row.scope, row.label, (row.scope,)), row.label)
+
+
+def _list_outcome_rows(reader: SweepRowReader, outline: StudyResults, *, has_countries: bool) -> list[SweepRow]:
+    """List the chance of the pact, the outcomes of a comparison, the user's own, and those that were asked for."""
+    results = reader.results
+    manifest = results.manifest
+    own_names = results.custom_outcomes
+    rows = {row.selected.key: row for row in _iter_pact_rows(reader, outline)}
+    scenario = results.scenarios[0]
+    _, loss = list_cost_outcomes(outline)  # the base year's tariffs count as no loss, so its level would mislead
+    for template in (*build_side_rows(outline, scenario), *build_outcome_rows(outline, scenario)):
+        selected = SweptOutcome(relabel_outcome(manifest, template.outcome))
+        if selected.key == loss or any(selected.is_void(results, name) for name in results.scenarios):
+            continue
+        is_own = selected.key in own_names
+        label = template.label if is_own and find_measured_years(manifest) else selected.label
+        row = reader.read(selected, append_unit_to_label(label, template.unit))
+        rows[selected.key] = replace(row, is_requested=is_own)
+
+    is_requested = bool(manifest.options.get("show"))
+    lists_its_outcomes = not set(KEY_OUTCOMES) <= set(manifest.options["outcomes"])
+    if is_requested or lists_its_outcomes or not has_countries:
+        for selected in list_outcomes_in_table_order(results, rows):
+            if not (has_countries and is_country_alignment(results, selected)):
+                row = rows.get(selected.key) or reader.read_selected(selected)
+                is_kept = is_requested or selected.key in own_names
+                rows[selected.key] = replace(row, is_requested=is_kept, is_listed=True)
+    return list(rows.values())
+
+
+def _iter_pact_rows(reader: SweepRowReader, outline: StudyResults) -> Iterator[SweepRow]:
+    """Yield the chance of the pact, unless the sweep has no pact. A dimension or a custom policy may add one."""
+    results = reader.results
+    name = choose_pact_chance(
+        results, [name for name in PACT_CHANCES if outline.level_rows(results.scenarios[0], name)]
+    )
+    if name is None:
+        return
+    selected = SweptOutcome(relabel_outcome(results.manifest, results.outcomes[name]))
+    row = reader.read(selected, f"{selected.label}, %")
+    if (row.means > 0).any() or any(has_pact(outline, scenario) for scenario in results.scenarios):
+        yield row
+
+
+def _describe_settings(reader: SweepRowReader) -> Iterator[str]:
+    """Yield a sentence on the usual value of each dimension, unless a baseline gives it, or on its only value."""
+    options = reader.results.manifest.options
+    for factor in () if BASELINE_TABLE in reader.results.tables else reader.factors:
+        # The usual value of a factor or a shift goes without saying.
+        if factor.usual is not None and options["dimensions"][factor.number - 1] not in options.get("operators", {}):
+            yield f"{factor.title}: {factor.usual.label}."
+    for axis in reader.grid.axes:
+        if len(axis) == 1:
+            yield f"{axis.title}: {axis.labels[0]} at every point."

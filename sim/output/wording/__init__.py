@@ -1,1 +1,0 @@
-"""Phrases that several screens, figures and pages share."""
