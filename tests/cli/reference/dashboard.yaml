@@ -6,7 +6,6 @@ takes:
 - '--port N [default: 8765 or the next free one]'
 - --no-browser
 - --levers FILE
-- '--results DIR [default: results]'
 - '--evidence DIR [default: built-in]'
 - -h, --help
 - --port from 1 to 65535
