@@ -1,4 +1,4 @@
-"""Let the pickles of version 0.7.0 find the classes whose modules have moved since.
+"""Let the pickles of versions 0.7.0 and 0.8.0 find the classes whose modules have moved since.
 
 A pickle names its outer class first, so the module of that class registers the former names of its parts.
 """
