@@ -52,8 +52,8 @@ os.environ.setdefault("OPENBLAS_NUM_THREADS", "1")
 
 def pytest_configure(config: pytest.Config) -> None:
     """Make warnings errors in the tests' helper modules too, whose names do not begin with `tests`."""
-    helpers = [file.stem for folder in config.getini("pythonpath") for file in folder.glob("*.py")]
-    config.addinivalue_line("filterwarnings", f"error:::({'|'.join(helpers)})$")
+    helpers = [file.stem for folder in config.getini("pythonpath") for file in folder.glob("[a-z]*")]
+    config.addinivalue_line("filterwarnings", rf"error:::({'|'.join(helpers)})(\.|$)")
 
 
 @pytest.hookimpl(tryfirst=True)

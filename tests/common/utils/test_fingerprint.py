@@ -50,9 +50,9 @@ PUBLIC_FINGERPRINTS = {
     "Outcome": "663b5e4f",
     "PactModel": "cbb9c268",
     "Scenario": "7bfcb10d",
-    "answer": "ac3dd7ff",
-    "brief": "489d9c9f",
-    "explore": "17e989d2",
+    "answer": "22398083",
+    "brief": "8a4bbcca",
+    "explore": "16e2ffa7",
     "run": "732a9f58",
 }
 """The first digits of the hashes that the names of stored studies depend on."""

@@ -129,8 +129,9 @@ class StudyContext:
         return [*notes, *describe_replaced_ranges(manifest.replaced_ranges, label)]
 
     def state_notes(self) -> list[str]:
-        """Return the notes as sentences for a paragraph."""
-        return [f"{note.removesuffix('.')}." for note in self.list_notes()]
+        """Return the notes as sentences for a document, which also names the held values."""
+        notes = dict.fromkeys([*describe_study_holds(self.results.manifest), *self.list_notes()])
+        return [f"{note.removesuffix('.')}." for note in notes]
 
     def list_caveats(self, outcomes: Iterable[ScopedOutcome] = (), scenario: str | None = None) -> list[str]:
         """Return the caveats of the outcomes that are shown, and those of all scenarios or of one and its baseline."""

@@ -197,7 +197,7 @@ def _draw_overview(results: StudyResults, summary: ScenarioSummary, marks: Marks
 
 
 def _list_notes(results: StudyResults, summary: ScenarioSummary, marks: Marks, victims: Collection[str]) -> list[str]:
-    notes = build_context(results).state_notes()
+    notes = [f"{note.removesuffix('.')}." for note in build_context(results).list_notes()]
     pact = summary.pact
     if pact and not pact.is_imposed:
         notes.append("The numbers include the runs in which no pact forms.")
