@@ -33,13 +33,14 @@ def tweak() -> sim.Comparison:
     return sim.compare("asian_nato", sets=["Japan.trust_in_us=0.47"], quick=True, **SMALL)
 
 
-def test_forces_are_stated_only_if_nothing_but_demographics_differs():
+def test_forces_are_not_stated_if_demographics_and_something_else_differ():
     older = ["B:Japan.working_age_change=-30"]
     armed = {
         "extends": "status_quo",
         "policies": [{"type": "arms_and_technology", "countries": ["JPN"], "change": 0.5}],
     }
     assert "% weaker in 2030" in read(sim.compare("status_quo", "status_quo", sets=older, **SMALL))
+    assert "% stronger in 2030" in read(sim.compare("status_quo", armed, **SMALL))
     assert "forces are" not in read(sim.compare("status_quo", armed, sets=older, **SMALL))
 
 

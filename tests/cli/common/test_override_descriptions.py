@@ -26,8 +26,7 @@ def read_text(output) -> str:
         (
             "status_quo",
             "tariff-=30",
-            "Change in US tariff: \N{MINUS SIGN}30 points from 2027, for all countries except China, "
-            "so 5.5\N{EN DASH}15.3% -> 0%",
+            "US tariff: 5.5\N{EN DASH}15.3% -> 0% from 2027, for all countries except China",
         ),
         (
             "status_quo",

@@ -11,7 +11,11 @@ from sim.common.schema.stored_policies import list_builtin_policies
 from sim.common.schema.tables import ALL_RUNS, CONQUERED, IF_IMPOSED
 from sim.common.utils.formatting import format_fixed_decimals, format_number, format_percent
 from sim.common.utils.messages import Message, capitalize_first, make_possessive, make_sentence, translatable
-from sim.output.compare.answer.capability import list_countries_with_other_demographics, measure_capability
+from sim.output.compare.answer.capability import (
+    changes_only_demographics,
+    list_countries_with_other_demographics,
+    measure_capability,
+)
 from sim.output.compare.answer.country_rows import CAPABILITY, MIN_POSTURE_SHARE
 from sim.output.compare.answer.focus import Focus, choose_focus, find_selected_country, scope_outcome
 from sim.output.compare.answer.moves import LARGE_MOVE, MIN_RELIABLE_RUNS, describe_moves, is_move, is_moved_by_conquest
@@ -57,6 +61,7 @@ _MIN_CAPABILITY = 0.1  # % of the baseline's, in a country whose demographics di
 
 # If none does, these are large enough that a sentence on alignment alone would read as "no effect".
 _MINOR_LOSS = 1.0
+_MINOR_CAPABILITY = 5.0  # in any country
 
 
 class _Finding(NamedTuple):
@@ -209,8 +214,8 @@ def _collect_main_findings(results: StudyResults, summary: ScenarioSummary) -> d
         spending = _list_clear_effects(results, summary, "effort.mean")
         findings[Topic.SPENDING] = _describe_cost(results, spending, _MIN_SPENDING)
         findings[Topic.CRISES] = _describe_crises(results, summary)
-        if aged:
-            findings[Topic.CAPABILITY] = _describe_capability(results, summary, aged)
+        if aged and changes_only_demographics(results, summary.scenario):
+            findings[Topic.CAPABILITY] = _describe_capability(results, summary, aged, _MIN_CAPABILITY)
     return findings
 
 
@@ -218,7 +223,10 @@ def _collect_minor_findings(results: StudyResults, summary: ScenarioSummary) -> 
     """Say how little the countries move, and what changes nevertheless."""
     if not _can_tell_effects(summary):
         return {Topic.MOVES: _Finding(describe_alignment(results, summary))}
+    # Beside other demographics, forces would be read as their effect.
+    codes = () if list_countries_with_other_demographics(results, summary.scenario) else results.countries
     return {
+        Topic.CAPABILITY: _describe_capability(results, summary, codes, _MINOR_CAPABILITY),
         Topic.MOVES: _describe_moves(results, summary, 0) or _Finding(describe_alignment(results, summary)),
         Topic.LOSS: _describe_cost(results, _list_clear_effects(results, summary, ECONOMIC_LOSS), _MINOR_LOSS),
     }
@@ -400,10 +408,12 @@ def _describe_crises(results: StudyResults, summary: ScenarioSummary) -> _Findin
     return _Finding(make_sentence(clause), ("crises.sum", ALL))
 
 
-def _describe_capability(results: StudyResults, summary: ScenarioSummary, codes: Collection[str]) -> _Finding:
+def _describe_capability(
+    results: StudyResults, summary: ScenarioSummary, codes: Collection[str], minimum: float
+) -> _Finding:
     changes = measure_capability(results, summary.scenario)
     code = _find_largest_change(changes, codes)
-    if code is None or abs(changes[code].difference) < _MIN_CAPABILITY:
+    if code is None or abs(changes[code].difference) < minimum:
         return _Finding()
     sentence = Message(
         "{owner} forces are {share} weaker in {year}."
