@@ -62,6 +62,8 @@ def describe_coalition_result(result: CoalitionResult) -> Iterator[str]:
     if n_worlds == 1:
         leavers = [result.names[departure.candidate] for departure in result.departures]
         yield f"Who leaves, in order: {', '.join(leavers) or 'nobody'}."
+        if leavers and result.departures[-1].remaining.bit_count() < context.min_members:
+            yield f"Then fewer than the {context.min_members} that the pact needs remain."
     hub = fill_power_name_placeholders("{hub}", result.metadata)
     scale = f"1 in the base year, now {context.commitment:.2f}"
     yield f"Commitment of {hub} that makes the examined pact stable ({scale}): {_describe_stable_commitment(result)}."

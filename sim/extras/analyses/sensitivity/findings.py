@@ -142,8 +142,15 @@ class Finding:
         return "unknown" if math.isnan(self.row["chance"]) else format_percent(self.row["chance"])
 
     @property
+    def is_untested(self) -> bool:
+        """Whether the outcome varies, but the sweep has too few points for any index."""
+        return not self.ranked and self.row["spread"] > 0
+
+    @property
     def sentence(self) -> str:
         """The finding in words."""
+        if self.is_untested:
+            return f"{self.label} has too few points."
         causes = join_first_words(self.select("yes"), 4) or "no dimension detectably"
         return f"{self.label} depends on {causes}. Noise: {self.noise}. Sample: {self.verdict}."
 
