@@ -222,9 +222,10 @@ def describe_study_design(results: StudyResults) -> list[str]:
     if manifest.skipped_tables:
         sentences.append(describe_skipped_tables(manifest))
 
+    context = build_context(results)
     return [
         Markdown(" ".join(map(escape_markdown, sentences))),
-        format_markdown_list(build_context(results).list_details()),
+        format_markdown_list(context.list_policies() + context.list_details()),
     ]
 
 

@@ -60,7 +60,7 @@ _CHANCE_FALLS = translatable("The pact's chance by {year} falls from {before} to
 _MARKS_NOTE = translatable(
     "Means, rounded to add up; {zero} about zero; {unclear} may be noise. This is not a forecast."
 )
-_NO_CAUSES_NOTE = "This outcome is not split by cause; try alignment, crises or economic_loss."
+_NO_CAUSES_NOTE = "This outcome is not split by cause."
 _NAMES_BY_COUNTRY = translatable(
     {
         "alignment.end": "{owner} alignment in {year}",

@@ -194,7 +194,7 @@ def round_parts(outcome: Outcome, rows: Sequence[Row], total: float) -> list[Sho
 
     parts = []
     for row, count in zip(rows, counts, strict=True):
-        is_clear = is_significant_row(row)
+        is_clear = is_significant_row(row) and row["part"] != "chance"  # luck is noise, whatever its interval
         text = format_outcome_difference(outcome, count * unit) + ("" if is_clear else UNCLEAR_MARK)
         text = text if count else ZERO_MARK
         phrase = row.get("phrase", "")

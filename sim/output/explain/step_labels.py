@@ -112,7 +112,9 @@ class StepLabeller:
             if edit.policy is None:
                 subjects.append(self._name_setting(edit.path, with_owner=False))
             else:
-                subjects.append(edit.policy.type.replace("_", " "))
+                policy = edit.policy.model_dump(mode="json")
+                has_label = edit.is_whole_policy and _find_template(policy)
+                subjects.append(self._name_policy(policy) if has_label else edit.policy.type.replace("_", " "))
         count = Message("{number} changes", number=len({edit.shared or edit for edit in edits}))
         names = self._shorten(join_commas(list(dict.fromkeys(subjects))), MAX_LABEL_WIDTH - len(f" ({count})"))
         return Message("{label} ({details})", label=names, details=count)
@@ -161,6 +163,8 @@ class StepLabeller:
         for field, (singular, plural) in _DURATIONS.items():
             if get_builtin_type(policy) and policy.get(field):
                 details.append(Message(singular if policy[field] == 1 else plural, number=f"{policy[field]:g}"))
+        if get_builtin_type(policy) == "tariff" and policy.get("coverage", 1) < 1:
+            details.append(Message("{number}% of exports", number=f"{100 * policy['coverage']:g}"))
         listed = join_commas(list(filter(None, details)))
         label = Message("{label} ({details})", label=self._name_policy(policy), details=listed)
         return label if edit.after else Message("removed: {label}", label=label)

@@ -253,7 +253,11 @@ class RunStory:
         parting = self.describe_parting()
         if any(map(self.is_own, self.lines)):
             parting += f" {_OWN_MARK} marks what does not happen there."
-        changes = build_context(StudyResults(self.manifest, {})).list_details(each_country=False)
+        names = (self.manifest.names[0], self.run.history.scenario)
+        scenarios = {name: self.manifest.scenarios[name] for name in names}
+        overrides = {name: self.manifest.overrides.get(name, ()) for name in names}
+        pair = StudyResults(self.manifest.model_copy(update={"scenarios": scenarios, "overrides": overrides}), {})
+        changes = build_context(pair).list_details(each_country=False)
         return [f"{identity} {self.selection}".strip(), *changes, *filter(None, [parting])]
 
     def _list_parts(self, *, details: bool) -> list[tuple[str, list[StoryLine]]]:

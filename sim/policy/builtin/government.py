@@ -53,9 +53,9 @@ class Growth(Policy):
     def in_words(self, names: DisplayNames) -> tuple[str, str]:
         arguments = {"power": get_power_names(names)[self.power], "points": f"{abs(self.change):g}"}
         if self.change < 0:
-            start = Message("the economy of {power} grows {points} points a year slower than expected", **arguments)
+            start = Message("the growth of {power} becomes {points} points a year slower than expected", **arguments)
         else:
-            start = Message("the economy of {power} grows {points} points a year faster than expected", **arguments)
+            start = Message("the growth of {power} becomes {points} points a year faster than expected", **arguments)
         return start, Message("the economy of {power} grows as expected", **arguments)
 
     def apply(self, levers: Levers, grid: TimeGrid) -> None:

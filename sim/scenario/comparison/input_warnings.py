@@ -7,7 +7,7 @@ from pathlib import Path
 
 from sim.common.parsing.files import display_path
 from sim.common.parsing.yaml_reader import read_yaml
-from sim.common.utils.formatting import join_first_words
+from sim.common.utils.formatting import join_first_words, join_words
 from sim.common.utils.notes import InputNote, NoteKind
 from sim.errors import InputError
 from sim.evidence.loader import Evidence
@@ -65,6 +65,13 @@ def _describe_unsimulated_actors(scenario: Scenario) -> Iterator[InputNote]:
         remedy = f"to include {absent[0]}, use --set add+={absent[0]}"
         text = f"{', '.join(absent)} {problem} settings have no effect; {remedy}"
         yield InputNote(NoteKind.NOT_SIMULATED, "countries", text, scenario=scenario.name)
+    undefended = [
+        name for name, place in evidence.flashpoints.items() if place.claims.keys().isdisjoint(scenario.include)
+    ]
+    if undefended:
+        places = join_words(undefended)
+        text = f"no simulated country defends {places}, so the region's means count every clash there as lost"
+        yield InputNote(NoteKind.NOT_SIMULATED, "include", text, scenario=scenario.name)
     for name in scenario.bodies():
         if name in evidence.bodies and not evidence.bodies[name].exists_in(scenario.start):
             predicate = f"does not exist in {scenario.start}, so its settings have no effect"

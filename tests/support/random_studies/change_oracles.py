@@ -78,7 +78,7 @@ def list_differences(pair: Sequence[sim.Scenario], *, with_added_policies: bool 
             section, name, *fields = change.record.path.split(".")
             is_policy = section == "policies" and not change.record.is_tariff
             is_added = is_policy and (not fields or pair[1].find_policy(name).type not in types)
-            if is_added or (change.record in overrides and not results.manifest.changes):
+            if is_added or (change.record in overrides and not any(results.manifest.changes.values())):
                 changes.remove(change)
     return [line.partition(" (only in ")[0] for line in describe_changes(results, changes)]
 

@@ -47,6 +47,12 @@ _REWORDED_KEYS = {
     "{setting} returns to its previous value": "a value changes back ({setting}: as before)",
     "Constitutional or statutory limit on a duty to defend others": "Strictness of legal limits on defending others",
     "legal limit on defending others": "strictness of legal limits (0: none)",
+    "the economy of {power} grows {points} points a year slower than expected": (
+        "the growth of {power} becomes {points} points a year slower than expected"
+    ),
+    "the economy of {power} grows {points} points a year faster than expected": (
+        "the growth of {power} becomes {points} points a year faster than expected"
+    ),
     "dispute": "dispute with China",
     "government orientation": "leaning of the government",
     "government spread": "spread of governments' leanings",

@@ -27,6 +27,7 @@ from sim.scenario.comparison.calibration_mode import (
 from sim.scenario.models import LatePolicy
 from sim.scenario.names.lookup import get_scenario_entry
 from sim.scenario.validation.late_policies import explain_late_policies
+from sim.scenario.wording.description import MAX_LISTED_CHANGES, list_policy_changes
 from sim.scenario.wording.setting_labels import label_path
 from sim.studies.analysis.caveats import list_study_caveats
 from sim.studies.analysis.changes import ChangedValue, list_changes, list_written_values
@@ -92,6 +93,16 @@ class StudyContext:
         if not self._explains_point:
             lines += [Message("Changed: {change}", change=change) for change in self._describe_written_values()]
         return lines + self._list_closing_sentences()
+
+    def list_policies(self, *, even_if_described: bool = False) -> list[str]:
+        """Return a line for each start and end of a policy, in the scenarios with too many for a generated sentence."""
+        manifest = self.results.manifest
+        lines = []
+        for name, resolved in manifest.scenarios.items():
+            policies = list_policy_changes(resolved)
+            if len(policies) > MAX_LISTED_CHANGES and (even_if_described or not resolved.get("sentence")):
+                lines += [f"{manifest.title(name)}, {int(change.year)}: {clause}." for change, clause in policies]
+        return lines
 
     def state_changes(self) -> list[str]:
         """Return the changed values as one sentence for a figure, followed by the omitted policies."""

@@ -103,8 +103,7 @@ def tabulate_final_country_postures(results: StudyResults, scenario: str) -> Tex
     if "ally" in postures and "pact" in postures:
         postures.append(ALLY_OR_MEMBER)
         ally = results.posture_label("ally")
-        note = f"A country that joins the pact moves from “{ally}” to “{results.posture_label('pact')}”."
-        note += " The last column is their sum."
+        note = f"The last column is the sum of “{ally}” and “{results.posture_label('pact')}”."
 
     rows = []
     for code in sort_countries_by_alignment(results, scenario):

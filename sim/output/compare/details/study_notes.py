@@ -18,7 +18,8 @@ from sim.studies.analysis.results import StudyResults
 def build_changes_section(results: StudyResults, screen: Sequence[str]) -> Section:
     """List every change and how it is treated, except what the lines of the screen have said."""
     manifest = results.manifest
-    changes = build_context(results).list_details() + describe_study_holds(manifest)
+    context = build_context(results)
+    changes = context.list_policies() + context.list_details() + describe_study_holds(manifest)
     changes += describe_calibration_modes(manifest.modes, partial(label_path, manifest))
     changes += describe_replaced_ranges(manifest.replaced_ranges, partial(label_path, manifest))
     return Section("", ["\n".join(change for change in changes if not is_printed(change, screen))])
