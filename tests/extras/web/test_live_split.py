@@ -35,6 +35,11 @@ def list_untranslated(texts):
     return [text for text in worded if normalize_translation_key(text) not in known]
 
 
+def omit_changes(lines):
+    """The page lists the changes elsewhere, so its split only names a single step."""
+    return [line for line in lines if not line.startswith("Changed:")]
+
+
 @pytest.mark.sample(4)
 @pytest.mark.parametrize(
     ("baseline", "scenario", "subject", "arguments"),
@@ -52,7 +57,8 @@ def test_split_equals_explain_and_has_translations(ask, baseline, scenario, subj
     assert split.pop("subject") == subject
     assert split["finding"] == f"{expected.state_finding()}."
     assert split["tables"] == [[table.headers, *table.rows] for table in expected.list_tables()] != []
-    assert (split["levels"], split["notes"]) == (expected.list_levels(), expected.list_notes())
+    assert omit_changes(split["levels"]) == omit_changes(expected.list_levels()) != []
+    assert split["notes"] == expected.list_notes()
     assert list_untranslated([*iter_translatable_texts(split), *collect_split_phrases()]) == []
 
 

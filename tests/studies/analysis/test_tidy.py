@@ -89,7 +89,8 @@ def test_every_column_has_a_full_label_and_a_unit(compared: sim.Comparison, tmp_
     ]  # fmt: skip
     assert attrs["labels"]["countries.JPN.mistrust.KOR"] == "JPN: mistrust between it and KOR"
     assert attrs["units"]["countries.JPN.mistrust.KOR"] == "share"
-    assert attrs["labels"]["countries.JPN.duty_ceiling.mean"] == "JPN: duty ceiling, mean over the years"
+    label = "JPN: strictness of legal limits on defending others, mean over the years"
+    assert attrs["labels"]["countries.JPN.duty_ceiling.mean"] == label
     compared.export(tmp_path, "stata", ("tidy",))
     with pd.io.stata.StataReader(tmp_path / "tidy.dta") as file:
         assert [*file.variable_labels().values()] == [*attrs["labels"].values()]
