@@ -1,1 +1,0 @@
-"""Keeps the command `python -m sim.show.explorer.runtime` of earlier releases working."""
