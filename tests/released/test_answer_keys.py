@@ -1,7 +1,7 @@
 """`sim.answer` keeps every key that a release returned, and its type, whatever the page shows.
 
 answer-COMMIT.txt has a line for each key and type, with the requests that returned it. It is what this file prints when
-it is run with that release installed. If a test fails, supply the key in `sim/extras/web/python_answer.py`.
+it is run with that release installed.
 """
 
 from __future__ import annotations
@@ -62,7 +62,7 @@ def test_no_released_key_is_missing(name: str) -> None:
 
     found = set(iter_keys(sim.answer(REQUESTS[name])))
     found |= {(path, "NoneType") for path, _ in found}  # a key that had no value may get one
-    assert sorted(released - found) == []
+    assert sorted(released - found) == [], "supply these keys in sim/extras/web/python_answer.py"
 
 
 if __name__ == "__main__":

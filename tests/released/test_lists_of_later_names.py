@@ -10,6 +10,7 @@ from pathlib import Path
 
 import pytest
 
+from sim.common.compat.names import RESERVED_PARAMETERS
 from sim.policy.base import list_later_fields
 from sim.policy.builtin import BUILTIN_TYPES, get_policy_type_name
 from sim.scenario.files.search import _SCENARIOS_ADDED_LATER
@@ -35,7 +36,7 @@ def test_new_fields_of_released_policy_types_are_listed(released: set[str]) -> N
             is_released = f"entry scenario.policies[]({kind}).{field}" in released
             if not is_released and field not in list_later_fields(policy_class):
                 problems.append(f"add '{field}' to {policy_class.__name__}._sim_later_fields in {file}")
-    assert not problems, "\n".join(problems)
+    assert not problems, "\n".join([*problems, "read such a field with `get_later_field`"])
 
 
 def test_new_scenarios_are_listed(released: set[str]) -> None:
@@ -44,3 +45,10 @@ def test_new_scenarios_are_listed(released: set[str]) -> None:
 
     missing = [name for name in names if f"scenario {name}" not in released and name not in _SCENARIOS_ADDED_LATER]
     assert not missing, f"add {', '.join(missing)} to _SCENARIOS_ADDED_LATER in sim/scenario/files/search.py"
+
+
+def test_later_country_parameters_have_a_default(evidence) -> None:
+    later = evidence.definitions.keys() - RESERVED_PARAMETERS
+    assert later
+    missing = sorted(name for name in later if evidence.definitions[name].default is None)
+    assert not missing, f"give {', '.join(missing)} a default in seeds/parameters.yaml, for older evidence and pickles"

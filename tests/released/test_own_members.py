@@ -53,9 +53,9 @@ def expected() -> pd.DataFrame:
 
 
 def test_no_member_takes_a_further_name() -> None:
-    """Use a function or a field of `State` instead, or begin the name with `_sim_`."""
     released = Path(__file__).with_name("members-13f709c.txt").read_text(encoding="utf-8").split()
-    assert sorted(list_members(REACTING).difference(released)) == []
+    advice = "use a function or a field of `WorkingValues` or, outside sim/model/, begin the name with `_sim_`"
+    assert sorted(list_members(REACTING).difference(released)) == [], advice
 
 
 @pytest.mark.parametrize("name", COUNTRY_NAMES)

@@ -34,6 +34,7 @@ RELEASES = (
     "b692c30",
     "14e033f",
     "ac3582a",
+    "7ed0aa5",
 )
 Program = Callable[..., str]
 
