@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import math
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
@@ -17,6 +18,7 @@ class ProjectedChanges:
 
     The demographic paths contribute only their shape. Their level and average rate come from the parameters
     `median_age` and `working_age_change`, so that changing a parameter shifts the whole path.
+    After the paths end, a workforce keeps the growth rate of their last year, and the median age stays constant.
 
     Attributes:
         workforce: log growth of each workforce beyond its constant rate; shape (steps, countries, 1).
@@ -47,7 +49,8 @@ class ProjectedChanges:
         elapsed = years - projections.first_year
 
         def workforce_changes(code: str) -> Floats:
-            return _changes_by_step(_deviation_from_constant_rate(projections.workforce.get(code, ())), elapsed)
+            deviation = _deviation_from_constant_rate(projections.workforce.get(code, ()))
+            return _changes_by_step(_continue_last_change(deviation, math.ceil(elapsed[-1])), elapsed)
 
         workforce = [workforce_changes(code) for code in codes]
         median_age = [_changes_by_step(projections.median_age.get(code, ()), elapsed) for code in codes]
@@ -72,6 +75,13 @@ def _deviation_from_constant_rate(workforce: Sequence[float]) -> Floats:
         return np.zeros(0)
     rate = (log_path[WORKFORCE_HORIZON] - log_path[0]) / WORKFORCE_HORIZON
     return np.asarray(log_path - rate * np.arange(len(log_path)))
+
+
+def _continue_last_change(path: Floats, years: int) -> Floats:
+    """Extend a yearly path by some years, in each of which it changes as in its last one."""
+    if not len(path):
+        return path
+    return np.append(path, path[-1] + (path[-1] - path[-2]) * np.arange(1, years + 1))
 
 
 def _changes_by_step(path: Sequence[float] | Floats, elapsed: Floats) -> Floats:

@@ -82,7 +82,9 @@ def test_pages_qualify_the_nato_backtest(name: str) -> None:
 
 
 def test_quoted_share_of_estimates_matches_the_evidence(evidence: Evidence) -> None:
-    counts = count_provenances(value.provenance for value in list_country_and_power_evidence(evidence))
+    values = list_country_and_power_evidence(evidence)
+    stated = {value.name for value in values if value is not evidence.definitions[value.name].default}
+    counts = count_provenances(value.provenance for value in values if value.name in stated)
     total = sum(counts.values())
     for name in ("README.md", "sim/model/ODD.md"):
         assert f"({counts['estimated'] / total:.0%} of present-day country values" in read_page(name)

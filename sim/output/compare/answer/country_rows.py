@@ -18,7 +18,7 @@ from sim.studies.analysis.main_outcomes import ALIGNMENT, ECONOMIC_LOSS
 from sim.studies.analysis.results import StudyResults
 
 CAPABILITY = "capability.end"
-WILLING_LABEL = "  Willing to sign, % of runs"
+WILLING_LABEL = "  Willing at first offer, % of runs"
 MIN_POSTURE_SHARE = 0.05
 """With `--country`, a posture has a row, even if it does not move, once the country holds it in this share of runs."""
 

@@ -263,12 +263,14 @@ def build_flashpoint_table(results: StudyResults, scenario: str) -> TextTable:
         headers += [outcome.label, "Difference [90% CI]"]
 
     rows = []
-    for flashpoint in results.effect_rows(outcomes[0].name, scenario, "flashpoint"):
+    for flashpoint in results.comparison_rows(outcomes[0].name, scenario, "flashpoint"):
         cells = [results.manifest.flashpoint(flashpoint)]
         for outcome in outcomes:
-            row = results.effect_rows(outcome.name, scenario, "flashpoint")[flashpoint]
-            difference = OutcomeDifference(outcome, row).with_distinct_levels()
-            cells += [" to ".join(difference.level_texts), difference.cell_text]
+            if row := results.effect_rows(outcome.name, scenario, "flashpoint").get(flashpoint):
+                difference = OutcomeDifference(outcome, row).with_distinct_levels()
+                cells += [" to ".join(difference.level_texts), difference.cell_text]
+            else:
+                cells += ["undefended", ""]
         rows.append(cells)
     title = f"Flashpoints: from {results.manifest.title(results.scenarios[0])} to {results.manifest.title(scenario)}"
     note = f"Crises and wars are totals over {format_study_period(results)}. Percentages differ in points."

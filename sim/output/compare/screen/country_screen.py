@@ -22,6 +22,7 @@ from sim.output.compare.answer.parts import UNCLEAR_MARK, Change, ScenarioSummar
 from sim.output.compare.answer.rows import build_change, format_effect, rounds_to_zero
 from sim.output.compare.answer.standings import MEMBER, read_final_posture_shares
 from sim.output.compare.answer.title import find_moves
+from sim.output.compare.answer.votes import find_common_year_of_offer
 from sim.output.compare.screen.screen_table import list_screen_rows
 from sim.output.shared.changes import is_before_after
 from sim.studies.analysis.main_outcomes import ALIGNMENT, ECONOMIC_LOSS
@@ -69,7 +70,8 @@ def _iter_own_rows(
     if code in after:
         # The stored votes have no paired interval, so they get no effect.
         shares = [format_percent_without_symbol(votes[code]) if code in votes else "" for votes in (before, after)]
-        yield [WILLING_LABEL, *shares, ""]
+        year = find_common_year_of_offer(results, names[-1])
+        yield [f"  Willing to sign in {year}, % of runs" if year else WILLING_LABEL, *shares, ""]
 
 
 def _read_willingness(results: StudyResults, scenario: str) -> dict[str, float]:

@@ -74,5 +74,5 @@ def _describe_refusals(results: StudyResults, votes: Mapping[str, Sequence[Row]]
             costs.append(f"{name} ({name_largest_cost(results, vote)})")
     if not costs:
         return ""
-    heading = "Largest costs after the change" if len(votes) > 1 else "Largest costs"
+    heading = "Largest costs in a typical refusal" + (", after the change" if len(votes) > 1 else "")
     return f"{heading}: {', '.join(costs)}."
