@@ -5,6 +5,7 @@ A "vote" is a row of the `pact_votes` table: how often one country is willing to
 
 from __future__ import annotations
 
+import math
 from collections.abc import Mapping, Sequence
 
 from matplotlib.figure import Figure
@@ -52,8 +53,8 @@ def _draw_votes(results: StudyResults, votes: Mapping[str, Sequence[Row]]) -> Fi
             parts = {results.term_label(term): read_terms(vote)[term] for term in terms}
             shares.append(build_share_entry(name, vote["signs"], n_runs, series))
             utilities.append(Entry(name, vote["worth"], format_signed(vote["worth"]), series=series, parts=parts))
-        if has_hub:
-            share = read_hub_share(results, scenario, "hub_consents")
+        share = read_hub_share(results, scenario, "hub_consents")
+        if has_hub and not math.isnan(share):
             shares.append(build_share_entry(hub, share, n_runs, series))
 
     notes = ["Dots: gains minus losses.", _describe_refusals(results, votes)]

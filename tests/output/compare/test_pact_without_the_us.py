@@ -1,0 +1,60 @@
+"""The US has no share of consent to a pact that it is not part of."""
+
+from __future__ import annotations
+
+import json
+
+import pandas as pd
+import pytest
+import small_study as small
+from figure_values import read_values
+
+import sim
+from sim.output.compare.answer.votes import list_votes
+from sim.output.plotting.figures.comparisons.votes import plot_pact_signing_utility
+from sim.studies.analysis.results import StudyResults
+
+WITH_US = {"type": "formal_pact", "start": 2027, "invited": ["JPN", "PHL"], "led": True}
+WITHOUT_US = WITH_US | {"led": False}
+ALLIANCE = {"type": "minilateral", "start": 2027, "members": ["JPN", "PHL"], "depth": 0.5, "duty": True}
+
+
+@pytest.mark.parametrize(
+    ("before", "after", "shares"),
+    [
+        (([WITH_US], 0.25), ([WITHOUT_US], 1.0), []),
+        (([WITH_US], 0.25), ([ALLIANCE], 1.0), []),
+        (([WITHOUT_US], 1.0), ([WITH_US], 0.25), ["25%"]),
+        (([WITH_US], 0.25), ([WITH_US], 1.0), ["25% -> 100%"]),
+        (([WITH_US], 0.25), ([WITH_US, ALLIANCE], 0.5), ["25% -> 50%"]),
+    ],
+)
+def test_share_of_the_us_is_given_only_for_its_own_pact(before, after, shares) -> None:
+    cases = {"calm": before, "storm": after}
+    scenarios = {name: {"policies": policies} for name, (policies, _) in cases.items()}
+    manifest = small.make_manifest(facts=small.make_metadata("JPN", "PHL"), replicates=100)
+    votes = [
+        {"scenario": name, "country": "JPN", "signs": 1.0, "hub_consents": share} for name, (_, share) in cases.items()
+    ]
+    results = StudyResults(manifest.model_copy(update={"scenarios": scenarios}), {"pact_votes": pd.DataFrame(votes)})
+    japan, *others = list_votes(results, "storm", compares=True)
+    assert japan.code == "JPN"
+    assert [vote.willing_text for vote in others] == shares
+
+
+@pytest.mark.slow
+def test_figure_has_one_bar_for_the_us() -> None:
+    study = sim.compare("asian_nato", sets=["pact.led=false"], replicates=10, until=2028, workers=1, quick=True)
+    (figure,) = plot_pact_signing_utility(study.material).values()
+    bars = [name for name in read_values(figure) if "The US (ratifies)" in name]
+    assert len(bars) == 1
+    assert "Before" in bars[0]
+
+
+@pytest.mark.slow
+def test_answer_gives_no_share_for_the_us() -> None:
+    led, unled = ({"extends": "status_quo", "horizon": 2028, "policies": [pact]} for pact in (WITH_US, WITHOUT_US))
+    text = json.dumps(sim.answer({"scenario": unled, "against": led, "worlds": 10, "explain": False}))
+    votes = text.partition("Willing at the first offer")[2].partition('"')[0]
+    assert "Japan" in votes
+    assert "the US" not in votes
