@@ -29,3 +29,9 @@ def test_figure_with_notes_of_its_own_has_the_context_once(others, name) -> None
 def test_sweep_of_one_country_says_that_its_gdp_is_a_total() -> None:
     sweep = sim.sweep("status_quo", vary={"Vietnam.tariff": [0, 50]}, replicates=30, until=2028, workers=1)
     assert "total of all years, in % of a year's GDP" in read_caption(sweep.figure("response"))
+
+
+def test_caption_keeps_the_braces_in_a_name() -> None:
+    refusal = {"type": "decision", "start": 2027, "country": "JPN", "sign": False}
+    scenario = {"extends": "asian_nato", "countries": {"JPN": {"name": "Land {hub}"}}, "policies": [refusal]}
+    assert "Land {hub} (set by the scenario)" in read_caption(sim.run(scenario, quick=True, **SIZE).figure("votes"))
