@@ -44,7 +44,6 @@ DIRECTED_PHRASES: Mapping[str, tuple[str, str]] = {
     "challenger_trade": ("less trade with {challenger} at risk", "more trade with {challenger} at risk"),
     "inducements": ("smaller {adjective} inducements", "larger {adjective} inducements"),
     "hub_market": ("lower exports to {hub}", "higher exports to {hub}"),
-    "threats": ("smaller announced threats", "larger announced threats"),
     "own_forces": ("weaker own forces", "stronger own forces"),
     "politics": ("less domestic support for siding with {hub}", "more domestic support for siding with {hub}"),
     "partners": ("less help from partners", "more help from partners"),
