@@ -108,15 +108,22 @@ class StepLabeller:
 
     def _label_group(self, edits: Sequence[ScenarioEdit]) -> str:
         subjects = []
+        removals = []  # they come last, or "removed:" would seem to cover the changes after it
         for edit in edits:
             if edit.policy is None:
                 subjects.append(self._name_setting(edit.path, with_owner=False))
+                continue
+            policy = edit.policy.model_dump(mode="json")
+            has_label = edit.is_whole_policy and _find_template(policy)
+            name = self._name_policy(policy) if has_label else edit.policy.type.replace("_", " ")
+            if edit.is_whole_policy and not edit.after:
+                removals.append(Message("removed: {label}", label=name))
             else:
-                policy = edit.policy.model_dump(mode="json")
-                has_label = edit.is_whole_policy and _find_template(policy)
-                subjects.append(self._name_policy(policy) if has_label else edit.policy.type.replace("_", " "))
+                subjects.append(name)
         count = Message("{number} changes", number=len({edit.shared or edit for edit in edits}))
-        names = self._shorten(join_commas(list(dict.fromkeys(subjects))), MAX_LABEL_WIDTH - len(f" ({count})"))
+        names = self._shorten(
+            join_commas(list(dict.fromkeys(subjects + removals))), MAX_LABEL_WIDTH - len(f" ({count})")
+        )
         return Message("{label} ({details})", label=names, details=count)
 
     # --- Values ---
