@@ -9,6 +9,8 @@ from contextlib import contextmanager
 from types import FrameType
 from typing import Any, Self
 
+from sim.common.utils.interrupts import interrupt_after_import
+
 
 class DeferredInterrupt:
     """Context manager that turns the first Ctrl-C into a request to stop.
@@ -23,6 +25,7 @@ class DeferredInterrupt:
     def __init__(self) -> None:
         self.requested = False
         self._deferring = False
+        self._is_work_optional = False
         self._previous_handler: Any = None
 
     def __enter__(self) -> Self:
@@ -48,18 +51,20 @@ class DeferredInterrupt:
     @contextmanager
     def stop_deferring(self) -> Iterator[None]:
         """Let Ctrl-C end a block of optional work at once. If it was pressed earlier, the block is not entered."""
-        self._deferring = False
+        self._is_work_optional = True
         try:
             if self.requested:
                 raise KeyboardInterrupt
             yield
         finally:
-            self._deferring = True
+            self._is_work_optional = False
 
     def _handle_interrupt(self, signal_number: int, frame: FrameType | None) -> None:
         if self.requested and signal_number != signal.SIGINT:
             return  # closing the terminal after Ctrl-C is no request to discard the results
         is_repeated = self.requested
         self.requested = True
-        if is_repeated or not self._deferring:
+        if self._is_work_optional:
+            interrupt_after_import(frame)
+        elif is_repeated or not self._deferring:
             raise KeyboardInterrupt
