@@ -221,6 +221,17 @@ def test_pages_and_manifests_cannot_name_a_table() -> None:
         scenario_from_resolved_dict({**sim.load_scenario("status_quo").resolved(), "countries_file": "mine.csv"})
 
 
+@pytest.mark.parametrize(("age", "changes"), [("50.200001", {}), ("50.2001", {"JPN.median_age": 50.2001})])
+def test_only_six_digits_count(age: str, changes: dict[str, float]) -> None:
+    assert list_changes(load(f"country,median_age\nJapan,{age}\n")) == changes
+
+
+def test_range_in_single_precision_keeps_its_central_value() -> None:
+    fiji = FIJI | {"hub_trust": {"low": 0.2, "value": 0.3, "high": 0.6}}
+    scenario = {"extends": "status_quo", "countries": {"FJI": fiji}}
+    assert not load("country,trust_in_us_low,trust_in_us_high\nFiji,0.2,0.60000002\n", scenario).overrides
+
+
 def test_dataframe_round_trip() -> None:
     table = sim.countries()
     assert table.attrs["units"]["defence_effort"] == "% of GDP"
