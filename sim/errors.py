@@ -48,6 +48,7 @@ class InputProblem:
         sentence: The error message.
         nearest: A valid name to suggest instead of the one that was written.
         examples: Valid sections of a scenario file, as YAML, if the error concerns the structure of one.
+        hints: Lines that follow the error, such as the unit of a policy's field and an example of its type.
     """
 
     address: SourceLocation
@@ -55,6 +56,7 @@ class InputProblem:
     sentence: str
     nearest: str | None = None
     examples: tuple[str, ...] = field(default=(), compare=False)
+    hints: tuple[str, ...] = field(default=(), compare=False)
 
     def __str__(self) -> str:
         prefix = f"{self.address}: {self.path}" if self.path else str(self.address)
@@ -95,9 +97,21 @@ class InputError(PactsimError):
         self.problems: tuple[InputProblem, ...] = sort_input_problems(problems)
         super().__init__("\n".join(self.format_lines()))
 
+    def format_problems(self) -> list[str]:
+        """Return one line for each problem, with its hints."""
+        return [" \N{EM DASH} ".join([str(problem), *hints]) for problem, hints in self._assign_hints()]
+
+    def _assign_hints(self) -> Iterator[tuple[InputProblem, list[str]]]:
+        """Yield each problem with its hints. A hint that several problems share goes to the last of them."""
+        last_problems = {hint: problem for problem in self.problems for hint in problem.hints}
+        for problem in self.problems:
+            yield problem, [hint for hint in problem.hints if last_problems[hint] is problem]
+
     def format_lines(self) -> list[str]:
-        """Return a line for each problem, followed by one example of each section that a file got wrong."""
-        lines = [str(problem) for problem in self.problems]
+        """Return the problems and their hints, followed by one example of each section that a file got wrong."""
+        lines = []
+        for problem, hints in self._assign_hints():
+            lines += [str(problem), *(f"  {hint}" for hint in hints)]
         sections: dict[str, str] = {}
         for problem in self.problems:
             if problem.address.line:  # an option or a Python mapping is no file

@@ -374,7 +374,7 @@ class _ClaimsFileReader:
         except InputError as error:
             for problem in error.problems:
                 problem_path = (*path, problem.path) if node.is_mapping and problem.path else path
-                self._report(problem.address, problem_path, problem.sentence, problem.nearest)
+                self.problems.append(replace(problem, path=format_key_path(problem_path), examples=()))
             return None
         if arm.scenario.draws == "central":
             self._report(node.key_location, path, "a verdict needs randomly drawn parameters; remove 'draws: central'")

@@ -48,20 +48,12 @@ def attach_examples(problems: Iterable[InputProblem], tree: YamlNode, keys: Coll
 
 
 def _find_malformed_policies(tree: YamlNode) -> dict[str, str]:
-    """Return an example for `policies` if it is no list, or else for each incomplete entry, by path."""
+    """Return an example for `policies` if it is no list, or else for each entry of no known type, by path."""
     policies = tree.child("policies")
     if policies is None or not policies.is_list:
         return {"policies": EXAMPLES["policies"]}
-    examples = {}
-    for index, entry in enumerate(policies.child_nodes()):
-        path = format_key_path(("policies", index))
-        if entry.child("type") is None:
-            examples[path] = EXAMPLES["policies"]
-        elif policy_class := find_policy_class(entry):
-            required = {name for name, field in policy_class.model_fields.items() if field.is_required()}
-            if required.difference(entry.data) or policy_class.undecided(entry.data):
-                examples[path] = f"policies:\n  - {policy_class.example}"
-    return examples
+    indices = [index for index, entry in enumerate(policies.child_nodes()) if find_policy_class(entry) is None]
+    return {format_key_path(("policies", index)): EXAMPLES["policies"] for index in indices}
 
 
 def _find_malformed_countries(tree: YamlNode) -> dict[str, str]:
