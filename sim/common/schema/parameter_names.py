@@ -33,9 +33,12 @@ SEARCH_WORDS: Mapping[tuple[str, ...], tuple[str, ...]] = {
     ("troops", "bases"): ("hub_troops",),
     ("democracy",): ("regime",),
     ("opinion",): ("challenger_unfavourable",),
-    ("constitution",): ("duty_ceiling",),
+    ("constitution", "article_9", "article_nine"): ("duty_ceiling",),
 }
-"""Words that people look for, and the parameters they lead to. `reliability_gap` is a coefficient of the model."""
+"""Words that people look for, and the parameters they lead to. `reliability_gap` is a coefficient of the model.
+
+An underscore joins words that must all occur.
+"""
 
 _ALIASES_BY_STORED_NAME = {stored: alias for alias, stored in PARAMETER_ALIASES.items()}
 
@@ -63,8 +66,8 @@ def to_display_path(path: str) -> str:
 
 def find_parameters_by_search_word(text: str) -> tuple[str, ...]:
     """Return the display names of the parameters that a text such as `aging` or `US reliability` asks for."""
-    words = set(re.findall(r"[a-z]+", text.casefold()))
+    words = set(re.findall(r"[a-z]+|\d+", text.casefold()))
     for search_words, names in SEARCH_WORDS.items():
-        if words.intersection(search_words):
+        if any(words.issuperset(phrase.split("_")) for phrase in search_words):
             return names
     return ()

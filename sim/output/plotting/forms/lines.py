@@ -43,12 +43,13 @@ class Curve:
     """A value in each year of the study.
 
     Attributes:
-        name: Its label in the legend.
+        name: Its label in the legend, which a single line does not get.
         style: Its colour and dashes.
         values: Shape (years,).
         band: The lower and the upper edge of a shaded band, if any.
         runs: Single runs to draw thinly behind it, shape (runs, years).
         caption: A number beside the title of its panel. A figure with captions does not label the ends of lines.
+        is_bold: Whether the caption stands out.
         is_percent: Whether the values are shares in per cent, which are never rounded to 0 or 100.
     """
 
@@ -58,6 +59,7 @@ class Curve:
     band: Sequence[Array] = ()
     runs: Array | None = None
     caption: str = ""
+    is_bold: bool = False
     is_percent: bool = False
 
     def format(self, value: float, decimals: int) -> str:
@@ -70,7 +72,11 @@ Panels = Mapping[str, Sequence[Curve]]
 
 
 def draw_lines(
-    chart: Chart, quantity: YearlyQuantity, panels: Panels, scale: Sequence[float] = (), marked: Collection[int] = ()
+    chart: Chart,
+    quantity: YearlyQuantity,
+    panels: Panels,
+    ticks: Mapping[float, str] | None = None,
+    marked: Collection[int] = (),
 ) -> Figure:
     """Draw the curves as lines.
 
@@ -78,7 +84,7 @@ def draw_lines(
         chart: The texts.
         quantity: Gives the label of the y axis, and the decimals.
         panels: The curves. The panels of a row share their y axis.
-        scale: Values that the y axis includes.
+        ticks: The labels of the y axis by value, all of which it includes. By default, round numbers.
         marked: Steps whose values get large labels. Otherwise the ends of the lines get small ones.
     """
     grid = _create_grid(chart, panels)
@@ -88,8 +94,9 @@ def draw_lines(
     for index, (title, curves) in enumerate(panels.items()):
         first = index - index % grid.n_columns
         row = list(panels.values())[first : first + grid.n_columns]
-        captions = [PanelCaption(curve.caption, curve.style.colour) for curve in curves if curve.caption]
-        axes = grid.add_panel(index, title, _find_limits(chain(*row), scale, decimals), captions=captions)
+        captions = [PanelCaption(curve.caption, curve.style.colour, curve.is_bold) for curve in curves if curve.caption]
+        limits = _find_limits(chain(*row), list(ticks or ()), decimals)
+        axes = grid.add_panel(index, title, limits, captions=captions, ticks=ticks)
         for curve in curves:
             _draw_curve(axes, np.array(years), curve, len(curves))
             _add_tooltips(axes, title, years, curve, decimals)
@@ -109,6 +116,8 @@ def _create_grid(chart: Chart, panels: Panels) -> PanelGrid:
     curves = {curve.name: curve for curve in chain(*panels.values())}
     lines = [make_scenario_legend_line(name, curve.style) for name, curve in curves.items()]
     legend = [*lines, *make_legend_handles(chart.colours.items())]
+    if len(legend) == 1:  # there is nothing to tell apart
+        legend = []
     options: dict[str, Any] = {}
     if any(curve.caption for curve in curves.values()):
         options = {"width": WIDE_FIGURE_WIDTH, "has_end_labels": False}
