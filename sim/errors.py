@@ -109,7 +109,7 @@ class InputError(PactsimError):
 
     def format_lines(self) -> list[str]:
         """Return the problems and their hints, followed by one example of each section that a file got wrong."""
-        lines = []
+        lines: list[str] = []
         for problem, hints in self._assign_hints():
             lines += [str(problem), *(f"  {hint}" for hint in hints)]
         sections: dict[str, str] = {}

@@ -14,6 +14,7 @@ from sim.errors import InputError
 from sim.evidence import paths
 from sim.evidence.loader import Evidence, load_evidence
 from sim.evidence.records import COORDINATES
+from sim.output.inputs.evidence_lookup import look_up_evidence
 from sim.scenario.comparison.input_warnings import describe_input_warnings
 from sim.scenario.loader import load_scenario
 
@@ -80,6 +81,15 @@ def test_default_is_silent_if_the_parameter_says_so(tmp_path: Path) -> None:
     mine = load_evidence(copy_seeds(tmp_path / "mine", definition))
     assert mine.countries["JPN"].parameters["cyber"].value == 0.2
     assert mine.notes == ()
+
+
+@pytest.mark.slow
+def test_own_parameter_with_the_name_of_a_search_word_is_set(tmp_path: Path) -> None:
+    definition = "article_9: {unit: share, meaning: veto, mechanism: threat, default: 0.2, warn_if_missing: false}\n"
+    mine = load_evidence(copy_seeds(tmp_path / "mine", definition))
+    assert mine.notes == ()
+    assert "duty_ceiling" not in str(load_scenario("status_quo", ["Japan.article_9=0.6"], mine).countries)
+    assert [entry["id"] for entry in look_up_evidence(mine, "Article 9")] == ["article_9"]
 
 
 @pytest.mark.slow

@@ -1,4 +1,6 @@
-"""An error in the structure of a scenario file ends with a valid example."""
+"""An error in the structure of a scenario file ends with a valid example, and so does any error in a policy."""
+
+import re
 
 import pytest
 
@@ -45,9 +47,7 @@ def test_example_of_each_policy_type_loads(load):
         ("policies: {tariffs: 0.25}", "policies:\n  - {type: tariff"),
         ("policies: [tariff]", "policies:\n  - {type: tariff"),
         ("policies: [{tariffs: 0.25}, {pact: true}]", "policies:\n  - {type: tariff"),
-        ("policies: [{type: tariff}]", "policies:\n  - {type: tariff"),
-        ("policies: [{type: formal_pact}]", "policies:\n  - {type: formal_pact"),
-        ("extends: asian_nato\npolicies: [{type: embargo}]", "policies:\n  - {type: embargo"),
+        ("policies: [{type: sanction_everyone}]", "policies:\n  - {type: tariff"),
         ("us_policy: {formal_pact: true}", "policies:\n  - {type: tariff"),
         ("countries: [{name: Japan}]", "countries:\n  Japan: {"),
         ("countries: {Japan: 0.3}", "countries:\n  Japan: {"),
@@ -69,6 +69,82 @@ def test_error_ends_with_an_example_that_loads(load, read_error, text, beginning
 )
 def test_wrong_value_or_option_gets_no_example(read_error, text, sets):
     assert len(read_error(text, sets).splitlines()) == 1
+
+
+TROOP_HINTS = [
+    "Meaning of 'change' (-1 to 10, relative): relative change in troops (-0.5: half of them leave)",
+    "A valid policy: {type: troop_change, start: 2028, change: -50%, countries: [KOR]}",
+]
+TROOPS = {"policies": [{"type": "troop_change", "change": -18500}]}
+
+
+@pytest.mark.parametrize(
+    "route",
+    [
+        lambda load: load("policies: [{type: troop_change, change: -18500}]"),
+        lambda load: load("seed: 1", ["troop_change.change=-18500"]),
+        lambda _: sim.load_scenario(TROOPS),
+        lambda _: sim.sweep("status_quo", vary={"troop_change.change": [-0.5, -18500]}),
+    ],
+    ids=["file", "set", "python", "sweep"],
+)
+def test_wrong_number_in_a_policy_gets_its_unit_and_an_example(load, route):
+    with pytest.raises(sim.InputError) as error:
+        route(load)
+    assert [line.strip() for line in str(error.value).splitlines()[1:]] == TROOP_HINTS
+
+
+def test_page_gets_the_hints_on_the_line_of_the_problem():
+    (line,) = sim.answer({"scenario": TROOPS})["problems"]
+    assert line.split(" \N{EM DASH} ")[1:] == TROOP_HINTS
+
+
+@pytest.mark.parametrize(
+    ("entry", "text"),
+    [
+        ("type: government, countries: [PHL], orientation: china", "-1 to China, +1 to the US"),
+        ("type: set_parameter, parameter: Japan.trust_in_us, value: high", "(0 to 1, probability)"),
+        ("type: decision, country: JPN, posture: friend", "choose from accommodate, hedge, network, ally, pact"),
+        ("type: formal_pact", "A valid policy: {type: formal_pact,"),
+        ("type: tarif", "A valid policy: {type: tariff,"),
+        ("type: tariff, rate: 25, when: alignmnt < 0", "A valid policy: {type: tariff,"),
+        ("type: decision, country: JPN, sign: true", "A valid policy: {type: decision,"),
+    ],
+)
+def test_error_in_a_policy_shows_what_is_permitted(read_error, entry, text):
+    assert read_error(f"policies: [{{{entry}}}]").count(text) == 1
+
+
+def test_each_type_gets_one_example(read_error):
+    text = read_error("policies: [{type: tariff, rate: x, end: x}, {type: commitment, change: x}]")
+    assert re.findall(r"A valid policy: {type: (\w+)", text) == ["tariff", "commitment"]
+
+
+@pytest.mark.parametrize(
+    ("entry", "fields"),
+    [
+        # An empty field stands for a conflict between fields.
+        ("type: formal_pact, members: [USA, JPN, AUS], duty: full", ["members", "invited[0]", "duty"]),
+        ("type: formal_pact, members: [allies]", ["members"]),
+        ("type: formal_pact, invited: [JPN, AUS], quorum: 5, effort: 70", ["", "effort"]),
+        ("type: formal_pact, invited: [JPN, AUS], quorum: 5, led: false, command: us", ["", ""]),
+        ("type: formal_pact, invited: [alies], quorum: 3", ["invited[0]"]),
+        ("type: tariff, rate: high, start: 2060, when: alignmnt < 0", ["rate", "start", "when"]),
+        ("type: tariff, rate: high, change: 5", ["", "rate"]),
+        ("type: tariff, rate: 25, start: soon, when: 2030", ["start", "when"]),
+        ("type: decision, country: JPN, posture: friend", ["posture"]),
+        ("type: decision, country: JPN, sign: true, when: alignmnt < 0", ["sign", "when"]),
+    ],
+)
+def test_all_problems_of_a_policy_and_no_others_are_reported_at_once(load, entry, fields):
+    with pytest.raises(sim.InputError) as error:
+        load(f"policies: [{{{entry}}}]")
+    assert [problem.path.partition(".")[2] for problem in error.value.problems] == fields
+
+
+def test_percentage_is_not_told_to_add_its_sign(read_error):
+    assert "add the sign" in read_error("policies: [{type: troop_change, change: -50}]")
+    assert "add the sign" not in read_error("policies: [{type: troop_change, change: -200%}]")
 
 
 @pytest.mark.parametrize(

@@ -69,7 +69,7 @@ def test_sweep_accepts_runs_but_not_both_spellings(tmp_path: Path, evidence: Evi
 def test_advice(content: dict[str, Any], ending: str) -> None:
     with pytest.raises(InputError) as caught:
         sim.load_scenario({"extends": "asian_nato", **content})
-    assert str(caught.value).endswith(ending)
+    assert str(caught.value.problems[-1]).endswith(ending)
 
 
 def test_advice_on_defining_a_country_can_be_followed() -> None:

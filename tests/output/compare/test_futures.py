@@ -182,6 +182,28 @@ def test_figure_screen_and_page_name_the_same_mover(attack: sim.Comparison) -> N
 
 
 @pytest.mark.slow
+def test_figure_names_the_ends_of_its_scale_and_marks_clear_moves() -> None:
+    figure = sim.compare("status_quo", PASSING_TARIFF, replicates=40, until=2029, workers=1).figure(
+        "alignment", countries=["Japan", "India"]
+    )
+    japan, india = figure.axes
+    assert [label.get_text() for label in japan.get_yticklabels()] == ["China \N{MINUS SIGN}1", "0", "US +1"]
+    assert [panel.texts[0].get_fontweight() for panel in (japan, india)] == ["bold", "normal"]
+    assert_is_legible(figure)
+
+
+@pytest.mark.slow
+def test_single_pact_has_no_legend_and_ticks_up_to_its_band(pact: sim.Comparison) -> None:
+    figure = pact.figure("pact")
+    (axes,) = figure.axes
+    *_, below, last = axes.get_yticks()
+    shares = pact.table("theatre").query("scenario == 'asian_nato'").groupby("year")["pact_in_force"].sum()
+    top = 100 * stats.binomtest(int(shares.max()), RUNS).proportion_ci(0.9, "wilson").high
+    assert below < top <= last
+    assert not figure.legends
+
+
+@pytest.mark.slow
 def test_failed_offer_moves_nobody(pact: sim.Comparison) -> None:
     count = find_first_group(pact).sum()
     figure = pact.figure("alignment", outcome="alignment", countries=["Japan"])
