@@ -15,6 +15,8 @@ from sim.extras.analyses.advice.candidates import AdviceScenarioFactory
 from sim.extras.analyses.advice.lever_files import find_lever_files, read_lever_file
 from sim.extras.analyses.advice.levers import format_lever_value
 from sim.scenario.models import Scenario
+from sim.scenario.wording.setting_labels import label_setting
+from sim.studies.simulation.provenance import extract_evidence_for_analysis
 
 ScenarioReader = Callable[..., Scenario]
 DUTIES = "policies:\n  - {id: duties, type: tariff, start: 2027}\nlevers:\n"
@@ -144,3 +146,16 @@ def test_builtin_lever_files_fit_builtin_scenarios(
     assert {"china", "japan", "us"} <= set(find_lever_files())
     for name in find_lever_files():
         AdviceScenarioFactory(read_scenario(scenario), read_lever_file(name), evidence).prepare()
+
+
+def test_built_in_lever_on_a_parameter_has_the_parameter_s_label(evidence: Evidence) -> None:
+    facts = extract_evidence_for_analysis(evidence, ["JPN"])
+    labels = []
+    for name in find_lever_files():
+        space = read_lever_file(name)
+        parameters = {policy["id"]: policy.get("parameter") for policy in space.policies.data}
+        for lever in space.levers:
+            if parameter := parameters[lever.policy_id]:
+                assert label_setting(parameter, {}, facts).endswith(f", {lever.label}")
+                labels.append(lever.label)
+    assert "strictness of legal limits (0: none)" in labels
