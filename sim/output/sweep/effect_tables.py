@@ -37,6 +37,8 @@ def describe_averaging(results: StudyResults) -> str:
     others = "the other parameter" if n_others == 1 else f"the other {n_others} parameters"
     if options["design"]["type"] == "one_at_a_time":
         return f"Means are over runs, at the central value of {others}."
+    if options["design"]["type"] == "table":
+        return f"Means are over runs and over the table's rows, in which {others} may differ too."
     return f"Means are over runs and over all values of {others}."
 
 
@@ -57,6 +59,8 @@ def tabulate_main_effects(results: StudyResults, outcome: SweptOutcome, max_rows
         notes = []
         if not all(effect.row["clear"] for effect in effects[:max_rows]):
             notes.append(f"{UNCLEAR_MARK} may be noise, given the number of parameters.")
+        if any(math.isnan(effect.row["ci_low"]) for effect in effects[:max_rows]):
+            notes.append("An interval needs several points and runs at both A and B.")
         if len(effects) > max_rows:
             notes.append(f"Showing {max_rows} of {len(effects)} parameters.")
         subject = f" in {results.manifest.title(scenario)}" if len(results.scenarios) > 1 else ""

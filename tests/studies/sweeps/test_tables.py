@@ -139,6 +139,42 @@ def test_only_dimensions_with_many_values_are_binned() -> None:
     assert (unequal.begin.tolist(), unequal.end.tolist()) == ([0, 1], [0, 13])
 
 
+def test_empty_cell_without_a_central_value_leaves_many_numbers_numeric() -> None:
+    (levels,) = make_levels("table", [np.array([np.nan, *range(18)])])
+    assert [levels.format_span(end) for end in levels.outer] == ["0 to 5", "12 to 17"]
+    assert levels.level_of_point[0] == -1
+
+
+def test_interval_of_a_table_includes_what_another_column_causes() -> None:
+    """The outcome is the first column. The second is 0 where that is 0, 0, 0, 1, and 1 where it is 0, 1, 1, 1."""
+    cause = [0, 0, 0, 1, 0, 1, 1, 1] * 6
+    idle = [0, 0, 0, 0, 1, 1, 1, 1] * 6
+    levels = [numeric_levels(*cause), numeric_levels(*idle)]
+    accumulator = SweepResponseAccumulator(levels, 2, [("x", "all")], 1, [(-9, 9)], is_unbalanced=True)
+    accumulator.add(0, np.repeat(np.array(cause, dtype=float), 2).reshape(-1, 2, 1))
+    first, second = accumulator.list_effect_rows("s")
+    assert (first["difference"], first["ci_low"], first["clear"]) == (1, 0.75, True)  # 1 - 0.5 * 0.5
+    assert (second["difference"], second["clear"]) == (0.5, False)
+    assert second["ci_low"] < 0
+
+
+def test_rounding_is_no_effect() -> None:
+    (row,) = responses(np.full((4, 2), 0.1), numeric_levels(0, 1, 1, 1)).list_effect_rows("s")
+    assert not row["clear"]
+
+
+@pytest.mark.parametrize(
+    ("rows", "clear"), [("0,3 10,2 20,6 30,4 40,8 50,7", [False, False]), ("0,2 0,8 50,2 50,8", [True, False])]
+)
+def test_idle_column_of_a_table_has_no_clear_effect(
+    read: Read, study: Callable[..., Path], tmp_path: Path, rows: str, clear: list[bool]
+) -> None:
+    """Imports matter only under export controls. A complete grid still shows the tariff's effect."""
+    (tmp_path / "own.csv").write_text("\n".join(["tariff,Japan.import_dependence", *rows.split()]), encoding="utf-8")
+    text = "levers: {tariff: , Japan.import_dependence: }\ndesign: {type: table, file: own.csv}\noutcomes: [trust.mean]"
+    assert open_study(study(read(text, replicates=6))).table("effects")["clear"].tolist() == clear
+
+
 def test_categorical_levels_keep_listed_order() -> None:
     posture = SweepDimension(
         path="countries.JPN.posture", role="lever", distribution="listed", values=("pact", "hedge")

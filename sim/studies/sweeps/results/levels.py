@@ -27,7 +27,8 @@ class SweepDimensionLevels:
     """The levels of one dimension of a sweep.
 
     Attributes:
-        level_of_point: Level of each point; -1 where a one-at-a-time design varies another dimension.
+        level_of_point: Level of each point; -1 where a one-at-a-time design varies another dimension, and for an
+            empty cell among binned numbers.
         labels: Label of each level; empty strings if the levels are numeric.
         begin: Smallest value in each level; NaN if the levels are categorical.
         end: Largest value in each level.
@@ -72,10 +73,13 @@ def assign_sweep_dimension_levels(plan: SweepPlan, points: SweepDesignPoints) ->
     levels = []
     for index, (dimension, column) in enumerate(zip(plan.dimensions, points.columns, strict=True)):
         used = _mask_one_at_a_time_points(index, points) if one_at_a_time else np.ones(len(points), dtype=bool)
-        if column.dtype == object or np.isnan(column).any():
-            levels.append(_assign_categorical_levels(dimension, column, used))
-        else:
-            levels.append(_assign_numeric_levels(column, used, allow_bins=not one_at_a_time))
+        if column.dtype != object:
+            is_number = ~np.isnan(column)
+            numeric = _assign_numeric_levels(column, used & is_number, allow_bins=not one_at_a_time)
+            if is_number.all() or numeric.binned:
+                levels.append(numeric)
+                continue
+        levels.append(_assign_categorical_levels(dimension, column, used))
     return levels
 
 

@@ -2,6 +2,8 @@
 
 The intervals cover two sources of sampling error. That of the worlds is estimated from the differences between groups
 of replicates. In a sampled design, that of the points is estimated from the differences between groups of points.
+A user's table is treated as a sample unless it is a complete grid. Its columns may also rise together, so the interval
+of an effect is widened by as much as another column could have caused.
 """
 
 from __future__ import annotations
@@ -17,6 +19,9 @@ from sim.studies.sweeps.results.levels import SweepDimensionLevels
 
 MAX_REPLICATE_GROUPS = 200
 MAX_POINT_GROUPS = 50
+
+_ROUNDING_ERROR = 1e-12
+"""Means of the same runs can differ by this share of their size, if they are summed in different ways."""
 
 Row = dict[str, Any]
 
@@ -50,6 +55,7 @@ class SweepResponseAccumulator:
         names: Outcome and scope of each column.
         sample_group_size: Number of consecutive points that were sampled together; None if the design is not sampled.
         bounds: Smallest and largest possible value of each column. Intervals are clipped to these.
+        is_unbalanced: Whether the dimensions may depend on each other.
     """
 
     def __init__(
@@ -59,11 +65,13 @@ class SweepResponseAccumulator:
         names: Sequence[tuple[str, str]],
         sample_group_size: int | None,
         bounds: Sequence[tuple[float, float]],
+        is_unbalanced: bool = False,
     ) -> None:
         self.levels = levels
         self.names = names
         self.sample_group_size = sample_group_size
         self.bounds = bounds
+        self.is_unbalanced = is_unbalanced
 
         n_columns = len(names)
         n_replicate_groups = min(replicates, MAX_REPLICATE_GROUPS)
@@ -177,10 +185,15 @@ class SweepResponseAccumulator:
 
         # The interval is corrected for choosing the largest contrast; the significance test also for the dimensions.
         n_contrasts = 1 if levels.is_numeric else len(levels) - 1
-        half_width = float(_interval_half_width(variances, bonferroni_confidence_level(n_contrasts))[0])
-        threshold = float(
+        bias = self._estimate_confounding(dimension, column, low, high) if self.is_unbalanced else 0.0
+        half_width = bias + float(_interval_half_width(variances, bonferroni_confidence_level(n_contrasts))[0])
+        threshold = bias + float(
             _interval_half_width(variances, bonferroni_confidence_level(n_contrasts * len(self.levels)))[0]
         )
+
+        mean_from = float(_mean_over_groups(low_means)[0])
+        mean_to = float(_mean_over_groups(high_means)[0])
+        threshold += _ROUNDING_ERROR * (abs(mean_from) + abs(mean_to))
 
         minimum, maximum = self.bounds[column]
         limit = maximum - minimum
@@ -188,13 +201,30 @@ class SweepResponseAccumulator:
         return {
             "from": levels.format_span(low),
             "to": levels.format_span(high),
-            "mean_from": float(_mean_over_groups(low_means)[0]),
-            "mean_to": float(_mean_over_groups(high_means)[0]),
+            "mean_from": mean_from,
+            "mean_to": mean_to,
             "difference": difference,
             "ci_low": ci_low,
             "ci_high": ci_high,
             "clear": abs(difference) > threshold,
         }
+
+    def _estimate_confounding(self, dimension: int, column: int, low: slice, high: slice) -> float:
+        """Return the largest difference between two spans of levels that another dimension's response would give."""
+        own = self.levels[dimension].level_of_point
+        at_low, at_high = ((own >= span.start) & (own < span.stop) for span in (low, high))
+        largest = 0.0
+        for other, sums in enumerate(self._by_replicate_group):
+            if other == dimension:
+                continue
+            totals = sums.total[:, :, column].sum(axis=1)
+            worlds = sums.worlds.sum(axis=1)
+            # The points without a level have the index -1, so their mean comes last.
+            totals = np.append(totals, self._sum[column] - totals.sum())
+            worlds = np.append(worlds, self._n_worlds - worlds.sum())
+            expected = (totals / np.maximum(worlds, 1))[self.levels[other].level_of_point]
+            largest = max(largest, abs(expected[at_high].mean() - expected[at_low].mean()))
+        return float(largest)
 
     def _find_largest_contrast(self, dimension: int, column: int) -> tuple[slice, slice]:
         """Return the first level of a categorical dimension and the level whose mean differs most from it."""
