@@ -163,17 +163,25 @@ def list_requested_outcomes(results: StudyResults) -> list[SweptOutcome]:
     return list({outcome.key: outcome for outcome in (*selected, *named)}.values())
 
 
+def list_scoped_outcomes(results: StudyResults) -> list[SweptOutcome]:
+    """Return the outcomes that a sweep's file lists for a country, a group or a flashpoint."""
+    listed = [find_swept_outcome(results, key) for key in results.manifest.options.get("listed", ())]
+    return [outcome for outcome in listed if outcome.scope != ALL]
+
+
 def select_shown_outcomes(results: StudyResults) -> tuple[list[SweptOutcome], bool]:
     """Return the outcomes to show, starting with the main one, and whether that was chosen for responding most.
 
     These are the outcomes that the user asked for. Otherwise the main outcome is the chance of the pact, if a scenario
-    offers one instead of imposing it, or else the key outcome that responds most.
+    offers one instead of imposing it, or else the one that responds most: of the scoped outcomes, if the file lists
+    any, and otherwise of the key outcomes.
     """
     options = results.manifest.options
     if options.get("show"):
         return list_requested_outcomes(results), False
 
-    others = _list_key_outcomes(results)
+    scoped = list_scoped_outcomes(results)
+    others = list({outcome.key: outcome for outcome in (*scoped, *_list_key_outcomes(results))}.values())
     listed = [name for name in PACT_OUTCOMES if name in options["outcomes"]]
     if listed and (not others or is_pact_offered(results)):
         names = [choose_pact_chance(results, listed) or listed[0]]
@@ -185,8 +193,8 @@ def select_shown_outcomes(results: StudyResults) -> tuple[list[SweptOutcome], bo
     def measure_response(outcome: SweptOutcome) -> float:
         return max((effect.size for effect in outcome.rank_effects(results) if effect.is_significant), default=0.0)
 
-    main = max(others, key=measure_response)
-    responds_most = len(others) > 1 and measure_response(main) > 0
+    main = max(scoped or others, key=measure_response)
+    responds_most = len(scoped or others) > 1 and measure_response(main) > 0
     return [main, *(outcome for outcome in others if outcome != main)], responds_most
 
 
