@@ -11,6 +11,7 @@ from operator import itemgetter
 from typing import NamedTuple
 
 from sim.common.schema.outcomes import ALL, YEAR_SEPARATOR, Outcome
+from sim.common.schema.outcomes.resolver import ScopedOutcome
 from sim.common.utils.formatting import (
     append_unit_to_label,
     format_fixed_decimals,
@@ -18,7 +19,7 @@ from sim.common.utils.formatting import (
     join_first_words,
 )
 from sim.common.utils.messages import capitalize_first
-from sim.extras.analyses.sensitivity.analysis import TARGET_HALF_WIDTH
+from sim.extras.analyses.sensitivity.analysis import TARGET_HALF_WIDTH, list_named_outcomes
 from sim.scenario.wording.setting_labels import label_parameter_with_unit
 from sim.studies.analysis.results import Row, StudyResults
 
@@ -199,6 +200,12 @@ def label_dimensions(results: StudyResults) -> dict[str, str]:
     for row in results.rows("dimensions"):
         labels[row["path"]] = capitalize_first(label_parameter_with_unit(results.manifest, row))
     return labels
+
+
+def select_named_findings(results: StudyResults, findings: Sequence[Finding]) -> list[Finding]:
+    """Keep the outcomes that the sweep names, in its order."""
+    by_key = {ScopedOutcome(finding.outcome, finding.row["scope"]).key: finding for finding in findings}
+    return [by_key[key] for key in list_named_outcomes(results.manifest) if key in by_key]
 
 
 def select_main_findings(findings: Sequence[Finding]) -> list[Finding]:
