@@ -178,4 +178,6 @@ class _ClassificationTreeBuilder:
         present_levels = level_of_case[inside]
         next_level = present_levels[present_levels > level].min()
         threshold = float(levels[level] + levels[next_level]) / 2
+        if not (levels % 1).any():  # a count or a year has no values in between
+            return limit._replace(high=threshold // 1), limit._replace(low=threshold // 1 + 1)
         return limit._replace(high=threshold), limit._replace(low=math.nextafter(threshold, math.inf))

@@ -6,6 +6,7 @@ import numpy as np
 import pytest
 
 from sim.extras.analyses.discovery.boxes import DiscoveryCases
+from sim.extras.analyses.discovery.space import describe_limit
 from sim.extras.analyses.discovery.tree import fit_classification_tree
 
 
@@ -62,3 +63,13 @@ def test_tree_splits_categorical_dimensions() -> None:
     (best, count), *_ = tree.leaves
     assert best.limits[0].excluded == {0, 1}
     assert count.density == 1.0
+
+
+def test_whole_numbers_are_split_at_whole_numbers() -> None:
+    quorum = np.repeat([2.0, 3.0, 4.0], 10)
+    (low, _), (high, _) = fit_classification_tree(make_cases(quorum[:, None], quorum == 2), 0.05, 1).leaves
+    assert (low.limits[0].high, high.limits[0].low) == (2, 3)
+
+
+def test_switch_reads_as_in_a_sweep() -> None:
+    assert describe_limit({"name": "all invitees join", "words": "true"}) == "all invitees join: yes"
