@@ -26,9 +26,8 @@ def print_faults(trial: Trial) -> None:
 def main() -> int:
     """Run the seeds that the command line names."""
     parser = argparse.ArgumentParser(prog="python -m random_studies", description=__doc__)
-    parser.add_argument(
-        "level", choices=LEVELS, help="check the stated changes, compare recorded arrays, or run chains of commands"
-    )
+    levels = "check the stated changes, compare recorded arrays, run chains of commands, or sweep a table of points"
+    parser.add_argument("level", choices=LEVELS, help=levels)
     parser.add_argument("--seed", type=int, nargs="+", default=[0], help="the first seed, or several")
     parser.add_argument("--count", type=int, default=1, help="number of cases from each seed on")
     parser.add_argument("--shrink", action="store_true", help="reduce each failed case")

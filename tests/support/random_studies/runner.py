@@ -10,9 +10,10 @@ from .cases import Case, iter_smaller_cases
 from .change_oracles import check_changes
 from .model_oracles import check_model
 from .study_oracles import check_study
+from .table_oracles import check_table
 from .trial import Trial
 
-LEVELS = {"changes": check_changes, "model": check_model, "study": check_study}
+LEVELS = {"changes": check_changes, "model": check_model, "study": check_study, "table": check_table}
 
 
 def try_case(case: Case, level: str, keep: Path | None = None) -> Trial:
