@@ -62,7 +62,7 @@ EVENT_RESULTS = ("accepted", "declined", "minor", "serious", "supports", "stays_
 CUSTOM_TERM = "custom"
 
 LATER_TERMS: Mapping[str, str] = MappingProxyType(
-    {THREAT: "announced threats", TOO_NEW: "less the gain that is too new to count"}
+    {THREAT: "announced threats or offers", TOO_NEW: "less the gain that is too new to count"}
 )
 """The parts of a gain that affect choices but not welfare, with their meanings. Older studies lack them."""
 

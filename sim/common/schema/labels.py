@@ -30,7 +30,7 @@ _TERM_LABELS = {
     "demands": "defence costs",
     "home": "domestic politics",
     UNEXPLAINED: "not explained by the model",
-    THREAT: "announced threats",
+    THREAT: "announced threats or offers",
     FORESEEN_CRISES: "foreseen crises",
     TOO_NEW: "gains too new to count",
 }

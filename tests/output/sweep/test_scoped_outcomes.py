@@ -51,3 +51,20 @@ def test_grid_shows_the_listed_scopes_and_saves_them(run):
     assert "(South Korea)" in screen
     saved = yaml.safe_load(next(Path("results").glob("*/sweep.yaml")).read_text(encoding="utf-8"))
     assert saved["outcomes"] == ["effort.mean.asean", "trust.mean.KOR"]
+
+
+SMALL_TABLE = """
+base: status_quo
+levers: {Japan.trust_in_us: {low: 0, high: 1}, Korea.trust_in_us: {low: 0, high: 1}}
+design: {type: table, file: points.csv}
+"""
+
+
+def test_export_keeps_the_columns_of_intervals_that_a_small_table_lacks(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    Path("points.csv").write_text("Japan.trust_in_us,Korea.trust_in_us\n0.2,0.3\n0.7,0.6\n", encoding="utf-8")
+    Path("mine.yaml").write_text(SMALL_TABLE, encoding="utf-8")
+    assert main(["sweep", "mine.yaml", "--runs", "2", "--until", "2027", "--no-figures"]) == 0
+    assert main(["export", "latest", "--table", "main", "--format", "csv", "-o", "out"]) == 0
+    (file,) = Path("out").glob("*ffects.csv")
+    assert '"90% interval, low"' in file.read_text(encoding="utf-8").splitlines()[0]
