@@ -16,7 +16,7 @@ from functools import cache
 from string import Formatter
 from typing import Any, TypeVar
 
-from sim.common.utils.formatting import attach_unit
+from sim.common.utils.formatting import MINUS, attach_unit
 
 T = TypeVar("T")
 
@@ -122,6 +122,8 @@ def join_number_and_unit(number: str, unit: str) -> str:
         return attach_unit(number, unit)
     if number == "1" and unit in ("years", "points"):
         return Message("1 year" if unit == "years" else "1 point")
+    if unit == "points a year" and number.lstrip(f"+{MINUS}") == "1":
+        return Message("{number} point a year", number=number)
     return Message(attach_unit("{number}", unit), number=number)
 
 

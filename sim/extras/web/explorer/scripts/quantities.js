@@ -27,7 +27,8 @@ export function formatQuantity(value, unit, { signed = unit === "relative", digi
 
   // The unit is part of the template, because some languages put it before the number.
   const separator = unit.startsWith("%") ? "" : "\u00a0";
-  return unit ? message(`{number}${separator}${unit}`, { number }) : number;
+  const word = Math.abs(value) === 1 ? unit.replace(/^points/, "point") : unit;
+  return unit ? message(`{number}${separator}${word}`, { number }) : number;
 }
 
 /**
