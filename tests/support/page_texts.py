@@ -139,7 +139,13 @@ def collect_split_phrases() -> Iterator[str]:
         for field in kind.numbers if kind in BUILTIN_TYPES else ():
             yield label_setting(f"policies.0.{field}", {"policies": [{"type": name}]}, results.manifest.facts)
     yield from ("{number}% of exports", "{number}% in 15 years", "{number} thousands")
-    yield from ("{number} billion USD", "{number} billion PPP $", "{number} point", "{number} points", "{number} points a year")
+    yield from (
+        "{number} billion USD",
+        "{number} billion PPP $",
+        "{number} point",
+        "{number} points",
+        "{number} points a year",
+    )
     yield from ("China's", "pact", "hub exit", "US exit", "mistrust", "tie", "treaties", "veto", "us")
 
 

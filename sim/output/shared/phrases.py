@@ -6,7 +6,7 @@ import math
 
 from sim.common.schema.labels import build_power_name_placeholders
 from sim.common.schema.outcomes import FIRST_YEARS
-from sim.common.utils.formatting import add_article_to_country_name, format_percent
+from sim.common.utils.formatting import add_article_to_country_name, format_percent, format_percent_pair
 from sim.common.utils.messages import Message, translatable
 from sim.studies.analysis.results import Row, StudyResults
 
@@ -30,10 +30,18 @@ _POSTURE_PREDICATES = translatable(
 
 _CUSTOM_POSTURE_PREDICATES = translatable(("chooses {posture}", "choose {posture}"))
 
+NO_LINK_NOTE = Message("The model may have no such link; see “Known limits” in sim/model/ODD.md.")
+IDENTICAL_NOTE = f"Identical: the same in every pair of runs. {NO_LINK_NOTE}"
+
 
 def is_significant_row(row: Row) -> bool:
     """Return whether the 90% interval of a difference excludes zero."""
     return bool(row["ci_low"] > 0 or row["ci_high"] < 0)
+
+
+def is_identical_row(row: Row) -> bool:
+    """Return whether an outcome is identical in every pair of runs. Nothing else gives an interval from 0 to 0."""
+    return bool(row["ci_low"] == row["ci_high"] == 0)
 
 
 def pact_effect_to_comparison_row(pact_effect: Row) -> Row:
@@ -85,7 +93,7 @@ def format_share_interval(low: float, high: float) -> Message:
 
 def format_run_share_vs_baseline(share: float, baseline: float) -> str:
     """Format a share of runs and its baseline in English only: `in 7% of runs, instead of 6%`."""
-    return f"in {format_run_share(share)}, instead of {format_percent(baseline)}"
+    return "in {} of runs, instead of {}".format(*format_percent_pair(share, baseline))
 
 
 def format_compared_with_suffix(results: StudyResults) -> str:

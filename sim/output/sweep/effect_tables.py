@@ -10,6 +10,7 @@ from sim.common.utils.markdown import Markdown
 from sim.common.utils.messages import capitalize_first
 from sim.common.utils.text_table import TextTable
 from sim.output.compare.answer.parts import UNCLEAR_MARK
+from sim.output.shared.phrases import IDENTICAL_NOTE, is_identical_row
 from sim.output.sweep.effects import SweepDimensionEffect, rank_sweep_effects
 from sim.output.sweep.outcomes import SweptOutcome
 from sim.studies.analysis.results import Row, StudyResults
@@ -57,6 +58,8 @@ def tabulate_main_effects(results: StudyResults, outcome: SweptOutcome, max_rows
         notes = []
         if not all(effect.row["clear"] for effect in effects[:max_rows]):
             notes.append(f"{UNCLEAR_MARK} may be noise, given the number of parameters.")
+        if any(is_identical_row(effect.row) for effect in effects[:max_rows]):
+            notes.append(IDENTICAL_NOTE)
         if len(effects) > max_rows:
             notes.append(f"Showing {max_rows} of {len(effects)} parameters.")
         subject = f" in {results.manifest.title(scenario)}" if len(results.scenarios) > 1 else ""

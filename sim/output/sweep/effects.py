@@ -8,12 +8,14 @@ from dataclasses import dataclass
 
 from sim.common.schema.outcomes import ALL, Outcome
 from sim.common.utils.formatting import (
+    IDENTICAL,
     MAX_EXTRA_DECIMALS,
     format_interval,
     format_outcome_difference,
     format_outcome_value_pair,
 )
 from sim.output.compare.answer.parts import UNCLEAR_MARK
+from sim.output.shared.phrases import is_identical_row
 from sim.output.sweep.labels import relabel_outcome
 from sim.scenario.wording.setting_labels import label_parameter_with_unit
 from sim.studies.analysis.results import Row, StudyResults
@@ -62,6 +64,8 @@ class SweepDimensionEffect:
 
     def format_difference(self, unit: str = " points") -> str:
         """Format the effect and its interval, with enough decimals to tell it from zero. A percentage gets `unit`."""
+        if is_identical_row(self.row):
+            return IDENTICAL
         outcome = self.outcome
         difference = float(self.row["difference"])
         extra_decimals = 0
@@ -71,8 +75,7 @@ class SweepDimensionEffect:
             ):
                 break
             extra_decimals += 1
-        is_zero = self.row["ci_low"] == self.row["ci_high"] == 0
-        mark = "" if self.row["clear"] or is_zero else UNCLEAR_MARK
+        mark = "" if self.row["clear"] else UNCLEAR_MARK
         unit = unit if outcome.display == "percent" else ""
         interval = format_interval(outcome, float(self.row["ci_low"]), float(self.row["ci_high"]), extra_decimals)
         return f"{format_outcome_difference(outcome, difference, extra_decimals)}{mark}{unit} ({interval})"

@@ -17,15 +17,17 @@ from sim.studies.analysis.scenario_facts import is_pact_the_only_change
 
 _CRISES = "crises.sum"
 
-# The words for a fall and for a rise.
-_CONQUEST = translatable(("{owner} risk of conquest falls ({levels})", "{owner} risk of conquest rises ({levels})"))
+# The words for a lower and for a higher level.
+_CONQUEST = translatable(
+    ("{owner} risk of conquest is lower ({levels})", "{owner} risk of conquest is higher ({levels})")
+)
 _REGION = translatable(
     {
         "flashpoint_deterrence.mean": (
             "defenders win fewer clashes ({levels})",
             "defenders win more clashes ({levels})",
         ),
-        _CRISES: ("crises to {year} fall ({levels})", "crises to {year} rise ({levels})"),
+        _CRISES: ("there are fewer crises to {year} ({levels})", "there are more crises to {year} ({levels})"),
     }
 )
 
@@ -83,5 +85,5 @@ def state_reversal_of_crises(results: StudyResults, summary: ScenarioSummary) ->
             **get_great_power_names(results),
         )
     if conclusion.row["sign"] > 0:
-        return Message("Crises would fall instead if {condition}.", condition=condition)
-    return Message("Crises would rise instead if {condition}.", condition=condition)
+        return Message("There would be fewer crises instead if {condition}.", condition=condition)
+    return Message("There would be more crises instead if {condition}.", condition=condition)

@@ -1,11 +1,10 @@
-"""Decide which changes in alignment count as moves, and say who has moved."""
+"""Decide which changes in alignment count as moves, and say who differs from the baseline."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
-from typing import NamedTuple
+from collections.abc import Mapping
 
-from sim.common.utils.formatting import SMALLEST_MOVE, format_signed
+from sim.common.utils.formatting import SMALLEST_MOVE, format_fixed_decimals
 from sim.common.utils.messages import Message, join_list, join_semicolons, translatable
 from sim.output.compare.answer.parts import Change
 from sim.output.compare.answer.rows import has_alignment
@@ -20,25 +19,12 @@ MAX_NAMED_MOVERS = 3
 LARGE_MOVE = 0.05
 """A smaller change in alignment makes a headline only if nothing else does."""
 
-_DIRECTIONS = translatable(
-    {1: ("closer to {hub}", "furthest towards {hub}"), -1: ("away from {hub}", "furthest from {hub}")}
-)
-"""By the sign of the moves: their direction if all movers are named, and if only the largest are."""
+NO_MOVES = Message("no country differs clearly from the baseline")
+
+_DIRECTIONS = translatable({1: "closer to {hub} than in the baseline", -1: "further from {hub} than in the baseline"})
 
 _MIN_SHARE_OF_CONQUEST = 0.4
 """Ratio of the change in conquests to that in alignment from which conquest, a move of about 1.5, explains most."""
-
-
-class Mover(NamedTuple):
-    """A country that moves.
-
-    Attributes:
-        name: Its name within a sentence.
-        size: Its change in alignment.
-    """
-
-    name: str
-    size: float
 
 
 def is_large_enough(difference: float) -> bool:
@@ -56,43 +42,38 @@ def is_moved_by_conquest(move: float, more_conquered: float) -> bool:
     return bool(-more_conquered / move >= _MIN_SHARE_OF_CONQUEST)
 
 
-def describe_moves(results: StudyResults, moves: Mapping[str, float], *, max_named: int = MAX_NAMED_MOVERS) -> str:
-    """Describe the changes in alignment in a comparison, given by country code. Empty if there are none."""
-    movers = [Mover(format_country_name(results, code), size) for code, size in moves.items()]
-    return describe_movers(results, movers, max_named, is_alignment=has_alignment(results, results.scenarios[0]))
+def describe_moves(results: StudyResults, moves: Mapping[str, Change], *, max_named: int = MAX_NAMED_MOVERS) -> str:
+    """Name the largest movers, given by country code, with the levels of the first in each direction. Empty if none."""
+    ranked = sorted(moves, key=lambda code: -abs(moves[code].difference))
+    groups: dict[int, list[str]] = {}
+    for code in ranked:
+        groups.setdefault(1 if moves[code].difference > 0 else -1, []).append(code)
 
-
-def describe_movers(
-    results: StudyResults, movers: Iterable[Mover], max_named: int = MAX_NAMED_MOVERS, *, is_alignment: bool = True
-) -> str:
-    """Name the largest movers, each with its own number. Where most countries move alike, name only their leader."""
-    ranked = sorted(movers, key=lambda mover: -abs(mover.size))
-    labels: dict[Mover, str] = {}
-    for mover in ranked[:max_named]:
-        size = format_signed(mover.size)
-        if is_alignment and not labels:
-            size = Message("{size} in alignment", size=size)
-        labels[mover] = Message("{country} ({size})", country=mover.name, size=size)
-
-    groups: dict[int, list[Mover]] = {}
-    for mover in ranked:
-        groups.setdefault(1 if mover.size > 0 else -1, []).append(mover)
-
-    clauses = []
+    clauses: list[str] = []
     for sign, group in groups.items():
-        named = [labels[mover] for mover in group if mover in labels]
+        named = [format_country_name(results, code) for code in group if code in ranked[:max_named]]
         if not named:
             continue
-        are_most = len(group) > max(max_named, len(results.manifest.facts.countries) / 2)
-        of_all, of_largest = _DIRECTIONS[sign]
-        template = of_all if are_most or len(named) == len(group) else of_largest
-        direction: str = Message(template, **get_great_power_names(results))
-        if are_most:
-            clauses.append(
-                Message("most countries move {direction}, led by {country}", direction=direction, country=named[0])
-            )
-        elif len(named) == 1:
-            clauses.append(Message("{countries} moves {direction}", countries=named[0], direction=direction))
+        named[0] = _add_levels(results, named[0], moves[group[0]])
+        words = {"direction": Message(_DIRECTIONS[sign], **get_great_power_names(results)), "count": str(len(group))}
+        if len(group) > max(max_named, len(results.manifest.facts.countries) / 2):
+            clause = Message("most countries are {direction}, led by {country}", country=named[0], **words)
+        elif len(group) > len(named):
+            clause = Message("{count} countries are {direction}, led by {country}", country=join_list(named), **words)
+        elif len(group) > 1:
+            clause = Message("{countries} are {direction}", countries=join_list(named), **words)
         else:
-            clauses.append(Message("{countries} move {direction}", countries=join_list(named), direction=direction))
+            clause = Message("{countries} is {direction}", countries=named[0], **words)
+        clauses.append(clause)
     return join_semicolons(clauses)
+
+
+def _add_levels(results: StudyResults, country: str, move: Change) -> str:
+    return Message(
+        "{country} (alignment {after}, instead of {before})"
+        if has_alignment(results, results.scenarios[0])
+        else "{country} (side {after}, instead of {before})",
+        country=country,
+        after=format_fixed_decimals(move.after),
+        before=format_fixed_decimals(move.before),
+    )

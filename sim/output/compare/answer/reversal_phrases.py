@@ -43,14 +43,14 @@ _REGIONAL_DIRECTIONS = translatable(
 _COUNTRY_DIRECTIONS = translatable(
     {
         "attack_risk.mean": ("more risk of attack on {country}", "less risk of attack on {country}"),
-        "alignment.end": ("{country} moves towards {hub}", "{country} moves away from {hub}"),
+        "alignment.end": ("{country} is closer to {hub}", "{country} is further from {hub}"),
         "nuclear.end": ("{country} goes nuclear more often", "{country} goes nuclear less often"),
         "conquered.end": ("{country} is conquered more often", "{country} is conquered less often"),
     }
 )
 
 _POSTURE_DIRECTIONS = translatable(("{country} {predicate} more often", "{country} {predicate} less often"))
-_OTHER_DIRECTIONS = translatable(("{outcome} rises", "{outcome} falls"))
+_OTHER_DIRECTIONS = translatable(("{outcome} is higher", "{outcome} is lower"))
 
 _CONDITIONS = translatable(
     {

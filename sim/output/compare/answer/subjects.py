@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from sim.common.schema.outcomes import ALL
+from sim.common.schema.outcomes import ALL, Outcome
 from sim.common.schema.outcomes.resolver import ScopedOutcome
 from sim.common.utils.formatting import format_outcome_value, format_outcome_value_pair, format_percent
 from sim.common.utils.messages import Message, make_possessive, make_sentence, translatable
@@ -13,23 +13,23 @@ from sim.output.compare.answer.shown_outcomes import show_outcome
 from sim.output.compare.answer.standings import ALLY, MEMBER, count_allies_and_members, find_likeliest_posture
 from sim.output.shared.changed_countries import list_unsimulated_changes
 from sim.output.shared.outcome_headings import find_outcome_years
-from sim.output.shared.phrases import format_country_name
+from sim.output.shared.phrases import format_country_name, is_identical_row
 from sim.studies.analysis.main_outcomes import ALIGNMENT, PACT_CHANCES
 from sim.studies.analysis.results import Row, StudyResults
 
+# A verb such as "falls" would read as a change over time, although the line in a figure may rise.
 _LEVELS = translatable(
     {
-        "equal": "{subject} stays at {after}",
-        "unclear": "{subject} does not clearly change: {after}, against {before}",
-        "higher": "{subject} rises from {before} to {after}",
-        "lower": "{subject} falls from {before} to {after}",
+        "clear": "{subject} is {after}, instead of {before}",
+        "unclear": "{subject} is {after}, against {before}: no clear difference",
+        "identical": "{subject} is {after}, identical in every pair of runs",
     }
 )
 _KEPT_POSTURES = translatable(
     {
-        ALLY: "It stays a {posture} in {share} of runs.",
-        "network": "It stays a {posture} in {share} of runs.",
-        "": "Its likeliest posture stays “{posture}”, in {share} of runs.",
+        ALLY: "It is a {posture} in {share} of runs.",
+        "network": "It is a {posture} in {share} of runs.",
+        "": "Its likeliest posture is “{posture}”, in {share} of runs.",
     }
 )
 
@@ -48,14 +48,17 @@ def name_subject(results: StudyResults, selected: ScopedOutcome) -> str:
 
 def state_levels(results: StudyResults, selected: ScopedOutcome, row: Row) -> str:
     """State an outcome in the baseline and in a scenario, given its row of the table `comparison`."""
-    outcome = show_outcome(results, selected).outcome
+    return make_sentence(compare_levels(name_subject(results, selected), show_outcome(results, selected).outcome, row))
+
+
+def compare_levels(subject: str, outcome: Outcome, row: Row) -> str:
+    """Return a clause such as "Japan's alignment in 2045 is 0.75, instead of 0.78"."""
     before, after = (format_outcome_value(outcome, row[level]) for level in ("level_a", "level_b"))
+    kind = "identical" if is_identical_row(row) else "unclear"
     if is_clear_effect(outcome, row):
-        kind = "higher" if row["difference"] > 0 else "lower"
+        kind = "clear"
         before, after = format_outcome_value_pair(outcome, row["level_a"], row["level_b"])
-    else:
-        kind = "equal" if before == after else "unclear"
-    return make_sentence(Message(_LEVELS[kind], subject=name_subject(results, selected), before=before, after=after))
+    return Message(_LEVELS[kind], subject=subject, before=before, after=after)
 
 
 def find_usual_posture(results: StudyResults, shares: Mapping[str, float]) -> tuple[str, float]:
@@ -67,7 +70,7 @@ def find_usual_posture(results: StudyResults, shares: Mapping[str, float]) -> tu
 
 
 def state_posture(results: StudyResults, before: Mapping[str, float], after: Mapping[str, float]) -> str:
-    """Say whether a country keeps its likeliest posture, given its share of runs in each."""
+    """Name a country's likeliest posture, and the baseline's if that is another, given its share of runs in each."""
     (old, _), (new, share) = find_usual_posture(results, before), find_usual_posture(results, after)
     words = {"posture": results.posture_label(new), "share": format_percent(share)}
     if old == new:
@@ -75,7 +78,7 @@ def state_posture(results: StudyResults, before: Mapping[str, float], after: Map
             return Message(_KEPT_POSTURES[""], **words)  # members may stay allies too, but are not counted
         return Message(_KEPT_POSTURES.get(new, _KEPT_POSTURES[""]), **words)
     return Message(
-        "Its likeliest posture changes from “{old}” to “{posture}”, in {share} of runs.",
+        "Its likeliest posture is “{posture}” ({share} of runs), instead of “{old}”.",
         old=results.posture_label(old),
         **words,
     )

@@ -11,6 +11,7 @@ from typing import Literal
 
 from sim.common.schema.outcomes import ALL, Outcome
 from sim.common.utils.formatting import (
+    IDENTICAL,
     MAX_EXTRA_DECIMALS,
     MINUS,
     NO_DIFFERENCE,
@@ -152,7 +153,7 @@ class OutcomeDifference:
     def cell_text(self) -> str:
         """The difference and its interval for a table cell, such as `+1.1 [+0.9, +1.3]`."""
         numbers = [self.difference_text, *self.interval_text.split(" to ")]
-        if all(map(is_formatted_number_zero, numbers)):
+        if self.interval_text == IDENTICAL or all(map(is_formatted_number_zero, numbers)):
             return NO_DIFFERENCE if self.verdict == "unclear" else "negligible"
         if not self.informative_interval:
             return self.difference_text

@@ -14,7 +14,7 @@ from sim.common.utils.formatting import format_percent
 from sim.output.compare.answer.parts import Change, Pact, ScenarioSummary, SummaryRow
 from sim.output.compare.answer.reversals import build_reversals
 from sim.output.compare.answer.rows import rounds_to_zero
-from sim.output.compare.answer.shares import format_share
+from sim.output.compare.answer.shares import format_share_pair
 from sim.output.plotting.style import MUTED_COLOUR, count_wrapped_text_lines, wrap_label
 from sim.studies.analysis.results import StudyResults
 
@@ -68,7 +68,8 @@ def _describe_chance(pact: Pact, runs: int) -> KeyNumber:
     value = pact.chance_text
     remarks = [pact.quorum_text]
     if pact.change and pact.change.is_clear:
-        value = f"{format_share(pact.change.before, runs)} {_ARROW} {format_share(pact.chance, runs)}"
+        before, after = format_share_pair(pact.change.before, pact.chance, runs)
+        value = f"{before} {_ARROW} {after}"
     elif pact.change:
         remarks.insert(0, _NO_CLEAR_CHANGE)
     if pact.range:
@@ -110,7 +111,7 @@ def format_level_pair(row: SummaryRow, change: Change) -> str:
     if not change.is_clear:
         return _NO_CLEAR_CHANGE
     before, after = row.format_level(change.before), row.format_level(change.after)
-    return f"stays near {before}" if before == after else f"{before} {_ARROW} {after}"
+    return f"both near {before}" if before == after else f"{before} {_ARROW} {after}"
 
 
 # --- Drawing ---
