@@ -83,7 +83,7 @@ class StepLabeller:
     fits_terminal: bool = True
 
     def label_step(self, edits: Sequence[ScenarioEdit]) -> str:
-        """Return a label such as `US tariff: 25% (2027)` or `Japan, trust in the US: 0.48 -> 0.30`."""
+        """Return a label such as `US tariff: 25% (2027)` or `Japan, trust in the US: 0.48 → 0.30`."""
         if not edits:
             label = "none"
         elif change := find_shared_change(edits):
@@ -175,7 +175,7 @@ class StepLabeller:
         new = [edit for edit in edits if edit.after]
         before = self._name_policy(old[0]) if len(old) == 1 else Message("{number} tariffs", number=len(old))
         after = self._label_policy(new[0]) if len(new) == 1 else Message("{number} tariffs", number=len(new))
-        return Message("{before} -> {after}", before=before, after=after)
+        return Message("{before} → {after}", before=before, after=after)
 
     def _name_policy(self, policy: Settings) -> str:
         """Name a policy without its places and dates."""

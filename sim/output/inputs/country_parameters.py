@@ -126,7 +126,7 @@ def format_tariff_changes(scenario: Scenario, codes: Collection[str]) -> list[st
     lines = []
     for step, concerned in sorted(codes_by_step.items()):
         changes = [
-            f"{names[code]} {duty:.4g}% -> {_format_new_rate(scenario, tariffs, code, step)}"
+            f"{names[code]} {duty:.4g}% → {_format_new_rate(scenario, tariffs, code, step)}"
             for code, duty in zip(tariffs.grid.countries, tariffs.grid.duties, strict=True)
             if code in concerned
         ]

@@ -48,7 +48,7 @@ def state_all_join(results: StudyResults, summary: ScenarioSummary) -> str:
         rises = change.difference > 0
         template = _REGION.get(row.outcome.name, _CONQUEST)[rises]
         owner = "" if row.scope == ALL else make_possessive(format_country_name(results, row.scope))
-        levels = Message("{before} -> {after}", before=before, after=after)
+        levels = Message("{before} → {after}", before=before, after=after)
         clause = Message(template, levels=levels, year=summary.last_year, owner=owner)
         if rises == (row.outcome.better == "higher"):
             gains.append(clause)
