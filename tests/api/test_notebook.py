@@ -33,7 +33,7 @@ def test_example_notebook_displays_tables_and_figures(tmp_path):
     extras = "".join(str(output["data"]) for output in outputs if output["output_type"] == "display_data")
     assert "paired runs" not in extras  # printing a study must not display it a second time
     assert "Warning" not in extras
-    assert "Changed: Japan, trust in the US: 0.48 -> 0.30" in printed
+    assert "Changed: Japan, trust in the US: 0.48 → 0.30" in printed
     assert "sets its tariffs on the region at 25%" in printed
     assert "A pact of four" in printed
     assert (tmp_path / "response.pdf").read_bytes().startswith(b"%PDF")

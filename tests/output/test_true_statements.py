@@ -48,7 +48,7 @@ def test_further_invitee_shows_both_quorums_everywhere(caplog):
     study = sim.compare("asian_nato", sets=["pact.invited+=KOR"], quick=True, **SMALL)
     assert "needs 3 of 4, instead of all 3; to require all, add --set pact.quorum=4" in caplog.text
     for text in (read(study), read_figure(study, "paths"), read(sim.explain(study, outcome="pact", workers=1))):
-        assert text.count("Pact quorum: 3 of 3 -> 3 of 4") == 1
+        assert text.count("Pact quorum: 3 of 3 → 3 of 4") == 1
 
 
 @pytest.mark.parametrize("other", ["pact.quorum=4", "pact.quorum=3", "pact.in_force=true", "pact.invited-=AUS"])
@@ -72,7 +72,7 @@ def test_only_more_conquests_are_marked(tweak, share, is_marked):
 
 @pytest.mark.parametrize(
     ("before", "after", "words"),
-    [(0.404, 0.407, "does not clearly change"), (0.396, 0.404, "rises from 0.396 to 0.404")],
+    [(0.404, 0.407, "no clear difference"), (0.396, 0.404, "is 0.404, instead of 0.396")],
 )
 def test_verdict_follows_the_effect_and_not_the_rounding_of_levels(tweak, before, after, words):
     row = {"level_a": before, "level_b": after, "difference": after - before, "ci_low": 0.002, "ci_high": 0.009}
@@ -101,8 +101,8 @@ def test_point_of_a_sweep_has_the_total_tariff_and_only_its_own_changes():
     why = sim.explain(sweep, "Japan", outcome="alignment", saved_scenario="sector", workers=1)
     assert "median age" in read(sweep)
     for text in (read(why), read_figure(why, "why")):
-        assert "Japan, US tariff: 20.6% -> 57.5%" in text
-        assert "-> 50%" not in text
+        assert "Japan, US tariff: 20.6% → 57.5%" in text
+        assert "→ 50%" not in text
         assert "median age" not in text
 
 

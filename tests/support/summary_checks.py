@@ -216,7 +216,7 @@ def check_pact(study: sim.Study, text: str) -> None:
             assert len(study.scenarios) > 1
             assert before == pytest.approx(vote["signs"], abs=0.01)
             continue
-        willing = re.search(rf"Willing .*?{study.manifest.country(vote['country'])} (?:(\S+)% -> )?(\S+)%", text)
+        willing = re.search(rf"Willing .*?{study.manifest.country(vote['country'])} (?:(\S+)% → )?(\S+)%", text)
         assert willing is not None
         assert matches_share(willing[2], vote["signs"])
         assert before is None or matches_share(willing[1] or willing[2], before)

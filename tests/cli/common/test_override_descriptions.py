@@ -21,20 +21,20 @@ def read_text(output) -> str:
 @pytest.mark.parametrize(
     ("scenario", "override", "line"),
     [
-        ("status_quo", "Japan.tariff=10", "Japan, US tariff: 13.1% -> 10% from 2027"),
-        ("tariffs_rise", "Japan.tariff=0", "Japan, US tariff: 28.1% -> 0% from 2027"),
+        ("status_quo", "Japan.tariff=10", "Japan, US tariff: 13.1% → 10% from 2027"),
+        ("tariffs_rise", "Japan.tariff=0", "Japan, US tariff: 28.1% → 0% from 2027"),
         (
             "status_quo",
             "tariff-=30",
-            "US tariff: 5.5\N{EN DASH}15.3% -> 0% from 2027, for all countries except China",
+            "US tariff: 5.5\N{EN DASH}15.3% → 0% from 2027, for all countries except China",
         ),
         (
             "status_quo",
             "Japan.trust_in_us=0.3",
-            "Japan, trust in the US: 0.48 -> 0.30 (usually drawn from 0.15 to 0.65)",
+            "Japan, trust in the US: 0.48 → 0.30 (usually drawn from 0.15 to 0.65)",
         ),
-        ("status_quo", "Japan.trust_in_us+=0.1", "Japan, trust in the US: 0.48 -> 0.58 (range 0.25 to 0.75)"),
-        ("status_quo", "allies.defence_effort=3.5", "The allies, defence spending: 1.3 to 2.6 -> 3.5% of GDP"),
+        ("status_quo", "Japan.trust_in_us+=0.1", "Japan, trust in the US: 0.48 → 0.58 (range 0.25 to 0.75)"),
+        ("status_quo", "allies.defence_effort=3.5", "The allies, defence spending: 1.3 to 2.6 → 3.5% of GDP"),
     ],
 )
 def test_changed_line_gives_the_old_and_the_new_value(run_cli, scenario: str, override: str, line: str) -> None:
@@ -46,16 +46,16 @@ def test_changed_line_gives_the_old_and_the_new_value(run_cli, scenario: str, ov
 @pytest.mark.parametrize(
     ("override", "lines"),
     [
-        ("Japan.trust_in_us=0.3", ["Japan, trust in the US: 0.48 -> 0.30 (usually drawn from 0.15 to 0.65)"]),
+        ("Japan.trust_in_us=0.3", ["Japan, trust in the US: 0.48 → 0.30 (usually drawn from 0.15 to 0.65)"]),
         (
             "all.trust_in_us=0.3",
-            ["All countries, trust in the US: 0.22 to 0.64 -> 0.30", "Vietnam, trust in the US: 0.38 -> 0.30"],
+            ["All countries, trust in the US: 0.22 to 0.64 → 0.30", "Vietnam, trust in the US: 0.38 → 0.30"],
         ),
         (
             "all.trust_in_us*=0.5",
-            ["Australia, trust in the US: 0.56 -> 0.28", "Vietnam, trust in the US: 0.38 -> 0.19"],
+            ["Australia, trust in the US: 0.56 → 0.28", "Vietnam, trust in the US: 0.38 → 0.19"],
         ),
-        ("tariff=10", ["Japan, US tariff: 13.1% -> 10% from 2027", "Vietnam, US tariff: 13.8% -> 10% from 2027"]),
+        ("tariff=10", ["Japan, US tariff: 13.1% → 10% from 2027", "Vietnam, US tariff: 13.8% → 10% from 2027"]),
     ],
 )
 def test_every_output_lists_each_country_in_the_same_words(run_cli, tmp_path, override: str, lines: list[str]) -> None:
@@ -70,9 +70,7 @@ def test_every_output_lists_each_country_in_the_same_words(run_cli, tmp_path, ov
 def test_summary_and_manifest_have_the_rate_paid(run_cli, tmp_path) -> None:
     output = run_cli("run", "car_tariffs", "--set", "Japan.tariff=25", *QUICK, "--json")
     folder = tmp_path / json.loads(output.out)["path"]
-    assert "Changed: Japan, US tariff: 17.35% -> 29.25% from 2027" in (folder / "summary.md").read_text(
-        encoding="utf-8"
-    )
+    assert "Changed: Japan, US tariff: 17.35% → 29.25% from 2027" in (folder / "summary.md").read_text(encoding="utf-8")
     overrides = json.loads((folder / "manifest.json").read_text(encoding="utf-8"))["overrides"]["car_tariffs"]
     assert overrides[0]["effect"]["values"] == {"JPN": {"before": [17.35] * 3, "after": [29.25] * 3}}
 
@@ -92,12 +90,12 @@ def test_repeat_with_another_value_keeps_before_and_after_apart(run_cli) -> None
     output = run_cli("run", "--from", "latest", "--set", "Japan.trust_in_us=0.1", "--no-figures")
     assert "changes only the second scenario" in output.err
     assert "before and after: 12 countries" in read_text(output)
-    assert "Japan, trust in the US: 0.48 -> 0.10" in read_text(output)
+    assert "Japan, trust in the US: 0.48 → 0.10" in read_text(output)
 
 
 def test_countries_shows_todays_tariff(run_cli) -> None:
     assert " tariff 13.1 fixed % " in read_text(run_cli("countries", "Japan"))
-    assert "US tariffs in 2027: Japan 13.1% -> 10%" in read_text(run_cli("countries", "--set", "Japan.tariff=10"))
+    assert "US tariffs in 2027: Japan 13.1% → 10%" in read_text(run_cli("countries", "--set", "Japan.tariff=10"))
     (japan,) = json.loads(run_cli("countries", "Japan", "--json").out)["countries"]
     assert japan["tariff"] == 13.1
 

@@ -62,7 +62,7 @@ def test_unedited_round_trip_changes_no_table(run_cli: RunCli, tmp_path: Path, f
 def test_changes_are_stored_and_repeated_without_the_file(run_cli: RunCli, tmp_path: Path) -> None:
     table = tmp_path / "mine.csv"
     table.write_text("country,trust_in_us\nJapan,0.3\nKorea,0.2..0.4\n")
-    assert "Changed: Japan, trust in the US: 0.48 -> 0.30" in run(run_cli, "check mine.csv").out
+    assert "Changed: Japan, trust in the US: 0.48 → 0.30" in run(run_cli, "check mine.csv").out
     output = run(run_cli, f"compare status_quo us_retreat --countries mine.csv --set JPN.trust_in_us+=0.1 {QUICK}")
     for overrides in read_manifest(output, tmp_path)["overrides"].values():
         assert overrides[0].items() >= {"path": "countries.JPN.hub_trust", "before": 0.48, "after": 0.4}.items()

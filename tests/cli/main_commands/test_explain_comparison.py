@@ -83,7 +83,7 @@ def test_the_hint_follows_the_headline_on_a_fading_effect_or_a_conquest(run_cli,
     ("command", "expected"),
     [
         ("compare status_quo tariffs_rise us_retreat", "US retreat vs. Status quo"),
-        ("compare mine/", "Japan, trust in the US: 0.48 -> 0.20"),
+        ("compare mine/", "Japan, trust in the US: 0.48 → 0.20"),
         ("run us_retreat", "Japan in 2029 under US retreat"),
         ("sweep us_retreat --vary step=0.5,1", "Japan in 2029 under US retreat"),
     ],
@@ -167,7 +167,7 @@ def test_the_hint_explains_a_changed_chance(run_cli):
     result = run_cli("compare", "asian_nato", "--set", "pact.quorum=2", *QUICK, "--runs", "100")
     after, before = re.search(r"forms by 2029 in (\S+) of runs, instead of (\S+)\.", result.out).groups()
     screen = read_screen(run_cli(*read_hint(result), "--no-figures"))
-    assert f"rises from {before} to {after}, mostly through a lower quorum" in screen
+    assert f"is {after}, instead of {before}, mostly through a lower quorum" in screen
     total, first, *_ = json.loads(run_cli("results", "latest", "--json").out)["pact_parts"]
     assert (total["part"], first["part"]) == ("total", "terms")
 
@@ -206,7 +206,7 @@ def test_latest_is_the_latest_study_that_has_what_is_asked_for(run_cli, tmp_path
 
 def test_the_hint_passes_over_a_sentence_without_a_number(run_cli):
     result = run_cli("compare", "status_quo", "supplies_cut", *QUICK, "--runs", "40")
-    assert "no country has clearly moved. South Korea loses most" in result.out
+    assert "no country differs clearly from the baseline. South Korea loses most" in result.out
     assert read_hint(result)[2:] == ["South Korea", "--outcome", "economic_loss.sum"]
 
 

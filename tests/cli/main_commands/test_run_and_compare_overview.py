@@ -19,7 +19,7 @@ QUICK = ("--replicates", "2", "--no-figures")
 def read_footer(output: str) -> dict[str, str]:
     """Return the footer's entries by label, after checking the width of the output."""
     lines = output.splitlines()
-    assert max(len(line) for line in lines if not line.startswith(("Saved:", "Crises:"))) <= 80
+    assert max(len(line) for line in lines if not line.startswith(("Saved:", "Effect:", "Crises:"))) <= 80
     start = next(index for index, line in enumerate(lines) if line.startswith("Saved:"))
     return {label: text.strip() for label, _, text in (line.partition(":") for line in lines[start:])}
 
@@ -75,7 +75,7 @@ def test_long_study_name_is_printed_in_full(run_cli: RunCli) -> None:
 @pytest.mark.end_to_end
 def test_arrows_and_minus_signs_survive_an_ascii_terminal(run_cli_subprocess: RunCli, compared: CommandStudy) -> None:
     result = run_cli_subprocess("results", str(compared.folder), "--details", PYTHONIOENCODING="ascii", PYTHONUTF8="0")
-    assert "Status quo -> Asian NATO" in result.out
+    assert "Status quo → Asian NATO" in result.out
     assert "Alignment runs from -1 (China)" in result.out
     assert "-- Alignment in " in result.out
     assert "?" not in re.sub(r"(?<=[\d.])\?|\? may be", "", result.out)  # apart from the mark for unclear changes
@@ -87,3 +87,26 @@ def test_headline_does_not_wait_for_pandas() -> None:
         "import sys, sim.output.compare.screen.screen; print(*{'pandas', 'pyarrow', 'matplotlib'} & set(sys.modules))"
     )
     assert subprocess.run([sys.executable, "-c", program], capture_output=True, text=True, check=True).stdout == "\n"
+
+
+@pytest.mark.parametrize(
+    ("opening", "parent"),
+    [
+        ("extends: tariffs_rise", "tariffs_rise"),
+        ("extends: base", "own/base.yaml"),
+        ("title: Mine", "status_quo"),
+        ("extends: status_quo\ndrop: [India]", None),  # `compare` would refuse it
+    ],
+)
+def test_first_hint_after_running_a_file_is_its_effect(
+    run_cli: RunCli, tmp_path: Path, opening: str, parent: str | None
+) -> None:
+    (tmp_path / "own").mkdir()
+    (tmp_path / "own/base.yaml").write_text("extends: status_quo", encoding="utf-8")
+    (tmp_path / "own/mine.yaml").write_text(f"{opening}\ncountries: {{JPN: {{median_age: 40}}}}", encoding="utf-8")
+    footer = read_footer(run_cli("run", "own/mine.yaml", "--until", "2028", *QUICK, cwd=tmp_path).out)
+    assert list(footer)[1] == ("Effect" if parent else "Why")
+    if parent:
+        command = shlex.split(footer["Effect"].replace("\\", "/"))[1:]
+        assert command == ["compare", parent, "own/mine.yaml", "--until", "2028"]
+        assert run_cli(*command, *QUICK, cwd=tmp_path).code == 0

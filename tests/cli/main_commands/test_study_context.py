@@ -13,7 +13,7 @@ from sim.studies.analysis.loader import load_and_analyse_study
 from sim.studies.analysis.results import StudyResults
 from sim.studies.simulation.request import RunRequest
 
-SHARED = "provoked: 0.8 -> 0.3"
+SHARED = "provoked: 0.8 → 0.3"
 OMITTED = "Left out: the runs end in 2028, too early for the policy attack (2029) to act."
 CAVEAT = "winners probably gain more"
 OPTIONS = "--set provocation=0.3 --set horizon.end=2028 --runs 4 --no-figures"
@@ -89,7 +89,7 @@ def test_identical_runs_of_two_scenarios_have_the_same_relative_values(run_cli):
 
 
 # The year has 98 days at the old rate, 217 at 145% and 50 at 30%.
-@pytest.mark.parametrize(("country", "change"), [("China", "22.8% -> 96.4"), ("Japan", "13.1% -> 93.8")])
+@pytest.mark.parametrize(("country", "change"), [("China", "22.8% → 96.4"), ("Japan", "13.1% → 93.8")])
 def test_a_rate_that_is_replaced_within_its_year_is_paid(country, change):
     rates = {"2027-04-09": 145, "2027-11-12": 30}
     tariffs = [{"type": "tariff", "start": day, "rate": rate, "countries": [country]} for day, rate in rates.items()]
@@ -100,11 +100,11 @@ def test_a_rate_that_is_replaced_within_its_year_is_paid(country, change):
     first, second = build_context(StudyResults(manifest, {})).list_changes()
     assert change in first
     assert "other tariffs change it in 2027" in first
-    assert "-> 30% from 2027-11-12" in second
+    assert "→ 30% from 2027-11-12" in second
 
 
 def test_a_sweep_lists_the_values_of_its_file_except_the_varied_one():
     scenario = {"extends": "status_quo", "countries": {"Japan": {"trust_in_us": 0.45, "median_age": 60}}}
     sweep = sim.sweep(scenario, vary={"Japan.trust_in_us": [0.2, 0.7]}, replicates=1, until=2027, workers=1)
     (line,) = build_context(sweep.material).list_changes()
-    assert "50.2 -> 60" in line
+    assert "50.2 → 60" in line

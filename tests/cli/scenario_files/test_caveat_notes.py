@@ -40,9 +40,9 @@ def test_a_sweep_reports_the_caveats_of_its_points(run_cli) -> None:
 def test_check_shows_the_tariff_that_an_exempt_country_pays(run_cli) -> None:
     tariff = "policies.duty={type: tariff, change: 25, exempt: {ally: 1}}"
     text = read(run_cli("check", "status_quo", "--set", tariff))
-    assert "Japan 13.1% -> 13.1% (exempt as ally, otherwise 38.1%)" in text
-    assert "India 12% -> 37%," in text
-    assert "Japan 13.1% -> 28.1% (13.1% in the pact)" in read(run_cli("check", "asian_nato_members_exempt"))
+    assert "Japan 13.1% → 13.1% (exempt as ally, otherwise 38.1%)" in text
+    assert "India 12% → 37%," in text
+    assert "Japan 13.1% → 28.1% (13.1% in the pact)" in read(run_cli("check", "asian_nato_members_exempt"))
 
 
 @pytest.mark.slow

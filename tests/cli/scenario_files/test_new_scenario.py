@@ -55,15 +55,15 @@ def test_unedited_file_gives_the_results_of_its_parent(run_cli, option, parent):
 @pytest.mark.parametrize(
     ("old", "new", "override", "listed"),
     [
-        ("0.48", "45%", "Japan.trust_in_us=0.45", "Japan, trust in the US: 0.48 -> 0.45"),
-        ("34.6", "20", "AUS.trade_dependence=20", "Australia, exports to China: 34.6% -> 20%"),
+        ("0.48", "45%", "Japan.trust_in_us=0.45", "Japan, trust in the US: 0.48 → 0.45"),
+        ("34.6", "20", "AUS.trade_dependence=20", "Australia, exports to China: 34.6% → 20%"),
         (
             "-18.7",
             "\N{MINUS SIGN}30",
             "TWN.working_age_change=-30",
-            "population: \N{MINUS SIGN}18.7% -> \N{MINUS SIGN}30% in 15 years",
+            "population: \N{MINUS SIGN}18.7% → \N{MINUS SIGN}30% in 15 years",
         ),
-        ("46.2", "55", "KOR.median_age=55", "South Korea, median age: 46.2 -> 55"),
+        ("46.2", "55", "KOR.median_age=55", "South Korea, median age: 46.2 → 55"),
     ],
 )
 def test_edited_cell_equals_the_override_and_is_the_only_change(run_cli, edit, old, new, override, listed):
@@ -95,7 +95,7 @@ def test_override_of_an_edited_cell_starts_from_that_cell(run_cli, edit):
     edit("0.48", "0.45")
     printed = run_cli("compare", "mine.yaml", "--set", "JPN.trust_in_us=0.3", "--until", "2028", *QUICK).out
     assert "mine, before and after" in printed
-    assert "Changed: Japan, trust in the US: 0.45 -> 0.30\n" in printed
+    assert "Changed: Japan, trust in the US: 0.45 → 0.30\n" in printed
 
 
 @pytest.mark.parametrize(

@@ -145,7 +145,7 @@ def test_commands_print_warnings_and_modes(run_cli, command):
     result = run_cli(command[0], "status_quo", *command[1:], *sets)
     printed = " ".join(result.out.split())
     assert "parameters.pact_anger has no effect" in result.err
-    assert "Changed: Japan, trust in the US: 0.48 -> 0.30" in printed
+    assert "Changed: Japan, trust in the US: 0.48 → 0.30" in printed
     names_what_if = "what-if, with the model still fitted to the old values: Japan, trust in the US." in printed
     assert names_what_if == (command[0] == "check")
     assert "new baseline, with the model refitted to the new values: provocation caused by a pact." in printed

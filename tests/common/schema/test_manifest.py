@@ -88,8 +88,8 @@ def test_overrides_are_grouped_by_scenario(small: Any) -> None:
     overrides = {"calm": [TRUST], "storm": [TRUST, QUORUM], "flood": [TRUST, ADDED]}
     manifest = small.make_manifest(names, overrides=overrides)
     assert list_all_changes(manifest) == [
-        "Changed: JPN, trust in Hubland: 0.48 -> 0.30",
-        "Changed: Pact, quorum: 3 -> 2 (only in Storm)",
+        "Changed: JPN, trust in Hubland: 0.48 → 0.30",
+        "Changed: Pact, quorum: 3 → 2 (only in Storm)",
         "Changed: Add: BRN and KHM (only in Flood)",
     ]
     assert round_trip(manifest) == manifest
@@ -98,8 +98,8 @@ def test_overrides_are_grouped_by_scenario(small: Any) -> None:
 def test_overrides_with_different_old_values_are_listed_separately(small: Any) -> None:
     manifest = small.make_manifest(overrides={"calm": [TRUST], "storm": [{**TRUST, "before": 0.6}]})
     assert list_all_changes(manifest) == [
-        "Changed: JPN, trust in Hubland: 0.48 -> 0.30 (in Calm)",
-        "Changed: JPN, trust in Hubland: 0.60 -> 0.30 (in Storm)",
+        "Changed: JPN, trust in Hubland: 0.48 → 0.30 (in Calm)",
+        "Changed: JPN, trust in Hubland: 0.60 → 0.30 (in Storm)",
     ]
 
 

@@ -30,5 +30,5 @@ def test_title_counts_only_the_values_that_differ(scenario, sets, question, subj
     results = study.material
     assert sim.brief(study).question == compose_scenario_question(results, results.scenarios[1]) == question
     (sentence,) = build_context(results).state_changes()
-    assert "Japan, trust in the US: 0.48 -> 0.30" in sentence
+    assert "Japan, trust in the US: 0.48 → 0.30" in sentence
     assert ("(in both scenarios)" in sentence) == (subject == "study")

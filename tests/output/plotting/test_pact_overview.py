@@ -170,8 +170,8 @@ def test_noise_does_not_raise_the_chance(study) -> None:
 @pytest.mark.parametrize(
     ("moves", "finding"),
     [
-        ({"AUS": 0.2, "JPN": 0.1, "PHL": 0.1, "IND": -0.05}, "members move closer to the US; some others move away"),
-        ({"JPN": -0.1, "IND": 0.05, "SGP": -0.05}, "some members move away from the US; some others move in both"),
+        ({"AUS": 0.2, "JPN": 0.1, "PHL": 0.1, "IND": -0.05}, "members are closer to the US; some others are further"),
+        ({"JPN": -0.1, "IND": 0.05, "SGP": -0.05}, "some members are further from the US; some others differ in both"),
         ({"JPN": 0.01}, "no country clearly changes"),
     ],
 )
@@ -183,8 +183,8 @@ def test_heading_of_the_moves_matches_the_bars(study, moves: dict[str, float], f
 @pytest.mark.parametrize(
     ("crises", "finding"),
     [
-        ((1.0, 0.1), "but crises rise"),
-        ((-1.0, 0.1), "and crises fall"),
+        ((1.0, 0.1), "but there are more crises"),
+        ((-1.0, 0.1), "and there are fewer crises"),
         ((1.0, 2.0), "and crises do not clearly change"),
     ],
 )

@@ -33,48 +33,48 @@ SECTOR = {"change": 25, "coverage": 0.3}  # 7.5 points
 TARIFF = "Japan, US tariff: "
 TRUST = "Japan, trust in the US: "
 CASES = [
-    ({}, trust(0.45), [], [TRUST + "0.48 -> 0.45"]),
-    ({}, table(0.45), [], [TRUST + "0.48 -> 0.45"]),
-    ({}, {}, ["B:Japan.trust_in_us=0.45"], [TRUST + "0.48 -> 0.45"]),
-    ({}, {}, ["B:countries.JPN={trust_in_us: 0.45}"], [TRUST + "0.48 -> 0.45"]),
+    ({}, trust(0.45), [], [TRUST + "0.48 → 0.45"]),
+    ({}, table(0.45), [], [TRUST + "0.48 → 0.45"]),
+    ({}, {}, ["B:Japan.trust_in_us=0.45"], [TRUST + "0.48 → 0.45"]),
+    ({}, {}, ["B:countries.JPN={trust_in_us: 0.45}"], [TRUST + "0.48 → 0.45"]),
     ({}, trust(0.48), [], []),
-    (table(0.45), {}, [], [TRUST + "0.45 -> 0.48"]),
-    (table(0.45), table(0.4), [], [TRUST + "0.45 -> 0.40"]),
-    (trust(0.45), {}, ["B:Japan.trust_in_us=0.4"], [TRUST + "0.45 -> 0.40"]),
-    ({}, trust(0.45), ["Japan.trust_in_us-=0.1"], [TRUST + "0.38 -> 0.35"]),
-    ({}, dated(0.45), [], [TRUST + "0.48 -> 0.45 from 2030"]),
-    (dated(0.45), {}, [], [TRUST + "0.45 -> 0.48 from 2030"]),
-    (dated(0.45), dated(0.35), [], ["Japan, trust in the US: 0.45 -> 0.35 from 2030"]),
-    ({}, dated(0.3) | table(0.4), [], [TRUST + "0.48 -> 0.40", TRUST + "0.48 -> 0.30 from 2030"]),
-    ({}, {"countries": {"all": {"trust_in_us": 0.1}}}, [], ["All countries, trust in the US: 0.22 to 0.64 -> 0.10"]),
-    ({}, {"countries": {"JPN": {"mistrust": {"KOR": 0.1}}}}, [], ["Japan and South Korea, mistrust: 0.55 -> 0.10"]),
-    ({}, {"countries": {"KOR": {"posture": "hedge"}}}, [], ["South Korea, posture: US ally -> Hedging"]),
-    ({}, {"postures": {"ally": {"promise": 0.7}}}, [], ["Ally, promise: 0.90 -> 0.70"]),
-    ({}, {"policies": [{"id": "pact", "quorum": 2}]}, [], ["Pact quorum: 3 -> 2 countries"]),
-    ({}, {}, ["B:formal_pact.quorum=2"], ["Pact quorum: 3 -> 2 countries"]),
+    (table(0.45), {}, [], [TRUST + "0.45 → 0.48"]),
+    (table(0.45), table(0.4), [], [TRUST + "0.45 → 0.40"]),
+    (trust(0.45), {}, ["B:Japan.trust_in_us=0.4"], [TRUST + "0.45 → 0.40"]),
+    ({}, trust(0.45), ["Japan.trust_in_us-=0.1"], [TRUST + "0.38 → 0.35"]),
+    ({}, dated(0.45), [], [TRUST + "0.48 → 0.45 from 2030"]),
+    (dated(0.45), {}, [], [TRUST + "0.45 → 0.48 from 2030"]),
+    (dated(0.45), dated(0.35), [], ["Japan, trust in the US: 0.45 → 0.35 from 2030"]),
+    ({}, dated(0.3) | table(0.4), [], [TRUST + "0.48 → 0.40", TRUST + "0.48 → 0.30 from 2030"]),
+    ({}, {"countries": {"all": {"trust_in_us": 0.1}}}, [], ["All countries, trust in the US: 0.22 to 0.64 → 0.10"]),
+    ({}, {"countries": {"JPN": {"mistrust": {"KOR": 0.1}}}}, [], ["Japan and South Korea, mistrust: 0.55 → 0.10"]),
+    ({}, {"countries": {"KOR": {"posture": "hedge"}}}, [], ["South Korea, posture: US ally → Hedging"]),
+    ({}, {"postures": {"ally": {"promise": 0.7}}}, [], ["Ally, promise: 0.90 → 0.70"]),
+    ({}, {"policies": [{"id": "pact", "quorum": 2}]}, [], ["Pact quorum: 3 → 2 countries"]),
+    ({}, {}, ["B:formal_pact.quorum=2"], ["Pact quorum: 3 → 2 countries"]),
     (
         {},
         {"policies": [{"type": "tariff", "rate": "25%", "countries": ["JPN"]}]},
         [],
-        ["Japan, US tariff: 13.1% -> 25% from 2027"],
+        ["Japan, US tariff: 13.1% → 25% from 2027"],
     ),
-    ({"policies": [{"id": "pact", "command": "veto"}]}, {}, [], ["Pact, command: veto -> default"]),
-    (tariffs({"rate": 25}), {}, [], [TARIFF + "25% -> 13.1% from 2027"]),
-    ({}, {}, ["A:Japan.tariff=25"], [TARIFF + "25% -> 13.1% from 2027"]),
-    (tariffs({"rate": 25, "start": 2028, "end": 2028}), {}, [], [TARIFF + "25% -> 13.1% in 2028"]),
-    (tariffs(SECTOR, {"rate": 20}), tariffs(SECTOR, {"rate": 50}), [], [TARIFF + "27.5% -> 57.5% from 2027"]),
-    ({}, tariffs(SECTOR), ["B:Japan.tariff=50"], [TARIFF + "13.1% -> 57.5% from 2027"]),
+    ({"policies": [{"id": "pact", "command": "veto"}]}, {}, [], ["Pact, command: veto → default"]),
+    (tariffs({"rate": 25}), {}, [], [TARIFF + "25% → 13.1% from 2027"]),
+    ({}, {}, ["A:Japan.tariff=25"], [TARIFF + "25% → 13.1% from 2027"]),
+    (tariffs({"rate": 25, "start": 2028, "end": 2028}), {}, [], [TARIFF + "25% → 13.1% in 2028"]),
+    (tariffs(SECTOR, {"rate": 20}), tariffs(SECTOR, {"rate": 50}), [], [TARIFF + "27.5% → 57.5% from 2027"]),
+    ({}, tariffs(SECTOR), ["B:Japan.tariff=50"], [TARIFF + "13.1% → 57.5% from 2027"]),
     (
         tariffs({"change": 10, "start": 2030}),
         tariffs({"rate": 50}),
         [],
-        [TARIFF + "13.1% -> 50% from 2027", TARIFF + "23.1% -> 50% from 2030"],
+        [TARIFF + "13.1% → 50% from 2027", TARIFF + "23.1% → 50% from 2030"],
     ),
     (
         {},
         {"policies": [{"id": "pact", "invited": ["AUS", "JPN", "KOR", "PHL"], "quorum": 4}]},
         [],
-        ["Pact, invited: with South Korea", "Pact quorum: 3 of 3 -> 4 of 4"],
+        ["Pact, invited: with South Korea", "Pact quorum: 3 of 3 → 4 of 4"],
     ),
 ]
 
@@ -92,7 +92,7 @@ def test_old_and_new_values_are_listed_once(evidence, first, second, sets, expec
 def test_sweep_does_not_list_a_value_that_it_replaces():
     mine = {"name": "mine", "extends": "status_quo", "countries": {"JPN": {"trust_in_us": 0.45, "median_age": 60}}}
     sweep = sim.sweep("status_quo", mine, vary={"JPN.trust_in_us": [0.1, 0.2]}, replicates=2, until=2027, workers=1)
-    assert describe_changes(sweep.material) == ["Japan, median age: 50.2 -> 60 years (only in mine)"]
+    assert describe_changes(sweep.material) == ["Japan, median age: 50.2 → 60 years (only in mine)"]
 
 
 def test_list_gives_the_differences_of_the_users_scenarios_only(evidence):
@@ -105,7 +105,7 @@ def test_list_gives_the_differences_of_the_users_scenarios_only(evidence):
 def test_sweep_of_another_policy_lists_a_dated_value():
     mine = {"name": "mine", "extends": "status_quo", **dated(0.45)}
     sweep = sim.sweep("status_quo", mine, vary={"tariff": [0, 10]}, replicates=2, until=2030, workers=1)
-    assert describe_changes(sweep.material) == [TRUST + "0.48 -> 0.45 from 2030 (only in mine)"]
+    assert describe_changes(sweep.material) == [TRUST + "0.48 → 0.45 from 2030 (only in mine)"]
 
 
 def test_released_keys_of_the_manifest_keep_their_content(evidence):

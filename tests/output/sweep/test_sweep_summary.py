@@ -282,7 +282,7 @@ def test_sweep_that_lists_its_outcomes_still_shows_the_countries() -> None:
 def test_older_sweep_shows_its_regional_outcomes(one_way: sim.Sweep) -> None:
     tables = {name: table for name, table in one_way.material.tables.items() if not name.startswith("overview")}
     screen = lay_out(replace(one_way.material, tables=tables))
-    assert not [line for line in screen if "Japan" in line or "move" in line]
+    assert not [line for line in screen if line.lstrip().startswith("Japan") or "move" in line]
     for label in REGION:
         assert read_cells(screen, label)[:3] == read_cells(lay_out(one_way.material), label)[1:4]
 
@@ -298,3 +298,11 @@ def test_heat_map_and_main_effects_count_a_late_offer() -> None:
     sweep = sim.sweep("asian_nato", vary={"pact.start": [2027, 2037]}, replicates=2, until=2038, workers=1)
     outcomes, _ = select_shown_outcomes(sweep.material)
     assert outcomes[0].key == "pact_in_force.ever"
+
+
+@pytest.mark.parametrize(("path", "label"), [("Japan.trade_dependence", ""), ("policies.duty.change", "Unvaried: ")])
+def test_sweep_opens_with_what_its_scenario_does(path: str, label: str) -> None:
+    policy = {"type": "tariff", "id": "duty", "start": 2027, "change": 40, "countries": ["JPN"]}
+    scenario = {"extends": "status_quo", "policies": [policy]}
+    sweep = sim.sweep(scenario, vary={path: [10, 30]}, replicates=2, until=2028, workers=1)
+    assert str(sweep).splitlines()[1] == f"{label}In 2027 the United States raises its tariffs on Japan by 40 points."

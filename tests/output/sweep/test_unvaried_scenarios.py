@@ -49,4 +49,4 @@ def test_value_that_does_not_reach_a_scenario_is_not_given_with_its_result():
     text = " ".join(str(sweep).split())
     assert re.search(r"in “Asian NATO” [a-z :]+ \d+% at 2027, and \d+% at 2028\.", text)
     assert re.search(r"in “Tariffs rise” is \S+ at 0%, and \S+ at 50%\.", text)
-    assert "\nChanged: Pact, start: 2027 -> 2028\n" in str(sim.explain(sweep, outcome="pact"))
+    assert "\nChanged: Pact, start: 2027 → 2028\n" in str(sim.explain(sweep, outcome="pact"))

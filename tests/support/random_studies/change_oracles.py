@@ -22,7 +22,7 @@ from .cases import NAMES, Entry, draw_case, draw_override
 from .screen_oracles import MINUS, NUMBER, expect_number
 from .trial import Trial
 
-VALUES = re.compile(rf"({NUMBER})%? -> ({NUMBER})")
+VALUES = re.compile(rf"({NUMBER})%? → ({NUMBER})")
 PERIOD = re.compile(r" (from|in) (\d{4}(?:\.\d+)?)(-07-01)?(?: to (\d{4}(?:\.\d+)?)| for (\d) year)?")
 
 
@@ -133,7 +133,7 @@ def _check_stated_values(trial: Trial, pair: Sequence[sim.Scenario]) -> None:
 
 def _list_paths(line: str, path: str, scenario: sim.Scenario) -> set[str]:
     """Return the values that a line is about. One on the tariffs of several countries is followed by one for each."""
-    if tariff := re.match(r"(.*), (change in )?US tariff: .* -> ", line):
+    if tariff := re.match(r"(.*), (change in )?US tariff: .* → ", line):
         names = {code: scenario.evidence.countries[code].name for code in scenario.include}
         return {f"countries.{code}.tariff" for code, name in names.items() if name == tariff[1] and "%" in line}
     if path.startswith("policies.") and path.endswith(".value"):

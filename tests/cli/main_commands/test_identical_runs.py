@@ -1,0 +1,62 @@
+"""An outcome that no pair of runs differs in is called identical, because the model may lack the link."""
+
+from __future__ import annotations
+
+import re
+from pathlib import Path
+from typing import Any
+
+import pytest
+from cli_results import RunCli
+
+import sim
+
+# The rate at which a country builds a bomb reads no neighbour, and in two years nothing else passes the change on.
+BOMB = "Korea.nuclear_armed"
+SMALL: dict[str, Any] = {"replicates": 30, "until": 2028, "workers": 1}
+POINTER = "The model may have no such link; see “Known limits” in sim/model/ODD.md."
+
+
+def flatten(text: object) -> str:
+    return " ".join(str(text).split())
+
+
+@pytest.fixture(scope="module")
+def study() -> sim.Comparison:
+    return sim.compare("status_quo", sets={BOMB: 1}, **SMALL)
+
+
+def test_difference_says_so_only_if_no_pair_differs(study: sim.Comparison) -> None:
+    runs = study.table("countries").query("country == 'JPN'")
+    before, after = (list(rows["nuclear"]) for _, rows in runs.groupby("scenario", observed=True))
+    assert before == after
+    assert str(study.difference("nuclear", of="Japan")).endswith(f"identical in every pair of runs. {POINTER}")
+    assert "identical" not in str(study.difference("nuclear", of="Korea"))
+
+
+def test_screen_has_no_interval_of_zero_width(run_cli: RunCli) -> None:
+    command = f"compare status_quo --set {BOMB}=1 --runs 30 --until 2028 --no-figures --outcome nuclear"
+    screen = run_cli(*command.split()).out
+    assert re.search(r"^Japan .*% +identical$", screen, re.MULTILINE)
+    assert re.search(r"^South Korea .* \+\d+ to \+\d+$", screen, re.MULTILINE)
+    assert " 0 to 0" not in screen
+    assert POINTER in flatten(screen)
+    assert "identical in every pair of runs." in flatten(run_cli(*f"{command}.Japan".split()).out)
+
+
+def test_explanation_says_so(study: sim.Comparison) -> None:
+    text = flatten(sim.explain(study, "Japan", outcome="nuclear"))
+    assert "identical in every pair of runs" in text
+    assert POINTER in text
+
+
+@pytest.mark.parametrize(("country", "is_identical"), [("Japan", True), ("Korea", False)])
+def test_sweep_says_so(run_cli: RunCli, country: str, is_identical: bool) -> None:
+    command = f"sweep status_quo --vary {BOMB}=0,1 --runs 30 --until 2028 --no-figures --outcome nuclear.{country}"
+    screen = flatten(run_cli(*command.split()).out)
+    assert "Nuclear-armed" in screen
+    assert (POINTER in screen) == is_identical
+
+
+def test_known_limits_exist() -> None:
+    assert "\n## Known limits\n" in (Path(sim.__file__).parent / "model" / "ODD.md").read_text(encoding="utf-8")
