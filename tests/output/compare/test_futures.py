@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import math
+import re
 from dataclasses import replace
 
 import numpy as np
@@ -170,14 +171,15 @@ def test_figure_screen_and_page_name_the_same_mover(attack: sim.Comparison) -> N
             "explain": False,
         }
     )
-    cases = [("falls", falls, "\N{MINUS SIGN}"), ("holds out", ~falls, "+")]
+    cases = [("falls", falls, -1), ("holds out", ~falls, 1)]
     for index, (name, mask, sign) in enumerate(cases):
         is_clear = effects[mask].mean().abs() > stats.t.isf(0.025 / 24, mask.sum() - 1) * effects[mask].sem()
         sizes = effects[mask].mean().abs()[is_clear]
         country = attack.manifest.country(sizes.idxmax())
         assert abs(read_captions(find_panel(figure, country))[index]) == round(sizes.max(), 2)
         (sentence,) = (line for line in page["say"]["lines"] if line.startswith(f"In {LAST}, where Taiwan {name}"))
-        assert f"{country} ({sign}{sizes.max():.2f} in alignment)" in sentence
+        levels = re.search(rf"{country} \(alignment (\S+), instead of (\S+)\)", sentence.replace("\N{MINUS SIGN}", "-"))
+        assert float(levels[1]) - float(levels[2]) == pytest.approx(sign * sizes.max(), abs=0.0101)
         assert sentence in screen
 
 
