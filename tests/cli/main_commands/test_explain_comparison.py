@@ -174,10 +174,12 @@ def test_the_hint_explains_a_changed_chance(run_cli):
 
 def test_a_headline_on_spending_gets_no_hint_that_would_repeat_it(run_cli):
     result = run_cli("compare", "status_quo", "--set", "burden_demand.target=6", *QUICK, "--runs", "40")
-    country, size = re.search(r"\n\nMean defence spending .* in (.*), by (\S+)%", result.out).groups()
+    headline = r"Mean defence spending to \d+ differs most in (.*?): (\S+)% of GDP, instead of (\S+)%"
+    country, after, before = re.search(headline, " ".join(result.out.split())).groups()
     assert "Why:" not in result.out
     finding = read_screen(run_cli("explain", "latest", "--no-figures")).partition("\n")[0]
-    assert f"{country}: {size} higher" in finding
+    size = re.search(rf"{country}: (\S+) higher", finding)[1]
+    assert float(size) == pytest.approx(float(after) - float(before), abs=0.0101)
 
 
 def test_the_hint_of_a_refusal_repeats_the_comparisons_runs(run_cli, tmp_path):
