@@ -14,8 +14,9 @@ pactsim brief results/compare-*:
   - 'In # the United States offers Australia, Japan and the Philippines a pact in which an attack on one is an attack
     on all (quorum: # of #).'
   - '**The pact forms by # in # of # runs.**'
-  - 'The pact needs all # and the US. Willing at the first offer, in # (largest cost): Australia # of # (trade with
-    China), Japan # of # (Article # of its constitution), Philippines # of #, the US # of # (America First).'
+  - 'The pact needs all # and the US. Willing at the first offer, in # (largest cost): Australia # of # (its government
+    and public opinion), Japan # of # (Article # of its constitution), Philippines # of #, the US # of # (America
+    First).'
   - '| The region | Status quo | Asian NATO | All join | Effect |'
   - '| --- | ---: | ---: | ---: | ---: |'
   - '| Mean alignment of unconquered countries | # | # | # | #? |'

@@ -65,19 +65,19 @@ pactsim explain asian_nato JPN --year 2030 --until 2031 --against status_quo --w
     choice_gaps:
       rows: 70
       columns: [scenario, year, country, leading, other, term, mean, low, high, flip, worlds]
-      content: 4ce078cd
+      content: 2226df27
     choice_postures:
       rows: 9
       columns: [scenario, year, country, posture, available, best, chosen, mean, low, high, margin]
-      content: 410739ff
+      content: 5f701d4d
     choice_terms:
       rows: 90
       columns: [scenario, year, country, posture, term, mean, low, high]
-      content: 3e69d5f5
+      content: 3916b6d0
     choices:
       rows: 36
       columns: [scenario, replicate, year, country, posture, utility, probability, held, refused]
-      content: 1b2c8053
+      content: 3bc3317b
     countries:
       rows: 576
       columns: [scenario, replicate, year, country, posture, signed, member, side, trust, effort, capability, gdp,
@@ -85,37 +85,38 @@ pactsim explain asian_nato JPN --year 2030 --until 2031 --against status_quo --w
         fallen, attack_risk, conquest_risk, war, war_loss, alignment, cooperation, reputation, reliability, sanction,
         export_share, median_age, accepts_ties, utility, utility_security, utility_yielding, utility_trade, utility_market,
         utility_demands, utility_home, utility_unexplained, economic_loss, blockade, expected_conquests]
-      content: e37c1835
+      content: 5916e089
     draws:
-      rows: 1580
+      rows: 1588
       columns: [replicate, parameter, value]
-      content: 9da0bf1b
+      content: eb56971b
     drift:
       rows: 112
       columns: [scenario, replicate, year, country, cause, value]
-      content: 4133aa1b
+      content: 865d176a
     drift_causes:
       rows: 30
       columns: [scenario, year, country, cause, mean, low, high]
-      content: 6b8698b0
+      content: 5e665b6e
     drift_indicators:
       rows: 4
       columns: [scenario, year, country, alignment, side, cooperation, trust, reputation, export_share, sanction,
         median_age]
-      content: a2252d1f
+      content: e67799b5
     effect_parts:
       rows: 19
       columns: [outcome, scope, split, position, part, label, level_a, difference, ci_low, ci_high, worlds, phrase,
         note]
-      content: aa848509
+      content: b1b60360
     failures:
       rows: 0
       columns: [scenario, replicate, error, traceback]
       content: 2743f5d5
     flashpoints:
       rows: 192
-      columns: [scenario, replicate, year, flashpoint, deterrence, provocation, hazard, severity, expected_wars]
-      content: fa162a62
+      columns: [scenario, replicate, year, flashpoint, deterrence, provocation, hazard, severity, expected_wars,
+        defended]
+      content: 3ac20806
     flips:
       rows: 30
       columns: [scenario, knob, meaning, unit, now, posture, needed, rival, country, year, offered, towards, level_a,
@@ -126,24 +127,24 @@ pactsim explain asian_nato JPN --year 2030 --until 2031 --against status_quo --w
       columns: [scenario, year, hub_blocks]
       content: 86501d6d
     numbers:
-      rows: 792
+      rows: 796
       columns: [scenario, path, low, value, high, first, set_for, set_to, unit, meaning]
-      content: befa5e27
+      content: 711f3ffd
     politics:
       rows: 0
-      columns: [scenario, country, part, meaning, value, worlds, year]
-      content: 2e526b65
+      columns: [scenario, country, part, meaning, value, worlds, year, median]
+      content: 692e7beb
     terms:
       rows: 324
       columns: [scenario, replicate, year, country, posture, available, term, value]
-      content: b95d5459
+      content: cb4fd728
     theatre:
       rows: 48
       columns: [scenario, replicate, year, administration, pact_offered, pact_in_force, signatories, members, hub_side_share,
         challenger_side_share, unaligned_share, polarisation, mean_trust, hub_capability, challenger_capability,
         assertiveness, mean_tie, hub_fights, hub_blocks, tie_strength, hub_wars, allied_forces, usable_bases, hub_gdp,
         challenger_gdp]
-      content: b00cdb73
+      content: d90b4e51
 pactsim explain asian_nato all --until 2028 --worlds 2 --no-figures --json:
   exit: 0
   json:
@@ -173,26 +174,27 @@ pactsim explain asian_nato all --until 2028 --worlds 2 --no-figures --json:
     answer.modes: [recalibrated list, what_if list]
     answer.overrides: [asian_nato]
     answer.overrides.asian_nato[]: [after int, before int, path str]
-    answer.politics[]: [country str, meaning str, part str, scenario str, value float, worlds float, year int]
+    answer.politics[]: [country str, meaning str, median float, part str, scenario str, value float, worlds float,
+      year int]
     answer.scenarios[]: [str]
   files: [results/explain-asian_nato-all-*/manifest.json, results/explain-asian_nato-all-*/summary.md]
   tables:
     choice_gaps:
       rows: 320
       columns: [scenario, year, country, leading, other, term, mean, low, high, flip, worlds]
-      content: 0b1326ea
+      content: 3617573d
     choice_postures:
       rows: 44
       columns: [scenario, year, country, posture, available, best, chosen, mean, low, high, margin]
-      content: 5f9434fb
+      content: 6a4faadd
     choice_terms:
       rows: 440
       columns: [scenario, year, country, posture, term, mean, low, high]
-      content: 038bc31c
+      content: 0af93712
     choices:
       rows: 88
       columns: [scenario, replicate, year, country, posture, utility, probability, held, refused]
-      content: d24813e2
+      content: 32b2551d
     countries:
       rows: 72
       columns: [scenario, replicate, year, country, posture, signed, member, side, trust, effort, capability, gdp,
@@ -200,67 +202,68 @@ pactsim explain asian_nato all --until 2028 --worlds 2 --no-figures --json:
         fallen, attack_risk, conquest_risk, war, war_loss, alignment, cooperation, reputation, reliability, sanction,
         export_share, median_age, accepts_ties, utility, utility_security, utility_yielding, utility_trade, utility_market,
         utility_demands, utility_home, utility_unexplained, economic_loss, blockade, expected_conquests]
-      content: 644761e3
+      content: a5a71999
     draws:
-      rows: 790
+      rows: 794
       columns: [replicate, parameter, value]
-      content: 5a4cb91c
+      content: f368594d
     drift:
       rows: 336
       columns: [scenario, replicate, year, country, cause, value]
-      content: '66518289'
+      content: 7791aeaf
     drift_causes:
       rows: 180
       columns: [scenario, year, country, cause, mean, low, high]
-      content: ba429171
+      content: 486b290b
     drift_indicators:
       rows: 24
       columns: [scenario, year, country, alignment, side, cooperation, trust, reputation, export_share, sanction,
         median_age]
-      content: 59b906a1
+      content: 5ad26878
     failures:
       rows: 0
       columns: [scenario, replicate, error, traceback]
       content: 2743f5d5
     flashpoints:
       rows: 24
-      columns: [scenario, replicate, year, flashpoint, deterrence, provocation, hazard, severity, expected_wars]
-      content: 424d56b2
+      columns: [scenario, replicate, year, flashpoint, deterrence, provocation, hazard, severity, expected_wars,
+        defended]
+      content: 1bbf4fdf
     flips:
       rows: 152
       columns: [scenario, knob, meaning, unit, now, posture, needed, rival, country, year, offered, towards, level_a,
         level_b, difference, ci_low, ci_high, worlds, sets]
-      content: 0f0b8fe1
+      content: c60f1e28
     hub_consent:
       rows: 1
       columns: [scenario, year, hub_blocks]
       content: b01f57cc
     numbers:
-      rows: 396
+      rows: 398
       columns: [scenario, path, low, value, high, first, set_for, set_to, unit, meaning]
-      content: ae61d5c1
+      content: 240aad74
     politics:
       rows: 4
-      columns: [scenario, country, part, meaning, value, worlds, year]
-      content: b66a4986
+      columns: [scenario, country, part, meaning, value, worlds, year, median]
+      content: 63bb60ee
     terms:
       rows: 792
       columns: [scenario, replicate, year, country, posture, available, term, value]
-      content: 67b4392b
+      content: 274ba0a7
     theatre:
       rows: 6
       columns: [scenario, replicate, year, administration, pact_offered, pact_in_force, signatories, members, hub_side_share,
         challenger_side_share, unaligned_share, polarisation, mean_trust, hub_capability, challenger_capability,
         assertiveness, mean_tie, hub_fights, hub_blocks, tie_strength, hub_wars, allied_forces, usable_bases, hub_gdp,
         challenger_gdp]
-      content: '80513921'
+      content: 3d931936
 pactsim explain asian_nato JPN --year 2030 --until 2031 --against status_quo --worlds 4 --no-figures --results plain:
   exit: 0
   text:
   - 'Japan''s alignment in # is not clearly changed.'
   - 'Asian NATO vs. Status quo: # paired runs'
-  - 'Alignment: # -> #? (China or conquered #, the US #)'
-  - 'Pact forms by #: #% -> #%? (share of runs)'
+  - 'Alignment: # → #? (China or conquered #, the US #)'
+  - 'Pact forms by #: #% → #%? (share of runs)'
   - 'Changed: Pact offered (#)'
   - Through what? Alignment
   - 'Membership of the pact #?'

@@ -36,19 +36,19 @@ pactsim landscape --scenario asian_nato --year 2030 --no-figures --json:
     actors:
       rows: 14
       columns: [actor, name, order, strength, side, camp]
-      content: b239deaf
+      content: 023ad2d5
     landscape:
       rows: 8192
       columns: [configuration, camps, energy, minimum, ends, frustration.*]
-      content: c0412401
+      content: 143c261e
     minima:
       rows: 1
       columns: [minimum, energy, basin, camp_1, camp_2, agreement]
-      content: 76c1c268
+      content: e8fb7daf
     pairs:
       rows: 91
       columns: [first, second, kind, value, against]
-      content: c23ca225
+      content: 9eef76c9
 pactsim landscape actors.csv propensities.csv --neutral 3 --no-figures:
   exit: 0
   text:

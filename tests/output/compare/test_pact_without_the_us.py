@@ -25,8 +25,8 @@ ALLIANCE = {"type": "minilateral", "start": 2027, "members": ["JPN", "PHL"], "de
         (([WITH_US], 0.25), ([WITHOUT_US], 1.0), []),
         (([WITH_US], 0.25), ([ALLIANCE], 1.0), []),
         (([WITHOUT_US], 1.0), ([WITH_US], 0.25), ["25%"]),
-        (([WITH_US], 0.25), ([WITH_US], 1.0), ["25% -> 100%"]),
-        (([WITH_US], 0.25), ([WITH_US, ALLIANCE], 0.5), ["25% -> 50%"]),
+        (([WITH_US], 0.25), ([WITH_US], 1.0), ["25% → 100%"]),
+        (([WITH_US], 0.25), ([WITH_US, ALLIANCE], 0.5), ["25% → 50%"]),
     ],
 )
 def test_share_of_the_us_is_given_only_for_its_own_pact(before, after, shares) -> None:
