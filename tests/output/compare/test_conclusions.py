@@ -111,7 +111,7 @@ def test_screen_summary_and_page_say_what_the_pact_would_change(pact: sim.Compar
     results = set_all_join(pact.material, {"turning_point": 0.4})
     text = (
         "If all join, defenders win more clashes (48.0% → 51.0%), but there are more crises to 2032 (9.4 → 10.4). "
-        "There would be fewer crises instead if China were less than half as easily provoked."
+        "Crises would be fewer instead if China were less than half as easily provoked."
     )
     assert text in read_findings(results)
     assert read_findings(results).count("instead") == 1
@@ -134,7 +134,7 @@ def test_reversal_of_crises_is_that_of_the_study(
     pact: sim.Comparison, reversal: dict[str, Any], condition: str
 ) -> None:
     _, sentence = build_summary(set_all_join(pact.material, reversal)).all_join
-    assert sentence == (f"There would be fewer crises instead if {condition}." if condition else "")
+    assert sentence == (f"Crises would be fewer instead if {condition}." if condition else "")
 
 
 def test_unclear_or_zero_effect_is_not_said_to_reverse(pact: sim.Comparison) -> None:

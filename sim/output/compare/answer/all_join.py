@@ -18,9 +18,7 @@ from sim.studies.analysis.scenario_facts import is_pact_the_only_change
 _CRISES = "crises.sum"
 
 # The words for a lower and for a higher level.
-_CONQUEST = translatable(
-    ("{owner} risk of conquest is lower ({levels})", "{owner} risk of conquest is higher ({levels})")
-)
+_CONQUEST = translatable(("{owner} conquest risk is lower ({levels})", "{owner} conquest risk is higher ({levels})"))
 _REGION = translatable(
     {
         "flashpoint_deterrence.mean": (
@@ -85,5 +83,5 @@ def state_reversal_of_crises(results: StudyResults, summary: ScenarioSummary) ->
             **get_great_power_names(results),
         )
     if conclusion.row["sign"] > 0:
-        return Message("There would be fewer crises instead if {condition}.", condition=condition)
-    return Message("There would be more crises instead if {condition}.", condition=condition)
+        return Message("Crises would be fewer instead if {condition}.", condition=condition)
+    return Message("Crises would be more frequent instead if {condition}.", condition=condition)
