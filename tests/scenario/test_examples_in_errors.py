@@ -177,3 +177,9 @@ def test_negative_fraction_gets_the_note_on_units(load, text, sets):
 @pytest.mark.parametrize("value", ["-0.3%", "-30", "0"])
 def test_plain_percentage_gets_no_note(load, value):
     assert not load(f"countries: {{Japan: {{working_age_change: {value}}}}}").notes
+
+
+def test_addition_to_a_misspelt_field_is_not_told_to_replace_the_list():
+    with pytest.raises(sim.InputError) as error:
+        sim.load_scenario("asian_nato", ["pact.members+=India"])
+    assert [problem.nearest for problem in error.value.problems] == ["invited"]

@@ -44,7 +44,9 @@ def correct_misspelt_fields(tree: YamlNode, problems: Iterable[InputProblem]) ->
     for index, entry, policy_class in _iter_entries(tree):
         for key, value in entry.get_mapping().items():
             field = suggestions.get(format_key_path(("policies", index, key)))
-            if key not in policy_class.model_fields and field and field in policy_class.model_fields:
+            # A field that has a value keeps it, because the unknown key may have been meant to add to it.
+            is_unset = field in policy_class.model_fields and field not in entry.data
+            if key not in policy_class.model_fields and field and is_unset:
                 entry = entry.without_keys(key).with_child(field, value)
                 tree = insert_yaml_node(tree, ("policies", index), entry)
     return tree
