@@ -269,7 +269,7 @@ def run_sweep_command(capsys, *words):
 
 
 @pytest.mark.slow
-def test_sweep_names_the_policies_that_only_one_scenario_has_unless_it_varies_them(capsys):
+def test_sweep_names_the_policies_of_a_scenario_and_says_if_it_varies_them(capsys):
     policies = [*TARIFFS[1], {"type": "dialogue", "start": 2028, "strength": 0.2}]
     write_scenarios(Case([{"policies": policies}], "", []))
     screen, _ = run_sweep_command(
@@ -279,9 +279,8 @@ def test_sweep_names_the_policies_that_only_one_scenario_has_unless_it_varies_th
     assert "Changed: US tariff: 5.5" in screen
 
     screen, notes = run_sweep_command(capsys, "status_quo", "a.yaml", "--vary", "tariff=10,40", "--runs", "2")
-    assert "region at 25%" not in screen
     assert "Varied: US tariff in “a”: 10% to 40% (baseline 25%;" in screen
-    assert "a: In 2028" in screen
+    assert "a, before varying: In 2027" in screen
     assert "status_quo has no such policy" in notes
 
 

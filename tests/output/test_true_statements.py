@@ -108,7 +108,8 @@ def test_point_of_a_sweep_has_the_total_tariff_and_only_its_own_changes():
 
 def test_shift_of_postures_in_one_run_is_not_stated():
     policy = {"type": "tariff", "countries": ["China"], "change": 25, "start": 2032}
-    study = sim.compare("status_quo", {"extends": "status_quo", "policies": [policy]}, runs=32, workers=1, quick=True)
+    scenario = {"extends": "status_quo", "policies": [policy]}
+    study = sim.compare("status_quo", scenario, runs=32, seed=3, workers=1, quick=True)
     postures = study.table("countries").query("country == 'VNM' and year == 2045")["posture"]
     before, after = np.reshape(postures.tolist(), (2, 32))
     assert (before != after).sum() == 1

@@ -83,7 +83,8 @@ def test_pages_qualify_the_nato_backtest(name: str) -> None:
 
 def test_quoted_share_of_estimates_matches_the_evidence(evidence: Evidence) -> None:
     values = list_country_and_power_evidence(evidence)
-    stated = {value.name for value in values if value is not evidence.definitions[value.name].default}
+    defaults = [definition.default for definition in evidence.definitions.values()]
+    stated = {value.name for value in values if value not in defaults}  # some file has a value of these
     counts = count_provenances(value.provenance for value in values if value.name in stated)
     total = sum(counts.values())
     for name in ("README.md", "sim/model/ODD.md"):

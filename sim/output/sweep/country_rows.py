@@ -12,8 +12,8 @@ from sim.output.compare.answer.country_rows import (
     MIN_POSTURE_SHARE,
     MIN_REGIONAL_CHANGE,
     PROFILE,
-    WILLING_LABEL,
     label_alignment,
+    label_willingness,
     list_country_rows,
 )
 from sim.output.compare.answer.focus import scope_outcome
@@ -21,6 +21,7 @@ from sim.output.compare.answer.rows import rounds_to_zero
 from sim.output.compare.answer.standings import MEMBER
 from sim.output.sweep.leading_effects import EffectFinder
 from sim.output.sweep.outcomes import SweptOutcome
+from sim.output.sweep.pact_offers import find_fixed_year_of_offer
 from sim.output.sweep.row_reader import SweepRowReader
 from sim.output.sweep.summary_parts import SweepRow, SweepSummary
 from sim.studies.analysis.main_outcomes import ECONOMIC_LOSS, PACT_CHANCES
@@ -38,7 +39,7 @@ def read_country_rows(reader: SweepRowReader, code: str) -> list[tuple[SweepRow,
     for selected, label, posture in listed:
         rows.append((reader.read(SweptOutcome.from_scoped(selected), label), posture))
     willing = replace(member, outcome=replace(member.outcome, name=WILLING, decimals=0))
-    rows.append((reader.read(willing, WILLING_LABEL), ""))
+    rows.append((reader.read(willing, label_willingness(find_fixed_year_of_offer(reader.results))), ""))
     return [(row, posture) for row, posture in rows if not np.isnan(row.means).all()]
 
 

@@ -8,7 +8,7 @@ from sim.common.schema.manifest import find_measured_years
 from sim.common.schema.outcomes import FIRST_YEARS
 from sim.common.schema.stored_policies import is_conditional, read_start_year
 from sim.studies.analysis.results import Row, StudyResults
-from sim.studies.analysis.scenario_facts import list_pact_policies
+from sim.studies.analysis.scenario_facts import find_year_of_offer, list_pact_policies
 from sim.studies.sweeps.overview import PACT_EVER, PACT_IN_TEN_YEARS
 
 PACT_OUTCOMES = (PACT_IN_TEN_YEARS, PACT_EVER, "pact_in_force.end")
@@ -50,6 +50,12 @@ def describe_late_offers(results: StudyResults) -> list[str]:
     if years and starts and max(starts) + max(durations) <= years[1] + 1:
         return []
     return [f"{_LATE_OFFER} before the runs end."]
+
+
+def find_fixed_year_of_offer(results: StudyResults) -> int | None:
+    """Return the year of the first offer, if it is the same at every point and in every scenario with a pact."""
+    years = {find_year_of_offer(results, scenario) for scenario in list_scenarios_with_pact(results)}
+    return years.pop() if len(years) == 1 and not _list_varied_terms(results, *_TIMING_FIELDS) else None
 
 
 def is_pact_offered(results: StudyResults, scenarios: Collection[str] = ()) -> bool:

@@ -75,7 +75,7 @@ def test_long_study_name_is_printed_in_full(run_cli: RunCli) -> None:
 @pytest.mark.end_to_end
 def test_arrows_and_minus_signs_survive_an_ascii_terminal(run_cli_subprocess: RunCli, compared: CommandStudy) -> None:
     result = run_cli_subprocess("results", str(compared.folder), "--details", PYTHONIOENCODING="ascii", PYTHONUTF8="0")
-    assert "Status quo → Asian NATO" in result.out
+    assert "Status quo -> Asian NATO" in result.out
     assert "Alignment runs from -1 (China)" in result.out
     assert "-- Alignment in " in result.out
     assert "?" not in re.sub(r"(?<=[\d.])\?|\? may be", "", result.out)  # apart from the mark for unclear changes

@@ -41,7 +41,7 @@ def test_brief_shows_the_summary_in_order(before_after: sim.Comparison) -> None:
     assert brief.question == "Asian NATO: what is the effect of this change?"
     opening = [
         "2027 the United States offers",
-        "Japan, trust in the US: 0.48 -",
+        "Japan, trust in the US: 0.48 →",
         "The pact forms by 2035",
         "Willing at",
     ]
@@ -139,7 +139,7 @@ def test_outcomes_of_the_region_do_not_stand_under_the_heading_of_alignment(befo
 
 def test_brief_states_its_change_once(before_after: sim.Comparison) -> None:
     text = re.sub(r"<[^>]*>", " ", build_brief(before_after.material).html())
-    assert text.count("Japan, trust in the US: 0.48 -") == 1
+    assert text.count("Japan, trust in the US: 0.48 →") == 1
     assert text.count("Changed:") == 1
 
 

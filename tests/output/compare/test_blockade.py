@@ -49,8 +49,8 @@ def test_summary_gives_the_limit_and_both_futures(study: sim.Comparison) -> None
     assert LIMIT in text
     share = re.search(r"The US steps in against the blockade in (\d+)% of runs\.", text)
     assert int(share[1]) == pytest.approx(100 * len(list_runs_with_help(study)) / RUNS, abs=0.5)
-    assert re.search(r"where the US steps in, ([^.]|\.\d)* (closer to|furthest towards) the US", text)
-    assert re.search(r"where the US does not step in, ([^.]|\.\d)* (away|furthest) from the US", text)
+    assert re.search(r"where the US steps in, ([^.]|\.\d)* closer to the US", text)
+    assert re.search(r"where the US does not step in, ([^.]|\.\d)* further from the US", text)
 
 
 def test_figure_draws_both_futures(study: sim.Comparison) -> None:

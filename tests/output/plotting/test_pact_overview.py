@@ -140,8 +140,9 @@ def test_only_a_clear_laggard_is_named_alone(study, signs: dict[str, float], hub
 def test_large_pact_blames_no_dispensable_country_and_shows_the_moves_of_its_title() -> None:
     study = sim.compare("status_quo", "pact_of_seven", replicates=40, until=2035, workers=1)
     figure = study.figure("overview")
-    move = f"{study.difference('alignment.Taiwan').value:+.2f}"
-    assert move in figure.texts[0].get_text()
+    row = study.table("comparison").query("outcome == 'alignment.end' and scope == 'TWN'").iloc[0]
+    move = f"{row['difference']:+.2f}"
+    assert f"Taiwan (alignment {row['level_b']:.2f}, instead of {row['level_a']:.2f})" in figure.texts[0].get_text()
     assert read_rows(figure.axes[-2])["Taiwan"][1][-1] == f"as offered {move}"
     assert next(iter(read_rows(figure.axes[WILLINGNESS]))) == "India"
     assert read_heading(figure, WILLINGNESS).startswith("Any 4 of the 7 invited are enough")
@@ -154,12 +155,25 @@ def test_terms_that_help_are_drawn_with_labels_that_stand_alone(study) -> None:
         "if members only consult each other": 0.05,
     }
     figure = draw(study, pact_changes=set_chances(study, 0.17, others))
-    assert read_heading(figure, TERMS) == "Other terms raise the chance to as much as 84%"
+    assert read_heading(figure, TERMS) == "Only a threat to end treaties clearly raises the chance"
     best = "Two are enough; refusing ends a US treaty"
     unclear = "Two members are enough"
     assert_bars_show(figure.axes[TERMS], {"As offered": 0.17, unclear: 0.2, best: 0.84}, 100, 0.5)
     bar, texts = read_rows(figure.axes[TERMS])[unclear]
     assert (to_hex(bar.get_facecolor()), texts) == (GREY, ["20%?"])
+
+
+def test_heading_gives_the_best_chance_without_a_threat_to_the_treaties(study) -> None:
+    others = {"if it replaces the treaties and two are enough": 0.84, "if two are enough": 0.6}
+    figure = draw(study, pact_changes=set_chances(study, 0.17, others))
+    assert read_heading(figure, TERMS) == "Other terms raise the chance to as much as 60%"
+
+
+@pytest.mark.parametrize(("willing", "has_cost"), [(0.89, True), (0.9, False)])
+def test_cost_is_named_only_below_90_per_cent(study, willing: float, has_cost: bool) -> None:
+    votes = study.table("pact_votes").assign(signs=willing)
+    _, texts = read_rows(draw(study, pact_votes=votes).axes[WILLINGNESS])["Australia"]
+    assert ("trade with China" in texts) == has_cost
 
 
 def test_noise_does_not_raise_the_chance(study) -> None:

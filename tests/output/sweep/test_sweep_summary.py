@@ -300,7 +300,9 @@ def test_heat_map_and_main_effects_count_a_late_offer() -> None:
     assert outcomes[0].key == "pact_in_force.ever"
 
 
-@pytest.mark.parametrize(("path", "label"), [("Japan.trade_dependence", ""), ("policies.duty.change", "Before varying: ")])
+@pytest.mark.parametrize(
+    ("path", "label"), [("Japan.trade_dependence", ""), ("policies.duty.change", "Before varying: ")]
+)
 def test_sweep_opens_with_what_its_scenario_does(path: str, label: str) -> None:
     policy = {"type": "tariff", "id": "duty", "start": 2027, "change": 40, "countries": ["JPN"]}
     scenario = {"extends": "status_quo", "policies": [policy]}

@@ -18,7 +18,6 @@ from sim.studies.analysis.main_outcomes import ALIGNMENT, ECONOMIC_LOSS
 from sim.studies.analysis.results import StudyResults
 
 CAPABILITY = "capability.end"
-WILLING_LABEL = "  Willing at first offer, % of runs"
 MIN_POSTURE_SHARE = 0.05
 """With `--country`, a posture has a row, even if it does not move, once the country holds it in this share of runs."""
 
@@ -81,3 +80,8 @@ def write_legend(results: StudyResults) -> list[str]:
     scale = f"Alignment runs from {MINUS}1 ({{challenger}}, or conquered) to +1 ({{hub}})."
     periods = "Spending is the mean of all years, GDP lost is their total."
     return [results.insert_power_names(scale), periods, f"Means of all runs, not a forecast.   {MARKS_LEGEND}"]
+
+
+def label_willingness(year: int | None) -> str:
+    """Label the share of runs in which a country accepts the first offer, with its year if there is only one."""
+    return f"  Willing to sign in {year}, % of runs" if year else "  Willing at first offer, % of runs"

@@ -264,7 +264,7 @@ def build_flashpoint_table(results: StudyResults, scenario: str) -> TextTable:
         headers += [outcome.label, "Difference [90% CI]"]
 
     rows = []
-    for flashpoint in results.comparison_rows(outcomes[0].name, scenario, "flashpoint"):
+    for flashpoint in results.effect_rows(outcomes[1].name, scenario, "flashpoint"):
         cells = [results.manifest.flashpoint(flashpoint)]
         for outcome in outcomes:
             if row := results.effect_rows(outcome.name, scenario, "flashpoint").get(flashpoint):

@@ -14,8 +14,8 @@ from sim.output.compare.answer.country_rows import (
     MIN_POSTURE_SHARE,
     MIN_REGIONAL_CHANGE,
     PROFILE,
-    WILLING_LABEL,
     label_alignment,
+    label_willingness,
     list_country_rows,
 )
 from sim.output.compare.answer.parts import UNCLEAR_MARK, Change, ScenarioSummary
@@ -70,8 +70,7 @@ def _iter_own_rows(
     if code in after:
         # The stored votes have no paired interval, so they get no effect.
         shares = [format_percent_without_symbol(votes[code]) if code in votes else "" for votes in (before, after)]
-        year = find_common_year_of_offer(results, names[-1])
-        yield [f"  Willing to sign in {year}, % of runs" if year else WILLING_LABEL, *shares, ""]
+        yield [label_willingness(find_common_year_of_offer(results, summary.scenario)), *shares, ""]
 
 
 def _read_willingness(results: StudyResults, scenario: str) -> dict[str, float]:
