@@ -166,7 +166,7 @@ def test_terms_that_help_are_drawn_with_labels_that_stand_alone(study) -> None:
 def test_heading_gives_the_best_chance_without_a_threat_to_the_treaties(study) -> None:
     others = {"if it replaces the treaties and two are enough": 0.84, "if two are enough": 0.6}
     figure = draw(study, pact_changes=set_chances(study, 0.17, others))
-    assert read_heading(figure, TERMS) == "Without threats, other terms raise the chance to 60%"
+    assert read_heading(figure, TERMS) == "Without threats, the best other terms give 60%"
 
 
 @pytest.mark.parametrize(("willing", "has_cost"), [(0.89, True), (0.9, False)])
