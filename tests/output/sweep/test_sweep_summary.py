@@ -307,4 +307,5 @@ def test_sweep_opens_with_what_its_scenario_does(path: str, label: str) -> None:
     policy = {"type": "tariff", "id": "duty", "start": 2027, "change": 40, "countries": ["JPN"]}
     scenario = {"extends": "status_quo", "policies": [policy]}
     sweep = sim.sweep(scenario, vary={path: [10, 30]}, replicates=2, until=2028, workers=1)
-    assert str(sweep).splitlines()[1] == f"{label}In 2027 the United States raises its tariffs on Japan by 40 points."
+    below_title = " ".join(str(sweep).splitlines()[1:])
+    assert below_title.startswith(f"{label}In 2027 the United States raises its tariffs on Japan by 40 points. ")
