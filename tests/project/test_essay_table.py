@@ -1,23 +1,18 @@
-"""The manual's table of values and essays is current, and agrees with `pactsim evidence`."""
+"""The manual's table of values and essays agrees with `pactsim evidence`."""
 
 from __future__ import annotations
 
 import re
 
-import essay_table
+from manual import read_page
+from renewal import essay_table
 
 from sim.evidence.loader import Evidence
 from sim.output.inputs.evidence_lookup import look_up_evidence
 
 
-def test_table_matches_the_evidence(evidence: Evidence) -> None:
-    text = essay_table.DOCUMENT.read_text(encoding="utf-8")
-    assert "<!-- generated: essays -->" in text
-    assert essay_table.regenerate_table(text, evidence) == text, "run `python tests/project/essay_table.py`"
-
-
 def test_command_names_the_claims_of_the_table(evidence: Evidence) -> None:
-    lines = essay_table.DOCUMENT.read_text(encoding="utf-8").splitlines()
+    lines = read_page(essay_table.PAGE).splitlines()
     rows = " ".join(line for line in lines if line.startswith("| C") and "JPN" in line)
     named = set()
     for name in essay_table.PARAMETERS:
@@ -28,7 +23,7 @@ def test_command_names_the_claims_of_the_table(evidence: Evidence) -> None:
 
 
 def test_each_of_the_17_figures_is_compared_with_its_value(evidence: Evidence) -> None:
-    listed = re.findall(r"^\| (C\d{3})", essay_table.DOCUMENT.read_text(encoding="utf-8"), re.MULTILINE)
+    listed = re.findall(r"^\| (C\d{3})", read_page(essay_table.PAGE), re.MULTILINE)
     figures = [evidence.claims[name] for name in listed if evidence.claims[name].kind == "figure"]
     assert len(figures) == 17
     assert all(claim.note for claim in figures)

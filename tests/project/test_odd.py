@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import odd
 from manual import read_page
 
 from sim.common.schema.labels import label_utility_term
@@ -12,13 +11,8 @@ from sim.model.utility import TERM_NAMES
 from sim.studies.simulation.provenance import extract_evidence_for_analysis
 
 
-def test_odd_tables_match_the_evidence(evidence: Evidence) -> None:
-    text = odd.DOCUMENT.read_text(encoding="utf-8")
-    assert odd.regenerate_tables(text, evidence) == text, "run `python tests/project/odd.py`"
-
-
 def test_odd_names_every_phase() -> None:
-    text = odd.DOCUMENT.read_text(encoding="utf-8")
+    text = read_page("sim/model/ODD.md")
     assert [phase.__name__ for phase in PHASES if phase.__name__ not in text] == []
 
 

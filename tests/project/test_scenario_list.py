@@ -4,13 +4,10 @@ from __future__ import annotations
 
 import pytest
 import yaml
-from scenario_list import DOCUMENT, FOLDER, regenerate_list
+from manual import read_page
+from renewal.scenario_list import FOLDER
 
-PAGE = DOCUMENT.read_text(encoding="utf-8")
-
-
-def test_list_is_current():
-    assert regenerate_list(PAGE) == PAGE, "run python tests/project/scenario_list.py"
+PAGE = read_page("scenarios/README.md")
 
 
 @pytest.mark.slow

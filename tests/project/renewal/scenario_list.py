@@ -1,13 +1,13 @@
-"""Regenerate the list in scenarios/README.md from the scenario files: `python tests/project/scenario_list.py`."""
+"""The list of scenarios in scenarios/README.md."""
 
 from __future__ import annotations
 
-from odd import BLOCK, ROOT, format_table
+from manual import ROOT
 
+from renewal.parts import Block, format_table
 from sim.scenario.files.catalogue import group_scenarios_by_heading, list_scenarios
 
 FOLDER = ROOT / "scenarios"
-DOCUMENT = FOLDER / "README.md"
 
 
 def format_scenario_list() -> str:
@@ -20,12 +20,4 @@ def format_scenario_list() -> str:
     return "\n".join(sections)
 
 
-def regenerate_list(text: str) -> str:
-    """Return the document with its list rebuilt."""
-    block = f"<!-- generated: scenarios -->\n{format_scenario_list()}\n<!-- end of scenarios -->"
-    return BLOCK.sub(lambda _: block, text)
-
-
-if __name__ == "__main__":
-    DOCUMENT.write_text(regenerate_list(DOCUMENT.read_text(encoding="utf-8")), encoding="utf-8")
-    print(f"Updated {DOCUMENT.relative_to(ROOT)}")
+PARTS = (Block("scenarios/README.md", "scenarios", format_scenario_list),)

@@ -1,24 +1,18 @@
-"""Measure each driver's effect on each country and write the table in sim/model/ODD.md.
-
-Run `python tests/project/drivers.py`. It takes about a minute.
-"""
+"""The ODD's table of each driver's effect on each country."""
 
 from __future__ import annotations
 
-import re
-import sys
 from collections.abc import Mapping
 
 import numpy as np
-from odd import DOCUMENT, format_table
 
+from renewal.parts import Block, format_table
 from sim.model.recorder import COUNTRY_COLUMNS
 from sim.scenario.loader import load_scenario
 from sim.studies.simulation.factory import load_scenario_as_model_factory
 
 SCENARIO = "status_quo"
 RUNS = 500
-BLOCK = re.compile(r"(?<=<!-- measured: drivers -->\n).*?(?=<!-- end of drivers -->)", re.DOTALL)
 
 DRIVERS = {
     "trust": ({"hub_trust": 0.05}, {"hub_trust": 0.95}),
@@ -51,8 +45,9 @@ def measure_row(code: str, runs: int = RUNS) -> list[str]:
     return cells
 
 
-if __name__ == "__main__":
+def build_table() -> str:
     header = ["country", "alignment", *DRIVERS, "defence, % of GDP", *DRIVERS]
-    table = format_table(header, [measure_row(code) for code in load_scenario(SCENARIO).include])
-    DOCUMENT.write_text(BLOCK.sub(f"{table}\n", DOCUMENT.read_text(encoding="utf-8")), encoding="utf-8")
-    sys.stdout.write(f"{table}\n")
+    return format_table(header, [measure_row(code) for code in load_scenario(SCENARIO).include])
+
+
+PARTS = (Block("sim/model/ODD.md", "drivers", build_table),)

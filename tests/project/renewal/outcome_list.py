@@ -1,17 +1,14 @@
-"""Regenerate the table of all outcomes in the manual: `python tests/project/outcome_list.py`."""
+"""The manual's table of all outcomes."""
 
 from __future__ import annotations
 
-from odd import BLOCK, ROOT, format_table
-
 import sim
+from renewal.parts import Block, format_table
 from sim.common.schema.labels import replace_roles_with_power_names
 from sim.common.schema.outcomes import strip_suffix
 from sim.common.schema.tables import RUN_TABLES
 from sim.errors import SourceLocation
 from sim.studies.analysis.outcome_resolvers import build_scenario_outcome_resolver
-
-DOCUMENT = ROOT / "sim" / "docs" / "outcomes.md"
 
 DEFINED_BY_COLUMN = {
     "allied_forces", "capability", "cooperation", "gdp", "margin", "polarisation", "reputation", "trust",
@@ -43,12 +40,4 @@ def format_outcome_table() -> str:
     return format_table(("Stem", "Suffixes", "Meaning", "Unit"), rows)
 
 
-def regenerate_table(text: str) -> str:
-    """Return the document with its table rebuilt."""
-    block = f"<!-- generated: outcomes -->\n{format_outcome_table()}\n<!-- end of outcomes -->"
-    return BLOCK.sub(lambda _: block, text)
-
-
-if __name__ == "__main__":
-    DOCUMENT.write_text(regenerate_table(DOCUMENT.read_text(encoding="utf-8")), encoding="utf-8")
-    print(f"Updated {DOCUMENT.relative_to(ROOT)}")
+PARTS = (Block("sim/docs/outcomes.md", "outcomes", format_outcome_table),)

@@ -1,17 +1,14 @@
-"""Regenerate the table of statements and values in sim/docs/evidence.md: `python tests/project/essay_table.py`."""
+"""The manual's table of the essays' statements and the values used."""
 
 from __future__ import annotations
 
-import sys
-
-from odd import BLOCK, ROOT, format_table
-
+from renewal.parts import Block, format_table
 from sim.common.schema.parameter_names import to_display_parameter_name
 from sim.evidence.loader import Evidence, load_evidence
 from sim.evidence.records import EssayClaim
 from sim.output.inputs.evidence_lookup import find_claims_about_value
 
-DOCUMENT = ROOT / "sim" / "docs" / "evidence.md"
+PAGE = "sim/docs/evidence.md"
 PARAMETERS = ("hub_trust", "export_share_challenger", "working_age_change", "median_age")
 """Every statement about these is listed. For other parameters, only figures are."""
 
@@ -43,8 +40,9 @@ def _format_values(evidence: Evidence, claim: EssayClaim, name: str) -> str:
     return ", ".join(values)
 
 
-def format_essay_table(evidence: Evidence) -> str:
+def format_essay_table() -> str:
     """Format a row for each statement of the essays that concerns a value. Rows that are otherwise equal are merged."""
+    evidence = load_evidence()
     statements: dict[tuple[str, ...], list[str]] = {}
     for claim in evidence.claims.values():
         values = {}
@@ -58,13 +56,4 @@ def format_essay_table(evidence: Evidence) -> str:
     return format_table(HEADER, [(" ".join(texts), *cells) for cells, texts in statements.items()])
 
 
-def regenerate_table(text: str, evidence: Evidence) -> str:
-    """Return the document with its generated table rebuilt from the evidence."""
-    block = f"<!-- generated: essays -->\n{format_essay_table(evidence)}\n<!-- end of essays -->"
-    return BLOCK.sub(lambda _: block, text)
-
-
-if __name__ == "__main__":
-    page = regenerate_table(DOCUMENT.read_text(encoding="utf-8"), load_evidence(ROOT / "seeds"))
-    DOCUMENT.write_text(page, encoding="utf-8")
-    sys.stdout.write(f"{DOCUMENT.relative_to(ROOT)} written\n")
+PARTS = (Block(PAGE, "essays", format_essay_table),)

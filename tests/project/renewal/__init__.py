@@ -1,0 +1,1 @@
+"""The parts of the manual that scripts write. `renew.py` lists and runs them."""

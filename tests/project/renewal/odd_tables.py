@@ -1,0 +1,57 @@
+"""The tables of the ODD that list the evidence."""
+
+from __future__ import annotations
+
+from renewal.parts import Block, format_table
+from sim.evidence.loader import load_evidence
+from sim.evidence.records import SourcedParameter
+from sim.model.inputs import POSTURE_ATTRIBUTES, list_country_parameter_names
+
+PAGE = "sim/model/ODD.md"
+
+
+def format_range(parameter: SourcedParameter) -> str:
+    """Format a value, followed by its range if it has one."""
+    if parameter.low < parameter.high:
+        return f"{parameter.value:g} ({parameter.low:g} to {parameter.high:g})"
+    return f"{parameter.value:g}"
+
+
+def _format_coefficients() -> str:
+    evidence = load_evidence()
+    sampled = []
+    fixed = []
+    for name, coefficient in sorted(evidence.law.items()):
+        is_sampled = coefficient.draw != "held" and coefficient.low < coefficient.high
+        row = (
+            f"`{name}`",
+            format_range(coefficient),
+            coefficient.unit,
+            "yes" if is_sampled else "",
+            coefficient.meaning,
+        )
+        (sampled if is_sampled else fixed).append(row)
+    return format_table(("coefficient", "value (range)", "unit", "drawn", "meaning"), sampled + fixed)
+
+
+def _format_parameters() -> str:
+    evidence = load_evidence()
+    definitions = [evidence.definitions[name] for name in list_country_parameter_names(evidence)]
+    rows = [(f"`{definition.name}`", definition.unit, definition.meaning) for definition in definitions]
+    return format_table(("country parameter", "unit", "meaning"), rows)
+
+
+def _format_postures() -> str:
+    evidence = load_evidence()
+    rows = []
+    for name, posture in evidence.postures.items():
+        values = [f"{posture.attributes[attribute].value:g}" for attribute in POSTURE_ATTRIBUTES]
+        rows.append((name, posture.meaning, posture.needs, *values))
+    return format_table(("posture", "meaning", "needs", *POSTURE_ATTRIBUTES), rows)
+
+
+PARTS = (
+    Block(PAGE, "coefficients", _format_coefficients),
+    Block(PAGE, "parameters", _format_parameters),
+    Block(PAGE, "postures", _format_postures),
+)
