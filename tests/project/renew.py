@@ -13,6 +13,7 @@ from contextlib import chdir
 
 from manual import PAGES, ROOT, extract_examples, insert_outputs, read_page, run_examples
 from renewal import (
+    answers,
     drivers,
     effect_sizes,
     essay_table,
@@ -28,7 +29,7 @@ from renewal.parts import Block, Quote
 FROM_INPUTS = (*odd_tables.PARTS, *essay_table.PARTS, *outcome_list.PARTS, *scenario_list.PARTS)
 """The parts that need no runs. Plain `pytest` checks them."""
 
-FROM_RUNS = (*drivers.PARTS, *effect_sizes.PARTS, *findings.PARTS, *limits.PARTS, *guides.PARTS)
+FROM_RUNS = (*drivers.PARTS, *effect_sizes.PARTS, *findings.PARTS, *answers.PARTS, *limits.PARTS, *guides.PARTS)
 """The parts that the stage `results` checks."""
 
 

@@ -1,0 +1,5 @@
+"""The figures in the prose of the pages on results and their validation."""
+
+from __future__ import annotations
+
+PARTS = ()
