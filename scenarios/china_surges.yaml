@@ -8,7 +8,7 @@ events:
 group: Beijing
 description: >-
   Chinese growth is 1.5 percentage points higher from 2027. This represents success in clean technology, chips and
-  quantum computing (Walt). China's GDP ends about a third above the baseline path.
+  quantum computing (Walt).
 extends: status_quo
 policies:
   - {id: growth, type: growth, start: 2027, power: challenger, change: 1.5}

@@ -9,9 +9,9 @@ events:
   2029: the export controls end
 group: Beijing
 description: >-
-  China puts export controls on four US allies for two years. They lose 10% of their imports from China, which costs
-  Japan about as much as the lower published estimate for a stop of rare earths. The loss grows with a country's
-  import_dependence. The controls apply whatever its posture, so leaving the US would not end them.
+  China puts export controls on four US allies for two years. They lose 10% of their imports from China, such as
+  rare earths. The loss grows with a country's import_dependence. The controls apply whatever its posture, so leaving the US
+  would not end them.
 extends: status_quo
 policies:
   - {id: controls, type: export_controls, start: 2027, end: 2028, countries: [AUS, JPN, KOR, PHL], share: 10%}

@@ -14,8 +14,7 @@ group: Networks and dialogue
 description: >-
   Security ties grow steadily, without a treaty (Jimbo). Every four years from 2027, all countries but Taiwan may
   deepen their ties by a further 0.08, and do so if that raises their utility. This assumes that every willing pair
-  keeps the pace of the fastest pairs since 1990. By 2045 that gives Australia, Japan and the Philippines about 15% of
-  the gain in deterrence of a pact that all three join.
+  keeps the pace of the fastest pairs since 1990.
 extends: status_quo
 policies:
   - {id: first, type: minilateral, start: 2027, members: [AUS, IDN, IND, JPN, KOR, MYS, NZL, PHL, SGP, THA, VNM], depth: 0.08}

@@ -2,7 +2,7 @@ title: Twenty-five coefficients at once
 question: Which coefficients determine the outcomes under a pact, alone and in interaction?
 description: >-
   A Sobol' design over 25 coefficients, each within its range in the evidence, if all join the pact. It estimates main
-  effects and interactions. The 13,312 points of 40 runs take some minutes on two cores; --points 16 gives a first look.
+  effects and interactions. It has 13,312 points; --points 16 gives a first look.
   Each point has 40 runs because Monte Carlo noise matters more than the number of points.
 claims: [C001, C034, C047, C048]
 base:
