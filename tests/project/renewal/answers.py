@@ -2,4 +2,161 @@
 
 from __future__ import annotations
 
-PARTS = ()
+from collections.abc import Sequence
+from functools import cache
+
+import numpy as np
+
+from renewal.findings import COMMANDS, CRISES, impose_pact, measure_added_crises, read_scores, write_minus
+from renewal.parts import Block, Quote, format_table
+from renewal.runs import measure_pact_chance, measure_paired_runs, read_figures
+from sim.studies.simulation.measurement import OutcomeToMeasure
+
+CLAIMS = "sim/docs/claims.md"
+GAINS = "sim/docs/gains.md"
+SCORECARD = "sim/docs/scorecard.md"
+VALIDATION = "results/validation.md"
+
+ODDS = OutcomeToMeasure("flashpoint_deterrence.mean")
+
+
+# --- Who decides ---
+
+
+def build_command_table() -> str:
+    outcomes = [
+        OutcomeToMeasure(ODDS.outcome, ("taiwan_strait",)),
+        *(OutcomeToMeasure(name) for name in ("allied_forces.mean", "usable_bases.mean", "hub_wars.sum")),
+        *(OutcomeToMeasure("utility.mean", (code,)) for code in ("AUS", "JPN", "PHL")),
+    ]
+    baseline, *pacts = measure_paired_runs(["status_quo", *map(impose_pact, COMMANDS)], outcomes).mean(2).T
+    rows = []
+    for command, pact in zip(COMMANDS, pacts, strict=True):
+        change = pact - baseline
+        cells = [f"{100 * change[0]:+.1f}"]
+        cells += [f"{share:+.0%}" for share in change[1:4] / baseline[1:4]]
+        cells += [f"{utility:+.2f}" for utility in change[4:]]
+        rows.append([f"`{command}`", *map(write_minus, cells)])
+    header = ["`command`", "Defenders prevail in the Taiwan Strait, points", "Allied forces", "Usable bases", "US wars"]
+    return format_table([*header, "Australia's utility", "Japan's", "The Philippines'"], rows)
+
+
+# --- Each author's argument ---
+
+
+@cache
+def measure_levels(baseline: str, scenario: str, outcome: OutcomeToMeasure, *overrides: str) -> tuple[float, float]:
+    """Return an outcome's mean in the baseline and in the scenario."""
+    before, after = measure_paired_runs([baseline, scenario], [outcome], *overrides)[0].mean(1)
+    return before, after
+
+
+def measure_rise(scenario: str, outcome: OutcomeToMeasure = CRISES) -> float:
+    """Return an outcome's relative change from the status quo."""
+    before, after = measure_levels("status_quo", scenario, outcome)
+    return after / before - 1
+
+
+def measure_added_odds(baseline: str, scenario: str, *overrides: str) -> float:
+    """Return the change in the defenders' chance of winning, in points."""
+    before, after = measure_levels(baseline, scenario, ODDS, *overrides)
+    return 100 * (after - before)
+
+
+def find_threshold(
+    baseline: str, scenario: str, outcome: OutcomeToMeasure, path: str, values: Sequence[float]
+) -> float:
+    """Interpolate the value of a setting at which an effect turns from negative to positive."""
+    levels = np.array([measure_levels(baseline, scenario, outcome, f"{path}={value}") for value in values])
+    effects = levels[:, 1] - levels[:, 0]
+    assert effects[0] < 0 < effects[-1], f"the effect does not turn within these values of {path}"
+    return float(np.interp(0, effects, values))
+
+
+def measure_ratner() -> tuple[float, float]:
+    hazard = OutcomeToMeasure("hazard.mean")
+    threshold = find_threshold("status_quo", "ratner_view", hazard, "emboldening", (0, 0.1, 0.2))
+    return -measure_rise("ratner_view"), threshold
+
+
+def measure_rust() -> tuple[float, float]:
+    crises, hazard = (OutcomeToMeasure(name, ("south_china_sea",)) for name in ("crises.sum", "hazard.mean"))
+    threshold = find_threshold("status_quo", "philippine_staging", hazard, "presence_anger", (0.3, 0.6, 0.9))
+    return -measure_rise("philippine_staging", crises), threshold
+
+
+def measure_failed_test() -> tuple[float, float]:
+    pair = ("treaty_fails_test", "pact_fails_test")
+    return measure_added_odds(*pair), find_threshold(*pair, ODDS, "blow.size", (-2, -1.5, -1))
+
+
+def measure_disruption() -> tuple[float, float]:
+    pair = ("ties_keep_growing", "pact_disrupts_network")
+    return measure_added_odds(*pair), measure_added_odds(*pair, "disruption.depth=-1")
+
+
+def measure_lost_odds(scenario: str, *overrides: str) -> tuple[float, float]:
+    """Return the points of odds that a scenario costs, without and with the overrides."""
+    return -measure_added_odds("status_quo", scenario), -measure_added_odds("status_quo", scenario, *overrides)
+
+
+PARTS = (
+    Block(GAINS, "who decides", build_command_table),
+    Quote(
+        CLAIMS,
+        "Crises to 2045 rise by {:.0%}, whereas the same pact without his mechanism adds {:.0%}",
+        lambda: (measure_rise("cha_view"), measure_added_crises()),
+    ),
+    Quote(
+        CLAIMS,
+        "{:.0%} fewer crises, if the pact itself does not anger China | `emboldening` above {:.1f}",
+        measure_ratner,
+    ),
+    Quote(CLAIMS, "A pact adds {:.0%} to crises", lambda: [measure_rise("cha_view")]),
+    Quote(
+        CLAIMS,
+        "{:.0%} fewer crises there, if the sites are worth 20,000 troops | `presence_anger` above {:.1f}",
+        measure_rust,
+    ),
+    Quote(CLAIMS, "adds {:.1f} points of odds | `blow.size` below {:.1f}", measure_failed_test),
+    Quote(
+        CLAIMS,
+        "adds {:.1f} points of odds | Nothing found. Even if all informal ties end, the pact adds {:.1f} points",
+        measure_disruption,
+    ),
+    Quote(
+        CLAIMS,
+        "the pact's chance by 2035 from {:.0%} to {:.0%}",
+        lambda: (measure_pact_chance(), measure_pact_chance(scenario="pact_unready")),
+    ),
+    Quote(
+        CLAIMS,
+        "fall by {:.1f} points | Nothing found. At `tariff_trust` 0, they fall by {:.1f}",
+        lambda: measure_lost_odds("tariffs_rise", "tariff_trust=0"),
+    ),
+    Quote(
+        CLAIMS,
+        "fall by {:.1f} points | Nothing found. With `self_reliance` and `alliance.depth` at 1, they fall by {:.1f}",
+        lambda: measure_lost_odds("spokes_ally_among_themselves", "self_reliance=1", "alliance.depth=1"),
+    ),
+    Quote(SCORECARD, "| Better | {} |", lambda: read_scores("better")),
+    Quote(SCORECARD, "| Unclear: ahead, within noise | {} |", lambda: read_scores("doubtful")),
+    Quote(SCORECARD, "| Worse, by any margin | {} |", lambda: read_scores("lost")),
+    Quote(SCORECARD, "NATO forms in {}% of runs", lambda: read_scores("nato")),
+    Quote(SCORECARD, "a Pacific pact forms in {}%", lambda: read_scores("pacific_forms")),
+    Quote(
+        SCORECARD,
+        "signatures is {:.3f}, and {:.3f} out of sample",
+        lambda: read_figures(VALIDATION, r"\| the model \| ([\d.]+) \| ([\d.]+) \|"),
+    ),
+    Quote(
+        SCORECARD,
+        "hold only {:.0f}% of its values since 2015",
+        lambda: read_figures(VALIDATION, r"alignment: 2015-24.*? hold (\d+)%"),
+    ),
+    Quote(
+        SCORECARD,
+        "a 90% interval of {:.1f} to {:.1f}, with a median of {:.1f}",
+        lambda: read_figures("results/calibration.md", r"\| heed \| ([\d.]+) to ([\d.]+) \| ([\d.]+) \|"),
+    ),
+)
