@@ -93,15 +93,12 @@ def _build_map_template_context(countries: Sequence[str]) -> dict[str, Any]:
 # --- printed cards ----------------------------------------------------------------------------------------------------
 
 
-def render_printable_role_cards(
-    deck: ClassroomGameMaterials, hands: Mapping[str, Mapping[str, ActionCard]], address: str = ""
-) -> str:
+def render_printable_role_cards(deck: ClassroomGameMaterials, hands: Mapping[str, Mapping[str, ActionCard]]) -> str:
     """Render role cards and ballots on A4 pages, for a class without phones.
 
     Args:
         deck: The game's deck.
         hands: The cards of the first round, by seat.
-        address: URL of the page for phones, if there is one.
     """
     return render_template(
         CLASSROOM_PACKAGE,
@@ -112,7 +109,6 @@ def render_printable_role_cards(
         names={code: capitalize_first(add_article_to_country_name(seat.name)) for code, seat in deck.seats.items()},
         hands=hands,
         later_cards={seat: _list_later_round_cards(deck, seat, hand) for seat, hand in hands.items()},
-        address=address,
     )
 
 

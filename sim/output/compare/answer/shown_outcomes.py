@@ -68,7 +68,7 @@ def show_stored_outcome(results: StudyResults, name: str, scope: str = ALL) -> S
     return show_outcome(results, results.outcome_resolver.add_scope(regional, scope, SourceLocation(name)))
 
 
-def show_outcome(results: StudyResults, selected: ScopedOutcome, *, with_place: bool = True) -> ShownOutcome:
+def show_outcome(results: StudyResults, selected: ScopedOutcome) -> ShownOutcome:
     """Return how to print an outcome of the region, or of a country, a group or a flashpoint."""
     outcome = selected.outcome
     builtin = results.get_builtin_name(outcome.name)
@@ -90,7 +90,7 @@ def show_outcome(results: StudyResults, selected: ScopedOutcome, *, with_place: 
         name = remove_year(CONQUEST_LABELS[builtin]).format(country=selected.scope_name)
         outcome = replace(outcome, decimals=1)
         preposition = "by"
-    elif with_place:
+    else:
         name += f" ({selected.scope_name})"
 
     years = find_outcome_years(results, outcome)

@@ -166,7 +166,7 @@ def find_key_assumptions(results: StudyResults, scenario: str) -> KeyAssumptions
     return KeyAssumptions(results, rows) if rows else None
 
 
-def format_assumption_values(row: Row, end: str, *, with_unit: bool = True) -> str:
+def format_assumption_values(row: Row, end: str) -> str:
     """Format the values of an assumption at its `low` or `high` end, on the scale that `--set` takes."""
     digits = 2
     while digits < 6 and format_number(row[f"{end}_from"], digits) == format_number(row[f"{end}_to"], digits):
@@ -174,8 +174,7 @@ def format_assumption_values(row: Row, end: str, *, with_unit: bool = True) -> s
     first = format_number(row[f"{end}_from"], digits)
     last = format_number(row[f"{end}_to"], digits)
     separator = " to " if row[f"{end}_from"] < 0 else "\N{EN DASH}"
-    unit = format_unit(row["unit"]) if with_unit else ""
-    return attach_unit(f"{first}{separator}{last}", unit)
+    return attach_unit(f"{first}{separator}{last}", format_unit(row["unit"]))
 
 
 def describe_key_assumptions(results: StudyResults, scenario: str) -> list[str]:
