@@ -1,11 +1,13 @@
 """An error in the structure of a scenario file ends with a valid example, and so does any error in a policy."""
 
 import re
+import textwrap
 
 import pytest
 
 import sim
 from sim.policy.builtin import BUILTIN_TYPES
+from sim.policy.plugins import load_plugins
 from sim.scenario.files.examples import EXAMPLES
 
 LAST_LINE = "For a complete file to edit: pactsim new mine.yaml"
@@ -183,3 +185,31 @@ def test_addition_to_a_misspelt_field_is_not_told_to_replace_the_list():
     with pytest.raises(sim.InputError) as error:
         sim.load_scenario("asian_nato", ["pact.members+=India"])
     assert [problem.nearest for problem in error.value.problems] == ["invited"]
+
+
+@pytest.mark.parametrize("key", ["cls", "_fields_set"])
+def test_unknown_key_is_reported_whatever_its_name(read_error, key):
+    assert key in read_error(f"extends: status_quo\npolicies: [{{type: tariff, start: 2027, change: 5, {key}: 1}}]")
+
+
+def test_hook_of_a_custom_policy_sees_only_valid_values(read_error, isolated_plugins, tmp_path):
+    plugin = """
+        from typing import ClassVar, Literal
+        from pydantic import Field
+        from sim.policy import Policy
+
+        class Summit(Policy):
+            "A summit."
+            example: ClassVar[str] = "{type: summit, start: 2028, calm: 0.3}"
+            type: Literal["summit"]
+            calm: float = Field(ge=0, le=1)
+
+            def model_post_init(self, context):
+                self._keep = 1 - self.calm
+
+            def apply(self, levers, grid):
+                levers.coercion *= self._keep
+    """
+    (tmp_path / "summit.py").write_text(textwrap.dedent(plugin), encoding="utf-8")
+    load_plugins([tmp_path / "summit.py"])
+    assert "3 is out of range" in read_error("extends: status_quo\npolicies: [{type: summit, start: 2028, calm: 3}]")

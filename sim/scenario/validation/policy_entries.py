@@ -53,13 +53,21 @@ def correct_misspelt_fields(tree: YamlNode, problems: Iterable[InputProblem]) ->
 
 
 def build_partial_policies(tree: YamlNode, errors: Iterable[ErrorDetails]) -> dict[int, Policy]:
-    """Return the policies of an invalid scenario by position, with a placeholder for each invalid or missing field."""
+    """Return the built-in policies of an invalid scenario by position, with placeholders for invalid or missing fields.
+
+    Custom policies are left out, because their hooks may rely on validated values.
+    """
     values = {index: entry.data for index, entry, _ in _iter_entries(tree)}
     for details in errors:
         match details["loc"]:
             case "policies", int(index), _, str(field), *_ if index in values:
                 values[index][field] = _InvalidValue()
-    return {index: policy_class.model_construct(**values[index]) for index, _, policy_class in _iter_entries(tree)}
+    policies: dict[int, Policy] = {}
+    for index, _, policy_class in _iter_entries(tree):
+        if policy_class in BUILTIN_TYPES:
+            fields = {name: value for name, value in values[index].items() if name in policy_class.model_fields}
+            policies[index] = policy_class.model_construct(**fields)
+    return policies
 
 
 def find_conflicting_fields(
@@ -67,9 +75,7 @@ def find_conflicting_fields(
 ) -> Iterator[InputProblem]:
     """Run each check that spans several fields of a policy. Pydantic runs none after the policy's first error."""
     for index, policy in build_partial_policies(converter.root, errors).items():
-        # A user's own checks may rely on converted values.
-        checked_class = type(policy) if type(policy) in BUILTIN_TYPES else Policy
-        for check in checked_class.__pydantic_decorators__.model_validators.values():
+        for check in type(policy).__pydantic_decorators__.model_validators.values():
             try:
                 check.func(policy)
             except UNUSABLE_VALUE_ERRORS:
