@@ -30,7 +30,9 @@ _POSTURE_PREDICATES = translatable(
 
 _CUSTOM_POSTURE_PREDICATES = translatable(("chooses {posture}", "choose {posture}"))
 
-NO_LINK_NOTE = Message("The model may have no such link; see “Known limits” in sim/model/ODD.md.")
+NO_LINK_NOTE = Message(
+    "The runs may be too few, or the model may have no such link; see “Known limits” in sim/model/ODD.md."
+)
 IDENTICAL_NOTE = f"Identical: the same in every pair of runs. {NO_LINK_NOTE}"
 
 

@@ -14,7 +14,7 @@ import sim
 # The rate at which a country builds a bomb reads no neighbour, and in two years nothing else passes the change on.
 BOMB = "Korea.nuclear_armed"
 SMALL: dict[str, Any] = {"replicates": 30, "until": 2028, "workers": 1}
-POINTER = "The model may have no such link; see “Known limits” in sim/model/ODD.md."
+POINTER = "The runs may be too few, or the model may have no such link; see “Known limits” in sim/model/ODD.md."
 
 
 def flatten(text: object) -> str:
@@ -48,6 +48,13 @@ def test_explanation_says_so(study: sim.Comparison) -> None:
     text = flatten(sim.explain(study, "Japan", outcome="nuclear"))
     assert "identical in every pair of runs" in text
     assert POINTER in text
+
+
+def test_explanation_does_not_doubt_a_link_that_it_shows() -> None:
+    tied = sim.compare("status_quo", sets={"tariff": 50}, replicates=2, until=2028, workers=1)
+    text = flatten(sim.explain(tied, outcome="crises"))
+    assert "identical in every pair of runs: weaker deterrence adds" in text
+    assert "no such link" not in text
 
 
 @pytest.mark.parametrize(("country", "is_identical"), [("Japan", True), ("Korea", False)])
