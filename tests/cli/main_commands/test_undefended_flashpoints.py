@@ -51,3 +51,12 @@ def test_region_without_defenders_has_no_value(run_cli):
     answer = sim.answer({"scenario": mine, "against": mine, "worlds": 2})
     assert answer["levels"][CHANCE] == "\N{EM DASH}"
     json.dumps(answer, allow_nan=False)
+
+
+def test_sweep_has_no_level_and_suggests_no_explanation(run_cli):
+    command = "sweep status_quo --set include=[AUS,JPN,PHL] --vary tariff=0,30 --outcome defenders_prevail.taiwan"
+    result = run_cli(*command.split(), "--runs", "30", "--until", "2028", "--workers", "1", "--no-figures")
+    assert "conquest" not in result.out
+    (row,) = read_rows(result, "Defenders prevail (Taiwan Strait)")
+    assert not re.search(r"\d", row)
+    assert not read_rows(result, "Why:")

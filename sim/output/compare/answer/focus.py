@@ -18,6 +18,7 @@ from sim.common.schema.outcomes import ALL, define_for_scope
 from sim.common.schema.outcomes.resolver import ScopedOutcome
 from sim.common.schema.risk_causes import has_yearly_causes
 from sim.output.shared.changed_countries import count_changes, list_changed_countries, list_unsimulated_changes
+from sim.studies.analysis.caveats import lacks_defenders
 from sim.studies.analysis.main_outcomes import ALIGNMENT, PACT_CHANCES
 from sim.studies.analysis.results import FOCUS_OPTION, Row, StudyResults
 
@@ -125,5 +126,7 @@ def has_causes(results: StudyResults, selected: ScopedOutcome) -> bool:
 def is_worth_explaining(results: StudyResults, focus: Focus) -> bool:
     """Return whether `explain` would do more than repeat an effect: split it by cause, by place or by change."""
     selected = focus.selected
+    if lacks_defenders(results.manifest.facts, selected.outcome, selected.scope):
+        return False
     has_places = selected.scope == ALL and selected.outcome.across != "only"
     return has_causes(results, selected) or has_places or count_changes(results.manifest) > 1
