@@ -110,3 +110,13 @@ def test_first_hint_after_running_a_file_is_its_effect(
         command = shlex.split(footer["Effect"].replace("\\", "/"))[1:]
         assert command == ["compare", parent, "own/mine.yaml", "--until", "2028"]
         assert run_cli(*command, *QUICK, cwd=tmp_path).code == 0
+
+
+@pytest.mark.parametrize(
+    ("entry", "is_comparable"), [("seed: 3", True), ("step: 0.5", False), ("horizon: {start: 2027}", False)]
+)
+def test_run_suggests_only_a_comparison_that_is_accepted(run_cli, tmp_path, entry, is_comparable):
+    (tmp_path / "mine.yaml").write_text(f"extends: asian_nato\n{entry}", encoding="utf-8")
+    result = run_cli("run", "mine.yaml", "--runs", "2", "--until", "2028", "--workers", "1", "--no-figures")
+    assert result.code == 0, result.err
+    assert ("pactsim compare asian_nato mine.yaml" in result.out) == is_comparable
