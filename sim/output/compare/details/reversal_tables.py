@@ -80,7 +80,7 @@ def _is_shown(results: StudyResults, row: Row) -> bool:
 
 def _state_conclusion(results: StudyResults, row: Row) -> str:
     if not results.has_meaning(row["outcome"], row["scenario"], row["scope"]):
-        return "cannot be compared after a scripted conquest"
+        return "cannot be compared"
     return str(Conclusion(results, row).phrase) if row["sign"] else _NO_EFFECT
 
 
