@@ -37,6 +37,7 @@ def renew_examples(name: str) -> None:
     """Run a page's examples, and save the output that it shows."""
     page = read_page(name)
     if any(example.output_span for example in extract_examples(page)):
+        print(f"Running the examples of {name}")
         outputs = run_examples(page)
         save_page(name, insert_outputs(page, outputs))
 
@@ -70,7 +71,6 @@ def main() -> None:
     parts = FROM_INPUTS if options.no_runs else FROM_INPUTS + FROM_RUNS
     # Examples come first, because a sentence can quote the output of another page.
     for name in () if options.no_runs else options.pages:
-        print(f"Running the examples of {name}")
         with tempfile.TemporaryDirectory() as folder, chdir(folder):
             renew_examples(name)
     for name in options.pages:
