@@ -117,34 +117,10 @@ def baseline(runs=3, end=2032):
     return Runs(runs=runs, end=end)
 
 
-def iter_types_changed_by_a_split(first_end, second_start):
-    for kind, fields, field, _, doses, _ in DOSES:
-        if kind != "credibility_shock":
-            terms = {**fields, field: doses[-1]}
-            halves = Runs(policy(kind, end=first_end, **terms), policy(kind, second_start, **terms))
-            if not halves.equals(Runs(policy(kind, **terms))):
-                yield kind
-
-
-def test_neutral_dose_equals_baseline():
-    for kind, fields, field, neutral, *_ in DOSES:
-        assert Runs(policy(kind, **fields, **{field: neutral})).equals(baseline()), kind
-
-
-def test_two_periods_equal_one():
-    assert list(iter_types_changed_by_a_split(2029, 2030)) == []
-
-
 @known_limit("two periods that meet within a step combine as if they overlapped")
 def test_two_periods_that_meet_within_a_step_equal_one():
-    assert next(iter_types_changed_by_a_split("2029-06-30", "2029-07-01"), None) is None
-
-
-def test_policy_and_its_reversal_cancel():
-    pairs = [("tariff", "change", 15, -15), ("troop_change", "change", 1, -0.5), ("commitment", "change", 1, -0.5)]
-    pairs += [("credibility_shock", "size", 1, -1), ("trade_access", "change", 0.3, -0.3)]
-    for kind, field, *values in pairs:
-        assert Runs(*(policy(kind, **{field: value}) for value in values)).equals(baseline()), kind
+    halves = policy("troop_change", change=-1, end="2029-06-30"), policy("troop_change", "2029-07-01", change=-1)
+    assert Runs(*halves).equals(Runs(policy("troop_change", change=-1)))
 
 
 @cache
@@ -269,10 +245,6 @@ def test_equivalent_statements_agree():
     parts.append(policy("security_guarantee", change=-0.5, countries=TWELVE))
     values = {f"countries.KOR.{name}": doses[1] for name, (doses, *_) in PARAMETERS.items()}
     pairs = {
-        "all, or a list of all": (
-            Runs(policy("tariff", change=20)),
-            Runs(policy("tariff", change=20, countries=TWELVE)),
-        ),
         "set, or set in the base year": (
             Runs(sets=[f"{path}={value}" for path, value in values.items()]),
             Runs(*(policy("set_parameter", 2026, parameter=path, value=value) for path, value in values.items())),

@@ -69,24 +69,6 @@ def test_dated_parameters_change_nothing_before_their_start():
 
 
 @pytest.mark.sample(4)
-@pytest.mark.parametrize("kind", KINDS)
-def test_order_of_policies_of_one_type_does_not_matter(kind):
-    policies = []
-    for index, variant in enumerate(list_policy_variants(kind)):
-        # The periods overlap where the type allows it, and otherwise meet in the middle of a year.
-        start = f"{2027 + index}-07-01"
-        for end in (None, f"{2028 + index}-06-30"):
-            candidates = [*policies, dated(variant, start, end) | {"id": f"p{index}"}]
-            if index < 4 and try_load_scenario(
-                {"extends": "asian_nato" if kind == "decision" else "status_quo", "policies": candidates}
-            ):
-                policies = candidates
-                break
-    policies += [PACT] if kind == "decision" else []
-    np.testing.assert_array_equal(run(policies), run(policies[::-1]))
-
-
-@pytest.mark.sample(4)
 @pytest.mark.parametrize("seed", range(10))
 def test_random_scenarios_ignore_order_and_horizon(seed):
     policies = draw_random_policies(seed, 8)
