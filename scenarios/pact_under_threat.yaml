@@ -10,7 +10,7 @@ events:
 group: Beijing
 description: >-
   China announces a boycott of each country that joins the pact. It would block 30% of that country's exports to China,
-  for three years. Countries believe the threat fully, and weigh it before they sign. The size and the length are
+  for three years. Countries believe the threat in part, and weigh it before they sign. The size and the length are
   assumptions. Compare with asian_nato, or with china_punishes_members, where the same boycott comes as a surprise.
 extends: asian_nato
 policies:

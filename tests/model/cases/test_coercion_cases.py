@@ -125,7 +125,7 @@ def test_6_lasting_tariff_on_outsiders_wins_some_signatures():
 
 
 @pytest.mark.release
-@missed("signatures treat the present as permanent")
+@missed("the lost trust outweighs so brief a tariff, so it wins no signatures at all")
 def test_7_tariff_that_is_announced_to_end_wins_fewer():
     assert_within(measure_conversions_by_tariff(end=2029) / measure_conversions_by_tariff(), 0, 0.5)
 
@@ -155,7 +155,6 @@ def run_pacts_of_two():
 
 
 @pytest.mark.release
-@missed(TOO_EFFECTIVE)
 def test_10_threat_to_the_treaty_wins_some_signatures():
     forced, free = run_pacts_of_two()
     assert_within(convert(forced.pact_chance(), free.pact_chance()), 0.1, 0.5)

@@ -50,6 +50,15 @@ def test_war_does_not_count_bases_twice():
     assert runs[0].survival[get_row(runs[0], "TWN")] == pytest.approx(runs[1].survival[get_row(runs[0], "TWN")])
 
 
+def test_members_without_the_hub_help_as_far_as_they_are_trusted():
+    model = build_model(IMPOSED_PACT | {"led": False}, parameters={"member_trust": 0.4})
+    run_until(model, 2028, update_export_shares)
+    effects, cell = model.effects, (model.inputs.evidence.member, get_row(model, "AUS"), 0)
+    by_hub, by_members = effects.hub_help[cell], effects.in_time[cell] * model.conditions.member_defence[cell[1:]]
+    with_hub, alone = (1 - by_hub) * (1 - by_members), 1 - 0.4 * by_members
+    assert effects.unaided_share[cell] == pytest.approx(alone + effects.intervention[cell] * (with_hub - alone))
+
+
 # --- Free-riding ---
 def test_desired_effort_falls_by_the_share_that_partners_cover():
     """Without the switch only the hub's cover counts: `1 - intervention x hub_help`."""

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 
 from .foresight import foresee_pressure
 from .inputs import PactTerms
+from .maths import interpolate
 from .offers import find_willing
 from .postures import Posture, further_from_hub
 from .utility import weigh
@@ -113,17 +114,22 @@ class Pact:
             foreseen_threat = country.conditions.stake * foresee_pressure(country, group, others)
             if_signed = membership.utility - foreseen_threat * membership.protection.vulnerability
             outside_option = self.find_outside_option(country, group)
-            gains[country] = if_signed - country.utility_of(outside_option)
+            spared, threatened = country.utility_of(self.find_best_option(country)), country.utility_of(outside_option)
+            gains[country] = if_signed - interpolate(spared, threatened, self.model.coef.threat_credibility)
             if self.terms.includes_hub:
                 gains[country] -= country.reluctance_from(outside_option)
         return gains
 
     def find_outside_option(self, country: Country, group: list[Country]) -> Posture:
-        """Return the posture that a country would hold if it alone refused to sign. It may return to a treaty."""
-        postures = self.model.postures
+        """Return the posture that a country would hold if it alone refused to sign."""
         goes_ahead = self.has_quorum(self.keep_cosigners([other for other in group if other is not country]))
         if self.terms.replaces_treaties and goes_ahead and self.was_ever_invited(country):
-            return further_from_hub(country.posture, postures.partner)
+            return further_from_hub(country.posture, self.model.postures.partner)
+        return self.find_best_option(country)
+
+    def find_best_option(self, country: Country) -> Posture:
+        """Return the posture that a country would hold outside the pact if no treaty ended. It may return to one."""
+        postures = self.model.postures
         options = [further_from_hub(country.posture, postures.ally)]
         if country.has_treaty:
             options.append(postures.ally)

@@ -49,6 +49,7 @@ def assess_protection(
         by_all = balance.repel_probability(country.ties.forces)
         partner_defence = interpolate(by_accepted, by_all, country.ties.share_in_network(posture))
         planning = country.ties.added_depth(posture)
+    promised_without_hub = model.coef.member_trust if is_hubless_membership(country, posture) else 0.0
     return combine_help(
         country,
         balance,
@@ -56,7 +57,7 @@ def assess_protection(
         access=country.conditions.regional_access * local_access,
         partner_defence=partner_defence,
         planning=planning,
-        without_hub=1.0 if is_hubless_membership(country, posture) else model.coef.self_reliance,
+        without_hub=max(promised_without_hub, model.coef.self_reliance),
     )
 
 
