@@ -41,7 +41,7 @@ def compute_defeat_probabilities(batch: WorldBatch) -> Floats:
         hub_fights, _ = compute_hub_defence_probabilities(batch, target)
         support = draw_war_support(batch, target, hub_fights=True)
         with_hub = conquest_probability(batch.coefficients, conditions, np.ones(1), *support)
-        if batch.has_hubless_pact:  # otherwise no support counts without the hub
+        if batch.has_hubless_pact or batch.coefficients.mutual_defence.any():  # otherwise none help without the hub
             support = draw_war_support(batch, target, hub_fights=False)
         without_hub = conquest_probability(batch.coefficients, conditions, np.zeros(1), *support)
         defeat = target.put(defeat, hub_fights * with_hub + (1 - hub_fights) * without_hub)

@@ -77,6 +77,14 @@ def sum_in_order(values: Floats, axis: int = 0) -> Floats:
     return np.asarray(np.add.reduce(values, axis))
 
 
+def max_nearby(proximity: Floats, values: Floats | Flags) -> Floats:
+    """Return, for each country, the largest of its own value and the others' values weighted by proximity."""
+    largest = np.asarray(values, np.float64)
+    for country in np.flatnonzero(values.any(1)):
+        largest = np.maximum(largest, proximity[:, country] * values[country])
+    return largest
+
+
 def weighted_sum(weights: Floats, values: Floats) -> Floats:
     """Compute `weights @ values` with a fixed order of summation.
 

@@ -50,13 +50,23 @@ def test_war_does_not_count_bases_twice():
     assert runs[0].survival[get_row(runs[0], "TWN")] == pytest.approx(runs[1].survival[get_row(runs[0], "TWN")])
 
 
-def test_members_without_the_hub_help_as_far_as_they_are_trusted():
-    model = build_model(IMPOSED_PACT | {"led": False}, parameters={"member_trust": 0.4})
+@pytest.mark.parametrize(
+    ("led", "withdrawn", "expected"), [(True, 0.5, 0), (False, 0, 0), (False, 0.5, 0.2), (False, 1, 0.4)]
+)
+def test_members_help_without_the_hub_as_far_as_it_does_not_protect_them(led, withdrawn, expected):
+    withdrawal = {"type": "hub_exit", "start": 2027, "share": withdrawn}
+    model = build_model(IMPOSED_PACT | {"led": led}, withdrawal, parameters={"member_trust": 0.4})
     run_until(model, 2028, update_export_shares)
     effects, cell = model.effects, (model.inputs.evidence.member, get_row(model, "AUS"), 0)
     by_hub, by_members = effects.hub_help[cell], effects.in_time[cell] * model.conditions.member_defence[cell[1:]]
-    with_hub, alone = (1 - by_hub) * (1 - by_members), 1 - 0.4 * by_members
+    with_hub, alone = (1 - by_hub) * (1 - by_members), 1 - expected * by_members
     assert effects.unaided_share[cell] == pytest.approx(alone + effects.intervention[cell] * (with_hub - alone))
+
+
+def test_members_wait_for_the_hub_if_it_protects_the_helper_or_the_helped():
+    model = build_model(IMPOSED_PACT | {"led": False, "invited": ["IND", "JPN", "VNM"]})
+    independence = run_until(model, 2028, update_export_shares).conditions.member_independence
+    assert 0 == independence[get_row(model, "JPN"), 0] < independence[get_row(model, "VNM"), 0] < 1
 
 
 # --- Free-riding ---

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from .balance import Balance
-from .maths import expit, interpolate
+from .maths import expit, interpolate, weighted_mean
 from .postures import Posture
 
 if TYPE_CHECKING:
@@ -49,7 +49,7 @@ def assess_protection(
         by_all = balance.repel_probability(country.ties.forces)
         partner_defence = interpolate(by_accepted, by_all, country.ties.share_in_network(posture))
         planning = country.ties.added_depth(posture)
-    promised_without_hub = model.coef.member_trust if is_hubless_membership(country, posture) else 0.0
+    promised_without_hub = expected_mutual_help(country, fellows) if posture.is_membership else 0.0
     return combine_help(
         country,
         balance,
@@ -106,6 +106,21 @@ def intervention_probability(country: Country, posture: Posture, belief: float) 
     if posture.sides_with_hub:
         promise += country.guarantee * (1 - promise)
     return promise * expit(belief) * (1 - country.trust.withdrawn_promises)
+
+
+def independence(member: Country) -> float:
+    """Return how far a member lacks the hub as its protector. The hub protects its treaty allies, and its own pact."""
+    if not member.model.has_hubless_pact:
+        return 0.0
+    return member.trust.withdrawn_promises if member.has_treaty else 1.0
+
+
+def expected_mutual_help(country: Country, fellows: list[Country]) -> float:
+    """Return the probability that the fellow members help whatever the hub does. Each counts by its forces."""
+    coef = country.model.coef
+    forces = {other: country.ties.forces_in_reach(other) * (1 - other.breach) for other in fellows}
+    of_both = min(independence(country), weighted_mean(forces, independence))
+    return coef.member_trust * max(coef.mutual_defence, of_both)
 
 
 def pact_share(country: Country, posture: Posture) -> float:

@@ -185,11 +185,11 @@ def build_builtin_rows(
         outcome = results.outcomes[name]
         if not results.has_meaning(name, scenario):
             continue
+        if name == "hub_countries.end" and any(map(results.manifest.has_hubless_pact, results.scenarios)):
+            continue  # the count omits the members, although they may keep their treaties
         outcome = replace(outcome, decimals=SUMMARY_DECIMALS.get(name, outcome.decimals))
         label = label_summary_outcome(name, results.last_year, get_great_power_names(results))
         unit = Message(_UNITS[name]) if name in _UNITS else ""
-        if name == "hub_countries.end" and any(map(results.manifest.has_hubless_pact, results.scenarios)):
-            unit = Message("not counting members of a pact without {hub}", **get_great_power_names(results))
         row = _build_row(results, scenario, outcome, scope, label, unit)
         if row is None:
             continue
