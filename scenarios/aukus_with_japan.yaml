@@ -11,7 +11,8 @@ events:
 group: Networks and dialogue
 description: >-
   Japan is invited into AUKUS in 2028, and accepts if that raises its utility. From 2030 shared technology raises
-  Australian and Japanese military capability over ten years. The size of this gain is an assumption.
+  Australian and Japanese military capability over ten years, even if Japan stays out. The size of this gain is an
+  assumption.
 extends: status_quo
 policies:
   - {id: work, type: institution, start: 2028, institution: aukus, invite: [JPN]}

@@ -11,8 +11,9 @@ events:
 group: Networks and dialogue
 description: >-
   Japan is invited into AUKUS, but Australia doubts that secrets are safe there (The Economist). The model has no
-  intelligence, so a mistrust of 0.5 between the two stands for the doubt. That size is an assumption. Compare with
-  aukus_with_japan.
+  intelligence, so a mistrust of 0.5 between the two stands for the doubt. That size is an assumption. The doubt can
+  keep Japan out, but does not withhold the technology. Try:
+  pactsim compare aukus_with_japan secrets_doubted --outcome minilaterals --country Japan
 extends: aukus_with_japan
 countries:
   JPN: {mistrust: {AUS: 0.5}}
