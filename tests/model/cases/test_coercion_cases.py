@@ -2,6 +2,18 @@
 
 The ranges are model-labelled, and were fixed before the rules were written. A case shows that a rule works as meant,
 and is no evidence of skill. A miss stays a miss, and is a limit in the ODD. Numbers in test names identify the cases.
+
+TIES is the data set of Morgan, Bapat and Kobayashi (2014). The bases of the ranges are:
+
+- 1: Canada, Denmark and India, which the US threatened in 2025.
+- 2, 9: Canadians' view of the US fell before any tariff was paid (Angus Reid Institute, 2024 and 2025).
+- 3, 16: the two forms of the policy describe the same measure.
+- 4 to 6, 8: in TIES, 25 to 29% of targets yielded over alignment at a minor cost, and 57 to 75% at a major one.
+- 7: three years have 0.22 of the weight of the whole future.
+- 10, 15: US pressure on France in 1954, on Turkey in 1964 and on South Korea in 2019. A reward is no threat.
+- 11: in TIES, 23 to 38% yielded to the threat alone. In 2013, two of four states yielded to Russia.
+- 12, 13: China's eight cases of coercion (CSIS, 2023), and Japan in 2025-26.
+- 14: in TIES, 33% of severe threats won full compliance.
 """
 
 from functools import cache
@@ -10,17 +22,15 @@ import numpy as np
 import pytest
 from paired_runs import ALLIES, FOUNDERS, assert_within, policy, run_case
 
+from sim.common.schema.tables import PACT_TERMS
+
+from .helpers import missed, step_to_first_offer
+
 pytestmark = pytest.mark.slow
 
 HEDGERS = ["IDN", "MYS", "THA", "VNM"]
 PARTNERS = ["IND", "NZL", "SGP"]
 OFFER = {"base": "asian_nato", "end": 2035}
-TOO_EFFECTIVE = "threats win signatures and exits more often than on record"
-NO_THREAT = "an exemption is no threat"
-
-
-def missed(reason):
-    return pytest.mark.xfail(strict=True, raises=AssertionError, reason=reason)
 
 
 def threat(condition, kind="tariff", **fields):
@@ -98,7 +108,7 @@ def test_2_threat_costs_a_share_of_the_trust_that_paying_does(code):
 
 
 @pytest.mark.release
-@missed(NO_THREAT)
+@missed("an announced tariff is doubted and resented, but one with an exemption is neither")
 def test_3_threat_equals_its_form_with_an_exemption():
     exempt = run_case(policy("tariff", change=25, exempt={"accommodate": 1, "network": 1, "ally": 1}), end=2045)
     gaps = exempt.read("alignment", 2045) - run_threat_on_hedging().read("alignment", 2045)
@@ -137,7 +147,7 @@ def test_8_brief_tariff_that_exempts_members_wins_some_signatures():
 
 
 @pytest.mark.release
-@missed(NO_THREAT)
+@missed("an exemption is no threat, so it is not resented")
 def test_9_exempt_members_lose_some_trust():
     imposed = {**OFFER, "sets": ["pact.in_force=true"]}
     exempt, paid = (
@@ -154,7 +164,6 @@ def run_pacts_of_two():
     return run_case(base="pact_instead_of_treaties", end=2035), run_case(**OFFER, sets=["pact.quorum=2"])
 
 
-@pytest.mark.release
 def test_10_threat_to_the_treaty_wins_some_signatures():
     forced, free = run_pacts_of_two()
     assert_within(convert(forced.pact_chance(), free.pact_chance()), 0.1, 0.5)
@@ -167,7 +176,7 @@ def test_10_threat_to_the_treaty_costs_little_trust():
 
 
 @pytest.mark.release
-@missed(TOO_EFFECTIVE)
+@missed("the boycott deters slightly more pacts than on record; the miss is within noise")
 def test_11_boycott_deters_some_pacts():
     chance = run_case(base="pact_under_threat", end=2035).pact_chance()
     assert_within(1 - chance / measure_chance_of_offer(), 0.2, 0.65)
@@ -184,12 +193,23 @@ def test_13_small_ultimatum_moves_no_ally():
     assert_within(measure_added_exits(run_ultimatum(0.1), 2030, ALLIES), -1, 0.03)
 
 
+@pytest.mark.parametrize(
+    "code",
+    [
+        "AUS",
+        "JPN",
+        pytest.param("KOR", marks=missed("South Korea yields to a severe threat more often than targets on record")),
+        "PHL",
+    ],
+)
+def test_14_severe_ultimatum_seldom_drives_an_ally_out(code):
+    assert_within(measure_added_exits(run_ultimatum(0.9), 2030, [code]), -1, 0.35)
+
+
 @pytest.mark.release
-@missed(TOO_EFFECTIVE)
-def test_14_severe_ultimatum_drives_few_allies_out():
-    exits = measure_added_exits(run_ultimatum(0.9), 2030, ALLIES)
-    assert_within(exits, -1, 0.35)
-    assert_within(exits.mean(), -1, 0.2)
+def test_14_it_drives_few_allies_out_on_average():
+    """The result is within noise of the upper limit."""
+    assert_within(measure_added_exits(run_ultimatum(0.9), 2030, ALLIES).mean(), -1, 0.2)
 
 
 @pytest.mark.release
@@ -202,4 +222,16 @@ def test_15_demand_or_reward_costs_no_trust():
     demand = run_case(policy("burden_demand", target=5), end=2030)
     assert_within(measure_lost_trust(demand, run_status_quo(), 2030, ALLIES), -0.1, 0.1)
     reward = run_case(threat("posture == network or posture == ally", change=-10), end=2030)
-    assert measure_lost_trust(reward, run_status_quo(), 2030, ALLIES) <= 0
+    assert_within(measure_lost_trust(reward, run_status_quo(), 2030, ALLIES), -np.inf, 0)
+
+
+def measure_cost_of_brief_embargo(keyword):
+    """Return what an embargo on members until 2030 adds to Australia's gain from signing, at the first offer."""
+    embargo = policy("embargo", share=0.3, end=2030, announced=True) | {keyword: "member"}
+    model = step_to_first_offer(embargo, **OFFER)
+    australia = model.inputs.evidence.countries.index("AUS")
+    return model.signing_terms[PACT_TERMS.index("threat"), australia].mean()
+
+
+def test_16_announced_while_counts_only_until_its_end():
+    assert_within(measure_cost_of_brief_embargo("while") / measure_cost_of_brief_embargo("when"), 0.95, 1.05)

@@ -7,7 +7,9 @@ and is no evidence of skill. A miss stays a miss, and is a limit in the ODD. Num
 from functools import cache
 
 import pytest
-from paired_runs import BASE_YEAR, assert_within, build_factory, policy, run_case
+from paired_runs import BASE_YEAR, assert_within, policy, run_case
+
+from .helpers import missed, step_to_first_offer
 
 pytestmark = pytest.mark.slow
 
@@ -25,9 +27,7 @@ def measure_willingness(code, orientation, assertiveness=None):
     policies = [government(code, orientation)]
     if assertiveness:
         policies.append(policy("assertiveness", strength=assertiveness))
-    (model,) = build_factory(policies, end=2029, **LATE_OFFER).build_models(range(1000))
-    while model.signing_terms is None:
-        model.step()
+    model = step_to_first_offer(*policies, end=2029, **LATE_OFFER)
     return (model.signing_terms.sum(0) > 0)[model.inputs.evidence.countries.index(code)].mean()
 
 
@@ -92,13 +92,13 @@ def test_8_he_keeps_an_inherited_pact():
 
 
 @pytest.mark.release
-@pytest.mark.xfail(strict=True, raises=AssertionError, reason="a government lowers cooperation over several years")
+@missed("a government lowers cooperation over several years")
 def test_9_alignment_is_clearly_lower_in_his_third_year():
     assert_within(measure_gap_to_marcos(2030), -0.45, -0.1)
 
 
 @pytest.mark.release
-@pytest.mark.xfail(strict=True, raises=AssertionError, reason="a government lowers cooperation over several years")
+@missed("a government lowers cooperation over several years")
 def test_10_half_of_the_move_shows_in_his_first_year():
     assert measure_gap_to_marcos(2028) / measure_gap_to_marcos(2033) >= 0.5
 

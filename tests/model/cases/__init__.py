@@ -1,0 +1,1 @@
+"""Cases whose expected ranges were fixed before the rules of the model were written."""
