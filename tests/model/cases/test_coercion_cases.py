@@ -135,7 +135,7 @@ def test_6_lasting_tariff_on_outsiders_wins_some_signatures():
 
 
 @pytest.mark.release
-@missed("the lost trust outweighs so brief a tariff, so it wins no signatures at all")
+@missed("so brief a tariff wins no signatures, and the trust that it costs loses some")
 def test_7_tariff_that_is_announced_to_end_wins_fewer():
     assert_within(measure_conversions_by_tariff(end=2029) / measure_conversions_by_tariff(), 0, 0.5)
 
