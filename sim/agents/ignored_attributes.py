@@ -18,7 +18,7 @@ from sim.policy.builtin import registry
 from sim.policy.levers import Levers
 
 _TARIFF_WORDS = {"tariff", "tariffs", "hub", "rate"}
-_LEVERS = {field.name for field in fields(Levers)} - {"offers", "bodies", "numbers"}
+_LEVERS = {field.name for field in fields(Levers) if field.name[0] != "_"} - {"offers", "bodies", "numbers"}
 _COMPUTED = {*COUNTRY_COLUMNS, *MODEL_COLUMNS, *THEATRE_STATE, *FLASHPOINT_STATE, "barred"}
 _ARGUMENTS = {"seed": "seed=", "world": "world=", "horizon": 'sets={"horizon.end": YEAR}'}
 _POLICY_ADVICE = "add a policy to the scenario; sim.levers() lists the types"

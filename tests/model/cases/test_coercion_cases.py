@@ -94,13 +94,7 @@ def test_1_threat_on_hedging_buys_no_alignment():
     assert_within(measure_effect_in_same_posture(runs, 2045, ["SGP", "IND"]), -0.15, 0.01)
 
 
-@pytest.mark.parametrize(
-    "code",
-    [
-        "SGP",
-        pytest.param("JPN", marks=[pytest.mark.release, missed("only a neighbouring posture's tariff is resented")]),
-    ],
-)
+@pytest.mark.parametrize("code", ["SGP", "JPN"])
 def test_2_threat_costs_a_share_of_the_trust_that_paying_does(code):
     paid = run_case(policy("tariff", change=25), end=2030)
     losses = [measure_lost_trust(runs, run_status_quo(), 2030, [code]) for runs in (run_threat_on_hedging(), paid)]
