@@ -37,6 +37,8 @@ def policies(*entries: str) -> str:
     ("text", "expected"),
     [
         (policies(f"{{{PACT}}}", "{type: tariff, rate: 40, exempt: {ally: 0.5}}"), "exempt: {ally: 0.5, pact: 0.5}"),
+        (policies("{type: tariff, rate: 10, exempt: {ally: 1}, countries: [AUS, JPN]}"), "rates of Japan (13.1%)"),
+        (policies("{type: tariff, rate: 0, exempt: {ally: 0.5}, when: serious_crisis}"), "exempt pay more than"),
         (policies(f"{{{PACT}, end: 2032}}"), "formal_pact.end ends only the offer"),
         (policies(f"{{{PACT}, end: 2032, in_force: true, open_to: [KOR]}}"), "formal_pact.end ends only the offer"),
         (policies("{type: minilateral, end: 2032, members: [JPN, AUS], depth: 0.5, duty: true}"), "only the offer"),
@@ -76,6 +78,8 @@ def test_one_note_says_what_a_setting_does_instead(text: str, expected: str) -> 
     [
         policies(f"{{{PACT}}}", "{type: tariff, rate: 40, exempt: {ally: 1, pact: 1}}"),
         policies("{type: tariff, rate: 40, exempt: {ally: 1}}"),
+        policies("{type: tariff, rate: 10, exempt: {ally: 1}, countries: [AUS, VNM]}"),  # Vietnam cannot be an ally
+        policies("{type: tariff, change: -5, exempt: {ally: 1}}"),  # which says that allies are left out of a cut
         policies(f"{{{PACT}, end: 2045}}"),
         policies(EXIT, f"{{{PACT}, led: false}}"),
         policies("{type: hub_exit, start: 2035}", f"{{{PACT}}}"),
@@ -139,3 +143,24 @@ def test_gradual_trade_dependence_has_a_note_with_the_share_that_results(caplog)
     assert "gives a share of about 17.3% of exports in 2030 in a typical run" in caplog.text
     shares = study.table("countries").query("country == 'AUS' and year == 2030")["export_share"]
     assert shares.median() == pytest.approx(17.3, abs=1)
+
+
+@pytest.mark.parametrize(
+    ("text", "setting", "is_idle"),
+    [
+        (policies(f"{{{PACT}, led: false}}"), "member_trust=0.3", True),
+        (policies(f"{{{PACT}, led: false}}", "{type: hub_exit, start: 2028, share: 0.5}"), "member_trust=0.3", False),
+        (policies("{type: formal_pact, invited: [IND, JPN], led: false}"), "member_trust=0.3", False),
+        (policies(), "member_firmness=1", True),
+        (policies(), "member_firmness=0.5", False),
+        (policies(f"{{{PACT}}}"), "member_firmness=1", False),
+        (
+            policies("{type: tariff, change: 20, coverage: 0.125}", "{type: tariff, change: -5, coverage: 0.5}"),
+            "tariff_elasticity=2",
+            False,  # although the mean of the tariffs is 0
+        ),
+    ],
+)
+def test_coefficient_is_reported_only_where_it_cannot_act(text: str, setting: str, is_idle: bool) -> None:
+    name = setting.partition("=")[0]
+    assert any(f"{name} has no effect" in note for note in notes(text, setting)) == is_idle

@@ -6,12 +6,11 @@ from collections.abc import Iterator
 
 import numpy as np
 
-from sim.evidence.records import Posture
 from sim.policy import builtin
 from sim.policy.base import get_condition
 from sim.scenario.context import ScenarioContext
 from sim.scenario.ineffective.findings import IneffectiveSetting, format_no_effect_warning
-from sim.scenario.ineffective.obstacles import can_gain_treaty
+from sim.scenario.ineffective.obstacles import list_open_postures
 from sim.scenario.models import Scenario
 from sim.scenario.names.setting_paths import get_policy_path_in_scenario
 from sim.scenario.reactions import Reaction, find_open_steps, iter_reactions, list_policy_countries
@@ -76,11 +75,7 @@ def _list_choices(code: str, reaction: Reaction, context: ScenarioContext) -> se
     """Return the postures between which a country may have to choose."""
     levers = context.levers
     is_imposed = levers.pact.in_force and levers.pact_invited[:, context.grid.countries.index(code)].any()
-
-    def is_open(posture: Posture) -> bool:
-        if posture.needs == "pact":  # nobody chooses to enter an imposed pact
-            return code in context.pact_candidates and not (is_imposed and reaction.keyword == "when")
-        return posture.needs != "treaty" or context.starts_with_treaty(code) or can_gain_treaty(code, context)
-
-    open_postures = {name for name, posture in context.evidence.postures.items() if is_open(posture)}
-    return open_postures | {context.starting_posture(code)}
+    open_postures = list_open_postures(code, context)
+    if is_imposed and reaction.keyword == "when":  # nobody chooses to enter an imposed pact
+        open_postures = [name for name in open_postures if context.evidence.postures[name].needs != "pact"]
+    return {*open_postures, context.starting_posture(code)}

@@ -60,4 +60,5 @@ def _find_extreme_points(column: DimensionColumn) -> list[int]:
         return list(first_points.tolist())
     order = np.argsort(column, kind="stable")  # empty cells come last
     n_numbers = np.count_nonzero(~np.isnan(column))
-    return [int(order[0]), int(order[n_numbers - 1]), int(order[-1])]
+    n_lowest = np.count_nonzero(column == column[order[0]])  # in a grid, the last of these has the others' last values
+    return [int(order[0]), int(order[n_lowest - 1]), int(order[n_numbers - 1]), int(order[-1])]
