@@ -35,6 +35,7 @@ RELEASES = (
     "14e033f",
     "ac3582a",
     "7ed0aa5",
+    "f025742",
 )
 Program = Callable[..., str]
 
