@@ -18,7 +18,7 @@ from sim.scenario.loader import load_scenario
 from sim.scenario.wording.description import get_or_generate_scenario_texts
 
 BOYCOTT = "{id: boycott, type: embargo, share: 100%, when: member, announced: true}"
-NOTE = "Countries believe announced threats and weigh them, but foresee nothing else."
+NOTE = "Countries may believe announced threats only in part, and foresee nothing else."
 SHORT: dict[str, Any] = {"until": 2029, "workers": 1, "replicates": 10}
 
 

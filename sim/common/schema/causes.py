@@ -12,12 +12,16 @@ from sim.common.utils.messages import Message, translatable
 TERMS_PART = "terms"
 """The part of a change in a pact's chance that is nobody's decision."""
 
+LEADER_CAUSE = "leader"
+"""The hub is a member of the pact in only one of two scenarios."""
+
 CAUSE_LABELS: Mapping[str, str] = {
     **EFFECT_CAUSES,
     # What is left of a change of posture
     "membership": "membership of the pact",
     "treaty": "a treaty with {hub}",
     "script": "a decision that the scenario sets",
+    LEADER_CAUSE: "whether {hub} is in the pact",
     # The further causes of a change in a pact's chance
     "duties": "the pact's duties",
     "planning": "joint planning",
@@ -51,6 +55,7 @@ DIRECTED_PHRASES: Mapping[str, tuple[str, str]] = {
     CONQUEST_CAUSE: ("less frequent conquest", "more frequent conquest"),
     "membership": ("less frequent membership of the pact", "more frequent membership of the pact"),
     "treaty": ("the loss of a treaty with {hub}", "a treaty with {hub}"),
+    LEADER_CAUSE: ("a pact without {hub}", "a pact with {hub}"),
     "duties": ("lighter duties in the pact", "heavier duties in the pact"),
     "planning": ("less joint planning", "more joint planning"),
     "members": ("less valued fellow members", "more valued fellow members"),

@@ -7,6 +7,7 @@ import numpy as np
 from sim.model.batch_model import BatchModel
 from sim.model.mechanisms.armament import compute_effort_target
 from sim.model.mechanisms.blockade import blockade_loss
+from sim.model.mechanisms.crises import draw_crises
 from sim.model.numerics import Floats, relax_towards
 from sim.model.recorder import BatchResultRecorder, RecordedColumns
 from sim.studies.explanation.risk_causes import Parts
@@ -16,6 +17,8 @@ _COLUMNS = RecordedColumns(countries=("tariff_loss", "coercion_loss", "capabilit
 
 class EconomicTracker:
     """Follows two scenarios through the same worlds. Parts have the shape (countries, worlds)."""
+
+    observed_phase = staticmethod(draw_crises)
 
     def __init__(self, old: BatchModel, new: BatchModel) -> None:
         self.old, self.new = old, new
@@ -61,11 +64,12 @@ class EconomicTracker:
 
 def logarithmic_mean(first: Floats, second: Floats) -> Floats:
     """Return the difference of two values divided by that of their logarithms."""
-    log_ratio = _log(second) - _log(first)
+    log_ratio = log_with_floor(second) - log_with_floor(first)
     return np.where(np.abs(log_ratio) > 1e-7, (second - first) / log_ratio, first)
 
 
-def _log(values: Floats) -> Floats:
+def log_with_floor(values: Floats) -> Floats:
+    """Return the logarithm of a factor. That of zero is finite, but outweighs all others."""
     return np.asarray(np.log(np.maximum(values, 1e-300)))
 
 
@@ -83,7 +87,7 @@ def _read_log_factors(model: BatchModel) -> Parts:
         "arms": model.levers.arms[model.t],
         "gdp": np.asarray(model.blend_output(model.parameters.countries)),
     }
-    return {name: _log(factor) for name, factor in factors.items()}
+    return {name: log_with_floor(factor) for name, factor in factors.items()}
 
 
 def _list_losses(model: BatchModel, columns: dict[str, Floats]) -> Parts:
