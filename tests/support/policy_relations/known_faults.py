@@ -1,0 +1,117 @@
+"""Violations that the model is known to have. Each is a limit in the ODD; delete it in both places once it is cured.
+
+A known fault stops no check from running. It only excuses a violation that has its cause and its symptoms.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import NamedTuple
+
+from paired_runs import ALLIES, policy
+
+from sim.policy.base import Policy
+from sim.policy.builtin import offers_pact
+
+from .cases import Case
+from .checks import Relation, Violation
+from .continuity import tiny_change, tiny_policy
+from .directions import more_does_more
+from .equivalents import date_or_condition, end_or_duration
+from .options import COUNTRIES, Entry
+
+
+class KnownFault(NamedTuple):
+    """A fault of the model that some relations find.
+
+    Attributes:
+        name: what is wrong, in a few words.
+        relations: the relations that it can break.
+        explains: whether it accounts for a violation of one of them in a case.
+        example: a case in which it breaks the first of them.
+    """
+
+    name: str
+    relations: tuple[Relation, ...]
+    explains: Callable[[Case, Violation], bool]
+    example: Case
+
+
+def _has_two_unprotected_countries(case: Case, violation: Violation) -> bool:
+    """Countries that the hub does not fully protect help each other in a pact of their own, but wait for it in its."""
+    if case.option != "led":
+        return False
+    unprotected = set(COUNTRIES) - set(ALLIES)
+    for entry in case.background:
+        if _weakens_promise(entry):
+            unprotected.update(entry.get("countries", COUNTRIES))
+    covered = {code for field in ("invited", "open_to", "defends") for code in case.entry.get(field, ())}
+    return len(covered & unprotected) >= 2
+
+
+def _weakens_promise(entry: Entry) -> bool:
+    match entry["type"]:
+        case "hub_exit":
+            return True
+        case "treaty_offer":
+            return entry.get("ended", False)
+        case "security_guarantee":
+            return entry["change"] < 0
+        case "grand_bargain":
+            return entry["guarantee"] < 0
+    return False
+
+
+def _has_threat_beside_other_tariff(case: Case, violation: Violation) -> bool:
+    """A threatened tariff is sized as if no other tariff with a condition were in force."""
+    threats = [entry for entry in case.background if entry["type"] == "tariff" and entry.get("announced")]
+    return case.kind == "tariff" and bool(threats)
+
+
+def _precedes_other_offer_of_ties(case: Case, violation: Violation) -> bool:
+    """A country gives one answer to all offers of ties, so its yes to a tiny one lets a later one act a step sooner."""
+    later_policies = [other for other in case.other_policies if other.span[0] > case.policy.span[0]]
+    return _can_offer_ties(case.policy) and any(map(_can_offer_ties, later_policies))
+
+
+def _reprices_wars_of_pact(case: Case, violation: Violation) -> bool:
+    """In a step with any offer of ties, a pact's wars are priced at this step's hazard instead of the last one's."""
+    has_pact = any(map(offers_pact, case.other_policies))
+    differs_before_offers = "countries.deterrence" in violation.columns
+    return _can_offer_ties(case.policy) and has_pact and not differs_before_offers
+
+
+def _can_offer_ties(policy: Policy) -> bool:
+    return policy.type in ("minilateral", "institution")
+
+
+_IMPOSED_PACT = policy("formal_pact", invited=ALLIES, in_force=True)
+_TIES = policy("minilateral", members=["JPN", "PHL"], depth=0.2)
+_TARIFF = policy("tariff", rate=40)
+
+FAULTS = [
+    KnownFault(
+        "unprotected members are safer in a pact without the hub",
+        (more_does_more,),
+        _has_two_unprotected_countries,
+        Case(_IMPOSED_PACT | {"led": False}, "led", background=[policy("hub_exit", share=0.8)]),
+    ),
+    KnownFault(
+        "a threatened tariff ignores other tariffs with a condition",
+        (date_or_condition, end_or_duration),
+        _has_threat_beside_other_tariff,
+        Case(_TARIFF, "rate", background=[_TARIFF | {"announced": True, "exclusive": True, "when": "posture != ally"}]),
+    ),
+    KnownFault(
+        "all offers of ties share one answer",
+        (tiny_policy, tiny_change),
+        _precedes_other_offer_of_ties,
+        Case(_TIES, "depth", background=[_TIES | {"start": 2029}]),
+    ),
+    KnownFault(
+        "an offer of ties reprices the wars of a pact",
+        (tiny_policy, tiny_change),
+        _reprices_wars_of_pact,
+        Case(_TIES, "depth", background=[_IMPOSED_PACT]),
+    ),
+]
