@@ -19,6 +19,7 @@ from sim.common.parsing.files import decode_text, display_path
 from sim.common.parsing.validation import YamlMappingValidator
 from sim.common.parsing.yaml_reader import parse_yaml, read_yaml
 from sim.common.parsing.yaml_tree import YamlNode
+from sim.common.parsing.yaml_writer import QuotingDumper
 from sim.common.schema.manifest import MODEL_VERSION
 from sim.common.storage.output_files import convert_write_errors, write_atomically
 from sim.common.utils.hashing import normalize_newlines
@@ -366,7 +367,7 @@ def _dump_yaml(data: Any) -> str:
     return yaml.dump(data, Dumper=_NoAliasDumper, sort_keys=False, allow_unicode=True, width=120)
 
 
-class _NoAliasDumper(yaml.SafeDumper):
+class _NoAliasDumper(QuotingDumper):
     """YAML dumper that repeats values instead of writing anchors and aliases."""
 
     def ignore_aliases(self, data: Any) -> bool:

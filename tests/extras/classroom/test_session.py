@@ -340,3 +340,11 @@ def test_save_file_needs_only_the_game_section(
     other.update_game()
     assert other.game == game.game
     assert file.read_text().startswith("#")
+
+
+@pytest.mark.parametrize("checksum", ["12345e678901", "012345678901"])
+def test_game_resumes_if_the_checksum_of_its_cards_looks_like_a_number(
+    file: Path, game: ClassroomGameSession, checksum: str
+) -> None:
+    write_game_save_file(file, game.game.model_copy(update={"cards_checksum": checksum}), game.snapshots[0])
+    assert load_saved_game(file).game.keys == game.game.keys
