@@ -104,6 +104,26 @@ def test_parquet_table_is_read(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize(
+    "arrange",
+    [
+        pytest.param(lambda frame: frame.set_index("country"), id="index"),
+        pytest.param(lambda frame: frame.set_index(["country", "year"]), id="two levels"),
+        pytest.param(lambda frame: frame.set_index("country", append=True), id="also a level without a name"),
+        pytest.param(lambda frame: frame.set_index("year", drop=False), id="index that is a column too"),
+        pytest.param(lambda frame: frame.set_index(["country", frame["year"]]), id="one level is a column too"),
+        pytest.param(lambda frame: frame.set_axis([7, 3]), id="index without a name"),
+    ],
+)
+def test_parquet_table_has_each_named_column_of_its_index_once(tmp_path: Path, arrange) -> None:
+    path = tmp_path / "mine.parquet"
+    arrange(pd.DataFrame({"country": ["JPN", "KOR"], "year": [2026, 2027], "trust": [0.3, 0.6]})).to_parquet(path)
+    sheet = InputTable(path, "country")
+    assert sheet.header == ["country", "year", "trust"]
+    assert [sheet.get_cell(row, "country") for row in sheet.rows] == ["JPN", "KOR"]
+    assert [sheet.read_number(row, "trust", "it") for row in sheet.rows] == [0.3, 0.6]
+
+
+@pytest.mark.parametrize(
     ("text", "first_cells"),
     [
         ("# points; second, better try\na,b\n1,2\n#3,4\n  # five\n6,7\n", ["1", "6"]),
