@@ -11,6 +11,8 @@ import pytest
 from cli_results import RunCli
 from portable import with_slashes
 
+import sim
+
 QUICK = "--until 2029 --replicates 2 --workers 1 --no-figures --json"
 
 
@@ -70,3 +72,32 @@ def test_changes_are_stored_and_repeated_without_the_file(run_cli: RunCli, tmp_p
     study = with_slashes(json.loads(output.out)["path"])
     again = run(run_cli, f"run --from {study} --results again --no-figures --json --workers 1")
     assert "identical to the original" in again.err
+
+
+@pytest.mark.parametrize(
+    ("country", "settings", "expected", "provenance"),
+    [
+        ("Vietnam", "--set Vietnam.gdp=952.8", 2912, "derived"),  # twice 476.4 and twice 1456
+        ("Vietnam", "--set Vietnam.gdp=952.8 --set Vietnam.gdp_ppp=2000", 2000, "changed"),
+        ("Vietnam", "--set Japan.gdp=3000", 1456, "published"),
+        ("China", "--set China.gdp=9372", 16799, "derived"),  # half of 18744 and half of 33598
+    ],
+)
+def test_purchasing_power_follows_a_new_gdp(
+    run_cli: RunCli, country: str, settings: str, expected: float, provenance: str
+) -> None:
+    data = json.loads(run(run_cli, f"countries {country} {settings} --json").out)
+    (shown,) = data["countries"]
+    assert shown["parameters"]["gdp_ppp"]["value"] == pytest.approx(expected)
+    assert shown["parameters"]["gdp_ppp"]["provenance"] == provenance
+
+
+def test_python_shows_the_purchasing_power_that_follows_a_new_gdp() -> None:
+    assert sim.countries(sets={"Vietnam.gdp": 952.8}).loc["VNM", "gdp_ppp"] == pytest.approx(2912)
+
+
+def test_table_that_pandas_saved_with_its_index_is_accepted(run_cli: RunCli, tmp_path: Path) -> None:
+    sim.countries()[["trust_in_us"]].assign(trust_in_us=0.3).to_parquet(tmp_path / "mine.parquet")
+    run(run_cli, "check mine.parquet")
+    (japan,) = json.loads(run(run_cli, "countries Japan --countries mine.parquet --json").out)["countries"]
+    assert japan["parameters"]["trust_in_us"]["value"] == 0.3

@@ -96,3 +96,32 @@ def test_failing_policy_type_is_reported_with_its_line(own: Path, run_cli: RunCl
 def test_a_file_of_levers_is_checked_with_a_scenario(own: Path, run_cli: RunCli) -> None:
     result = run_cli("check", "summit.py")
     assert (result.code, "check SCENARIO --levers summit.py" in result.err) == (2, True)
+
+
+WAIVE = '''\
+from typing import ClassVar, Literal
+
+from sim.policy import Policy
+
+
+class Waive(Policy):
+    """The US halves its added tariffs."""
+
+    example: ClassVar[str] = "{type: waive, start: 2028}"
+    type: Literal["waive"]
+
+    def apply(self, levers, grid):
+        levers.tariff *= 1 - 0.5 * grid.cover(self.span)[:, None]
+'''
+
+
+@pytest.mark.parametrize(("parent", "has_effect"), [("tariffs_rise", True), ("status_quo", False), ("hub_exit", False)])
+def test_policy_that_scales_a_lever_has_an_effect_if_another_sets_it(
+    tmp_path: Path, run_cli: RunCli, parent: str, has_effect: bool
+) -> None:
+    (tmp_path / "waive.py").write_text(WAIVE, encoding="utf-8")
+    scenario = f"extends: {parent}\npolicies: [{{id: relief, type: waive, start: 2028}}]\n"
+    (tmp_path / "mine.yaml").write_text(scenario, encoding="utf-8")
+    result = run_cli("check", "mine.yaml", "--levers", "waive.py")
+    assert result.code == 0, result.err
+    assert ("policies.relief has no effect" in " ".join((result.out + result.err).split())) != has_effect
