@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
+from sim.errors import InputError
+
 from . import continuity, directions, equivalents
 from .cases import Case
 from .checks import Check, Relation, SameRuns, Violation
@@ -86,9 +88,12 @@ def _has_useful_checks(case: Case) -> bool:
     A derived scenario may be invalid by accident, for example because it gives a policy the same start as a rival.
     """
     is_reached = False
-    for relation in RELATIONS:
-        for check in relation(case):
-            if not all(variant.is_accepted() for variant in check.variants):
-                return False
-            is_reached = is_reached or reaches_option(case, relation, check)
+    try:
+        for relation in RELATIONS:
+            for check in relation(case):
+                for variant in check.variants:
+                    variant.load()
+                is_reached = is_reached or reaches_option(case, relation, check)
+    except InputError:
+        return False
     return is_reached
