@@ -11,13 +11,10 @@ import math
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 import numpy as np
 from numpy.typing import NDArray
-
-if TYPE_CHECKING:
-    from sim.policy.levers import TimeGrid
 
 Floats = NDArray[np.float64]
 
@@ -26,6 +23,8 @@ MAX_PERIODS = 24
 
 ROUNDING = 1e-9
 """The share of a step below which an overlap is only the rounding error of steps such as a third of a year."""
+
+_ALWAYS = (-math.inf, math.inf)
 
 
 class TariffScope(NamedTuple):
@@ -60,13 +59,14 @@ class TariffParts:
         return code in self.coverages or code in self.dates
 
     def compute_shares(
-        self, grid: TimeGrid, code: str, span: tuple[float, float] = (-math.inf, math.inf), coverage: float = 1.0
+        self, starts: Floats, step: float, code: str, span: tuple[float, float] = _ALWAYS, coverage: float = 1.0
     ) -> Floats:
         """Return the share of each step's exports that lies in a part and pays a tariff; shape (steps, parts).
 
         By default, the tariff falls on all goods at all times, so the result is the size of each part.
         """
-        shares = np.zeros((len(grid.starts), len(self)))
+        periods = self._cover_periods(starts, step, code, span)
+        shares = np.zeros((len(starts), len(self)))
         sectors = self.coverages.get(code, ())
         goods = np.zeros(self.goods)
         if coverage == 1:
@@ -75,18 +75,17 @@ class TariffParts:
         elif _identify_sector(coverage) in sectors:
             goods[sectors.index(_identify_sector(coverage))] = coverage
         else:
-            shares[:, 0] = coverage * grid.cover(span)
-        periods = self._cover_periods(grid, code, span)
+            shares[:, 0] = coverage * periods.sum(axis=1)
         shares[:, 1:] = (periods[:, :, None] * goods).reshape(len(shares), -1)
         return shares
 
-    def _cover_periods(self, grid: TimeGrid, code: str, span: tuple[float, float]) -> Floats:
+    def _cover_periods(self, starts: Floats, step: float, code: str, span: tuple[float, float]) -> Floats:
         """Return the share of each step that lies in each of its periods and in a span; shape (steps, periods)."""
         dates = np.append(self.dates.get(code, ()), np.full(self.periods, np.inf))
-        next_dates = dates[np.searchsorted(dates, grid.starts)[:, None] + np.arange(self.periods - 1)]
-        ends = grid.starts + grid.step
-        edges = np.column_stack([grid.starts, np.minimum(next_dates, ends[:, None]), ends])
-        lengths: Floats = np.diff(edges.clip(*span)) / grid.step
+        next_dates = dates[np.searchsorted(dates, starts)[:, None] + np.arange(self.periods - 1)]
+        ends = starts + step
+        edges = np.column_stack([starts, np.minimum(next_dates, ends[:, None]), ends])
+        lengths: Floats = np.diff(edges.clip(*span)) / step
         return np.where(lengths < ROUNDING, 0, lengths)
 
 

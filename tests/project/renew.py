@@ -18,7 +18,6 @@ from renewal import (
     effect_sizes,
     essay_table,
     findings,
-    guides,
     limits,
     odd_tables,
     outcome_list,
@@ -29,7 +28,7 @@ from renewal.parts import Block, Quote
 FROM_INPUTS = (*odd_tables.PARTS, *essay_table.PARTS, *outcome_list.PARTS, *scenario_list.PARTS)
 """The parts that need no runs. Plain `pytest` checks them."""
 
-FROM_RUNS = (*drivers.PARTS, *effect_sizes.PARTS, *findings.PARTS, *answers.PARTS, *limits.PARTS, *guides.PARTS)
+FROM_RUNS = (*drivers.PARTS, *effect_sizes.PARTS, *findings.PARTS, *answers.PARTS, *limits.PARTS)
 """The parts that the stage `results` checks."""
 
 

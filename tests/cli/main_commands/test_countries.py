@@ -92,6 +92,12 @@ def test_purchasing_power_follows_a_new_gdp(
     assert shown["parameters"]["gdp_ppp"]["provenance"] == provenance
 
 
+def test_added_country_keeps_a_purchasing_power_of_its_own() -> None:
+    pakistan = {"name": "Pakistan", "like": "IDN", "near": "IND", "gdp": 300, "gdp_ppp": 1000}
+    scenario = {"extends": "status_quo", "countries": {"PAK": pakistan}}
+    assert sim.countries(scenario, sets={"PAK.gdp": 600}).loc["PAK", "gdp_ppp"] == 1000
+
+
 def test_python_shows_the_purchasing_power_that_follows_a_new_gdp() -> None:
     assert sim.countries(sets={"Vietnam.gdp": 952.8}).loc["VNM", "gdp_ppp"] == pytest.approx(2912)
 

@@ -85,29 +85,29 @@ pactsim explain asian_nato JPN --year 2030 --until 2031 --against status_quo --w
         fallen, attack_risk, conquest_risk, war, war_loss, alignment, cooperation, reputation, reliability, sanction,
         export_share, median_age, accepts_ties, utility, utility_security, utility_yielding, utility_trade, utility_market,
         utility_demands, utility_home, utility_unexplained, economic_loss, blockade, expected_conquests]
-      content: 5916e089
+      content: 8232b359
     draws:
-      rows: 1588
+      rows: 1600
       columns: [replicate, parameter, value]
-      content: eb56971b
+      content: efcb63a2
     drift:
       rows: 112
       columns: [scenario, replicate, year, country, cause, value]
-      content: 865d176a
+      content: 795c7e56
     drift_causes:
       rows: 30
       columns: [scenario, year, country, cause, mean, low, high]
-      content: 5e665b6e
+      content: 79020fe4
     drift_indicators:
       rows: 4
       columns: [scenario, year, country, alignment, side, cooperation, trust, reputation, export_share, sanction,
         median_age]
-      content: e67799b5
+      content: 24a13e89
     effect_parts:
       rows: 19
       columns: [outcome, scope, split, position, part, label, level_a, difference, ci_low, ci_high, worlds, phrase,
         note]
-      content: b1b60360
+      content: 92726fce
     failures:
       rows: 0
       columns: [scenario, replicate, error, traceback]
@@ -116,7 +116,7 @@ pactsim explain asian_nato JPN --year 2030 --until 2031 --against status_quo --w
       rows: 192
       columns: [scenario, replicate, year, flashpoint, deterrence, provocation, hazard, severity, expected_wars,
         defended]
-      content: 3ac20806
+      content: 4a77a912
     flips:
       rows: 30
       columns: [scenario, knob, meaning, unit, now, posture, needed, rival, country, year, offered, towards, level_a,
@@ -127,9 +127,9 @@ pactsim explain asian_nato JPN --year 2030 --until 2031 --against status_quo --w
       columns: [scenario, year, hub_blocks]
       content: 86501d6d
     numbers:
-      rows: 796
+      rows: 802
       columns: [scenario, path, low, value, high, first, set_for, set_to, unit, meaning]
-      content: 711f3ffd
+      content: 4cbf2126
     politics:
       rows: 0
       columns: [scenario, country, part, meaning, value, worlds, year, median]
@@ -144,7 +144,7 @@ pactsim explain asian_nato JPN --year 2030 --until 2031 --against status_quo --w
         challenger_side_share, unaligned_share, polarisation, mean_trust, hub_capability, challenger_capability,
         assertiveness, mean_tie, hub_fights, hub_blocks, tie_strength, hub_wars, allied_forces, usable_bases, hub_gdp,
         challenger_gdp]
-      content: d90b4e51
+      content: 27b9fbe8
 pactsim explain asian_nato all --until 2028 --worlds 2 --no-figures --json:
   exit: 0
   json:
@@ -202,24 +202,24 @@ pactsim explain asian_nato all --until 2028 --worlds 2 --no-figures --json:
         fallen, attack_risk, conquest_risk, war, war_loss, alignment, cooperation, reputation, reliability, sanction,
         export_share, median_age, accepts_ties, utility, utility_security, utility_yielding, utility_trade, utility_market,
         utility_demands, utility_home, utility_unexplained, economic_loss, blockade, expected_conquests]
-      content: a5a71999
+      content: 870d3f20
     draws:
-      rows: 794
+      rows: 800
       columns: [replicate, parameter, value]
-      content: f368594d
+      content: 61a538e1
     drift:
       rows: 336
       columns: [scenario, replicate, year, country, cause, value]
-      content: 7791aeaf
+      content: bfa5f294
     drift_causes:
       rows: 180
       columns: [scenario, year, country, cause, mean, low, high]
-      content: 486b290b
+      content: ee100081
     drift_indicators:
       rows: 24
       columns: [scenario, year, country, alignment, side, cooperation, trust, reputation, export_share, sanction,
         median_age]
-      content: 5ad26878
+      content: d9fa6aa8
     failures:
       rows: 0
       columns: [scenario, replicate, error, traceback]
@@ -233,15 +233,15 @@ pactsim explain asian_nato all --until 2028 --worlds 2 --no-figures --json:
       rows: 152
       columns: [scenario, knob, meaning, unit, now, posture, needed, rival, country, year, offered, towards, level_a,
         level_b, difference, ci_low, ci_high, worlds, sets]
-      content: c60f1e28
+      content: 0f0b8fe1
     hub_consent:
       rows: 1
       columns: [scenario, year, hub_blocks]
       content: b01f57cc
     numbers:
-      rows: 398
+      rows: 401
       columns: [scenario, path, low, value, high, first, set_for, set_to, unit, meaning]
-      content: 240aad74
+      content: df35e3fb
     politics:
       rows: 4
       columns: [scenario, country, part, meaning, value, worlds, year, median]
@@ -256,7 +256,7 @@ pactsim explain asian_nato all --until 2028 --worlds 2 --no-figures --json:
         challenger_side_share, unaligned_share, polarisation, mean_trust, hub_capability, challenger_capability,
         assertiveness, mean_tie, hub_fights, hub_blocks, tie_strength, hub_wars, allied_forces, usable_bases, hub_gdp,
         challenger_gdp]
-      content: 3d931936
+      content: ca501578
 pactsim explain asian_nato JPN --year 2030 --until 2031 --against status_quo --worlds 4 --no-figures --results plain:
   exit: 0
   text:

@@ -271,6 +271,7 @@ PARTS = (
         "in {:.0%} with NATO's looser wording, in {:.0%} if two suffice, and in {:.0%} if governments foresee",
         measure_chances_by_terms,
     ),
+    Quote(README, "without it, the pact forms in {:.0%}", lambda: [measure_pact_chance("parameters.mutual_defence=1")]),
     Quote(README, "a lower chance, of {:.0f} to {:.0f}%", measure_range_of_polled_chances),
     Quote(README, "there are {:.0%} more crises by 2045", lambda: [measure_added_crises()]),
     Quote(
