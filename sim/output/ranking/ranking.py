@@ -98,7 +98,8 @@ def _tabulate_in_full(matrix: RankingMatrix) -> TextTable:
 
 
 def _build_details(matrix: RankingMatrix, outcomes_per_table: int | None) -> list[Section]:
-    columns = [_format_with_intervals(matrix, column) for column in matrix.list_all_outcomes()]
+    shown = [column for column in matrix.list_all_outcomes() if matrix.is_shown(column.selected.key)]
+    columns = [_format_with_intervals(matrix, column) for column in shown]
     step = outcomes_per_table or len(columns)
     tables = []
     for start in range(0, len(columns), step):

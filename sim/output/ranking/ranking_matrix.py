@@ -193,16 +193,24 @@ class RankingMatrix:
     @cached_property
     def outcomes(self) -> list[OutcomeColumn]:
         """The outcome to rank by, if one was chosen, the fixed outcomes that the study has, and the user's own."""
+        return [self._build_column(key) for key in self._list_main_keys() if self.is_shown(key)]
+
+    def is_shown(self, key: str) -> bool:
+        """Return whether a screen or figure has a column for an outcome. An export has them all."""
+        is_first = key == (self._ranked_key if self.is_ranked else self._final_alignment)
+        return is_first or not self.results.manifest.miscounts_allies(key)
+
+    def _list_main_keys(self) -> list[str]:
         names = [self._final_alignment, _HUB_SIDE, "flashpoint_deterrence.mean", "crises.sum", self.results.war_outcome]
         names += self.results.custom_outcomes
         keys = [name for name in names if self.results.level_rows(self.baseline, name)]
         if self.is_ranked:
             keys.insert(0, self._ranked_key)
-        return [self._build_column(key) for key in dict.fromkeys(keys)]
+        return list(dict.fromkeys(keys))
 
     def list_all_outcomes(self) -> list[OutcomeColumn]:
         """List `outcomes`, and then the others of the table `ranking`."""
-        keys = [column.selected.key for column in self.outcomes]
+        keys = self._list_main_keys()
         stored = self._stored.get(self.scenarios[0], {})
         keys += [
             key for key in stored if f"{key}.{INTERVAL_COLUMNS[0]}" in stored and not self.results.is_superseded(key)

@@ -18,13 +18,15 @@ from sim.studies.analysis.main_outcomes import ALIGNMENT, ECONOMIC_LOSS
 from sim.studies.analysis.results import StudyResults
 
 CAPABILITY = "capability.end"
+INDEXED = ("gdp.end", CAPABILITY)
+"""The measures that are shown as an index of the baseline's level."""
+
 MIN_POSTURE_SHARE = 0.05
 """With `--country`, a posture has a row, even if it does not move, once the country holds it in this share of runs."""
 
 MIN_REGIONAL_CHANGE = 0.01
 """A row of the region is shown if it changes by this share of its level."""
 
-REST_NOTE = "Little else changes clearly."
 OWN_REST_NOTE = "Other measures are shown only if they clearly change; --outcome shows any."
 
 PROFILE = ("trust.mean", "effort.mean", CAPABILITY, "nuclear.end")
@@ -33,6 +35,7 @@ PROFILE = ("trust.mean", "effort.mean", CAPABILITY, "nuclear.end")
 _MEASURES = {
     "trust.mean": ("Mean trust in {hub}, 0 to 1", 2),
     "effort.mean": ("Defence spending, % of GDP", 2),
+    "gdp.end": ("GDP before losses, baseline = 100", 0),
     CAPABILITY: ("Capability, baseline = 100", 0),
     "nuclear.end": ("Nuclear-armed, % of runs", 0),
     ECONOMIC_LOSS: ("Extra GDP lost, % of a year", 1),

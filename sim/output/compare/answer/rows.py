@@ -183,10 +183,8 @@ def build_builtin_rows(
         if name in results.custom_outcomes or name not in results.outcomes:
             continue
         outcome = results.outcomes[name]
-        if not results.has_meaning(name, scenario):
+        if not results.has_meaning(name, scenario) or results.manifest.miscounts_allies(name):
             continue
-        if name == "hub_countries.end" and any(map(results.manifest.has_hubless_pact, results.scenarios)):
-            continue  # the count omits the members, although they may keep their treaties
         outcome = replace(outcome, decimals=SUMMARY_DECIMALS.get(name, outcome.decimals))
         label = label_summary_outcome(name, results.last_year, get_great_power_names(results))
         unit = Message(_UNITS[name]) if name in _UNITS else ""

@@ -173,6 +173,7 @@ def group_headline_differences(results: StudyResults, scenario: str) -> dict[str
         group: [name for name in names if name not in custom_outcomes and not results.is_superseded(name)]
         for group, names in OUTCOME_GROUPS.items()
     }
+    builtin["Sides"] = [name for name in builtin["Sides"] if not results.manifest.miscounts_allies(name)]
     for group, names in {**builtin, "Your own": custom_outcomes}.items():
         differences[group] = []
         for name in names:

@@ -73,9 +73,9 @@ def build_conclusions_frame(results: StudyResults, scenario: str) -> pd.DataFram
 
 
 def _is_shown(results: StudyResults, row: Row) -> bool:
-    return not results.is_superseded(row["outcome"]) and results.has_meaning(
-        row["outcome"], row["scenario"], row["scope"]
-    )
+    outcome = row["outcome"]
+    is_hidden = results.is_superseded(outcome) or results.manifest.miscounts_allies(outcome)
+    return not is_hidden and results.has_meaning(outcome, row["scenario"], row["scope"])
 
 
 def _state_conclusion(results: StudyResults, row: Row) -> str:

@@ -8,9 +8,10 @@ from sim.common.schema.outcomes import Outcome
 from sim.common.schema.tables import ALL_RUNS
 from sim.common.utils.formatting import format_outcome_value, format_percent_without_symbol, format_signed
 from sim.common.utils.text_table import TextTable
-from sim.output.compare.answer.capability import measure_capability
+from sim.output.compare.answer.capability import measure_capability, measure_in_stored_runs
 from sim.output.compare.answer.country_rows import (
     CAPABILITY,
+    INDEXED,
     MIN_POSTURE_SHARE,
     MIN_REGIONAL_CHANGE,
     PROFILE,
@@ -57,6 +58,8 @@ def _iter_own_rows(
         outcome = selected.outcome
         if outcome.name == CAPABILITY:
             change = measure_capability(results, summary.scenario).get(code)
+        elif outcome.name in INDEXED:
+            change = measure_in_stored_runs(results, selected)
         elif row := results.effect_rows(outcome.name, summary.scenario, "country").get(code):
             relative = {"level_a": 0.0, "level_b": row["difference"]} if outcome.name == ECONOMIC_LOSS else {}
             change = build_change(outcome, {**row, **relative})
@@ -84,6 +87,6 @@ def _moves(outcome: Outcome, change: Change) -> bool:
 def _format(label: str, outcome: Outcome, change: Change) -> list[str]:
     levels = [format_outcome_value(outcome, value).removesuffix("%") for value in (change.before, change.after)]
     effect = format_effect(outcome, change)
-    if outcome.name == CAPABILITY and not rounds_to_zero(outcome, change.difference):
+    if outcome.name in INDEXED and not rounds_to_zero(outcome, change.difference):
         effect = format_signed(change.difference, 0) + ("" if change.is_clear else UNCLEAR_MARK)
     return [label, *levels, effect if effect.endswith(UNCLEAR_MARK) else f"{effect} "]

@@ -14,7 +14,7 @@ from sim.common.schema.tables import IF_IMPOSED
 from sim.common.utils.messages import capitalize_first
 from sim.common.utils.text_table import TextTable
 from sim.output.compare.answer.build import build_summary, explain_all_join
-from sim.output.compare.answer.country_rows import REST_NOTE, write_legend
+from sim.output.compare.answer.country_rows import write_legend
 from sim.output.compare.answer.parts import MARKS_LEGEND, Pact, ScenarioSummary
 from sim.output.compare.answer.reversals import find_exception
 from sim.output.compare.answer.rows import has_alignment
@@ -42,7 +42,7 @@ def render_findings(results: StudyResults, *, details: bool = False) -> Renderab
     chance = summary.headline.omit_from([summary.pact.chance_sentence]) if summary.pact else []
     lines = _wrap([*chance, summary.faded_sentence])
     lines += [_BLANK, *lay_out_table(tabulate_country(results, summary, code, with_others=True))]
-    lines += _wrap([REST_NOTE, " ".join(summary.caveats)])
+    lines += _wrap([" ".join(summary.caveats)])
     return _render_lines([*lines, *_wrap(write_legend(results), style="dim")])
 
 

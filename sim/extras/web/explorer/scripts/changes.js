@@ -21,7 +21,18 @@ import { state } from "./state.js";
 /** @import { Change, Policy, Scenario, ScenarioDraft, ScenarioSource } from "./types.js" */
 
 /** Keys of a scenario file that are not compared as settings. */
-const IGNORED_KEYS = ["extends", "name", "title", "description", "question", "label", "sentence", "events", "policies"];
+const IGNORED_KEYS = [
+  "extends",
+  "name",
+  "title",
+  "description",
+  "question",
+  "label",
+  "sentence",
+  "subject",
+  "events",
+  "policies",
+];
 
 /** Dispatches an "undo" event after a change has been removed from the state. The results are then out of date. */
 export const changeEvents = new EventTarget();

@@ -3,7 +3,7 @@
 import { listChangedParameters } from "./assumptions.js";
 import { labelKeyword, labelParameter } from "./change-sentences.js";
 import { focusedCountry } from "./country-panel.js";
-import { countryNames, data, payerNames } from "./data.js";
+import { countryNames, data, findCountry, payerNames } from "./data.js";
 import { button, byId, element } from "./dom.js";
 import { parameterSlider } from "./editor-basic.js";
 import { checkboxGroup, menu, menuOptions, replaceControls } from "./form-controls.js";
@@ -30,11 +30,16 @@ const pickedPaths = new Set();
  * @param {Phrase} prompt
  * @param {string} selected
  * @param {(name: string) => void} onChange Called with an empty name if the prompt is selected.
+ * @param {string} parent The scenario that the current one extends, which comes first.
  */
-function scenarioMenu(prompt, selected, onChange) {
+function scenarioMenu(prompt, selected, onChange, parent = "") {
   const groups = data.controls.scenarios.map(([group, scenarios]) =>
-    element("optgroup", { label: group || "Scenarios" }, ...menuOptions(scenarios)),
+    element("optgroup", { label: group || "Scenarios" }, ...menuOptions(scenarios.filter(([name]) => name !== parent))),
   );
+  const first = data.controls.scenarios.flatMap(([, scenarios]) => scenarios).filter(([name]) => name === parent);
+  if (first.length) {
+    groups.unshift(element("optgroup", { label: "The scenario that this one extends" }, ...menuOptions(first)));
+  }
   return menu(prompt, [element("option", { value: "" }, prompt), ...groups], selected, onChange);
 }
 
@@ -51,18 +56,23 @@ export function startMenu() {
 /** Create the menu that loads another baseline. */
 function baselineMenu() {
   const baselineName = typeof state.customBaseline === "string" ? state.customBaseline : "";
-  return scenarioMenu("Compare with today’s course", baselineName, (name) => {
+  /** @param {string} name */
+  const setBaseline = (name) => {
     state.customBaseline = name || undefined;
     replaceScenario(currentScenario());
-  });
+  };
+  const start = state.opened?.name ?? data.scenarioNames[state.startingScenario ?? state.scenario];
+  return scenarioMenu("Compare with today’s course", baselineName, setBaseline, data.controls.parents[start]);
 }
 
 /**
  * Add a policy with its example values, and move the focus to its unfolded form.
  * @param {string} type
+ * @param {Partial<Policy>} fields Values that replace the example's.
  */
-function addPolicy(type) {
-  editScenario((draft) => draft.policies.push({ type, ...structuredClone(data.controls.policies[type].example) }));
+function addPolicy(type, fields = {}) {
+  const example = structuredClone(data.controls.policies[type].example);
+  editScenario((draft) => draft.policies.push({ type, ...example, ...fields }));
   const form = [...byId("controls").querySelectorAll("details")].at(-1);
   form?.toggleAttribute("open", true);
   form?.querySelector("summary")?.focus();
@@ -94,6 +104,32 @@ function parameterEntry(path) {
 }
 
 /**
+ * Return the length of the longest spelling of a phrase that a search contains, or 0. Not all languages space words.
+ * @param {string} searchText In lower case.
+ * @param {Phrase} phrase
+ */
+function measureMention(searchText, phrase) {
+  const spellings = [...toEnglish(phrase).split(" "), translate(phrase)].map((text) => text.toLowerCase());
+  return Math.max(0, ...spellings.filter((text) => searchText.includes(text)).map((text) => text.length));
+}
+
+/**
+ * Return a tariff on each country that a search for tariffs names. In Chinese, India's name begins Indonesia's.
+ * @param {string} searchText In lower case.
+ * @returns {SearchEntry[]}
+ */
+function listTariffEntries(searchText) {
+  if (!measureMention(searchText, data.controls.policies.tariff.title)) return [];
+  const entries = Object.entries(payerNames()).map(([code, name]) => ({
+    label: message("Tariff on {country}", { country: data.countries[findCountry(code)]?.in ?? name }),
+    keywords: "",
+    rank: -measureMention(searchText, name),
+    open: () => addPolicy("tariff", { countries: [code] }),
+  }));
+  return entries.filter(({ rank }) => rank < 0);
+}
+
+/**
  * Return the policies and parameters that contain every search term, in English or in the reader's language.
  * @param {string} searchText
  */
@@ -112,7 +148,7 @@ function searchControls(searchText) {
     const text = `${toEnglish(label)} ${translate(label)} ${keywords}`.toLowerCase();
     return terms.every((term) => text.includes(term));
   });
-  return matches.sort((a, b) => a.rank - b.rank);
+  return [...listTariffEntries(searchText.toLowerCase()), ...matches].sort((a, b) => a.rank - b.rank);
 }
 
 /** Create the search box and its list of results. */

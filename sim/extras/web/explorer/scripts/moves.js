@@ -9,7 +9,7 @@ import { data } from "./data.js";
 /** @import { Move, Moves, RunPair } from "./types.js" */
 
 export const UNCLEAR_MARK = "?";
-const CONQUERED_ALIGNMENT = -1;
+export const CONQUERED_ALIGNMENT = -1;
 
 /** Ratio of the change in conquests to that in alignment from which conquest explains most of a move. */
 const MIN_SHARE_OF_CONQUEST = 0.4;

@@ -73,20 +73,16 @@ export function shiftSeries(shown, before, after) {
 }
 
 /**
- * Return the mean paired difference in a share between two previews, and its 90% confidence interval.
- *
- * All three are limited to what the share on display can gain or lose.
- * @param {ModelResponse} before
- * @param {ModelResponse} after
- * @param {string} outcome
- * @param {number | undefined} level The share on display, if it is known.
+ * Return the mean paired difference between the values of two answers' runs, and its 90% confidence interval.
+ * @param {number[]} before
+ * @param {number[]} after
+ * @param {ModelResponse} answer Either of the two.
  */
-export function measureChange(before, after, outcome, level) {
-  const differences = after.values[outcome].map((value, run) => value - before.values[outcome][run]);
+export function measureChange(before, after, { paired }) {
+  const differences = after.map((value, run) => value - before[run]);
   const mean = computeMean(differences);
-  const margin = (after.paired.tQuantile ?? NaN) * Math.sqrt(computeVariance(differences) / differences.length);
-  const [largestLoss, largestGain] = level === undefined ? [1, 1] : [level, 1 - level];
-  return [mean, mean - margin, mean + margin].map((change) => Math.max(-largestLoss, Math.min(largestGain, change)));
+  const margin = (paired.tQuantile ?? NaN) * Math.sqrt(computeVariance(differences) / differences.length);
+  return [mean, mean - margin, mean + margin];
 }
 
 /**

@@ -25,7 +25,7 @@ export function getCustomTitle() {
  */
 export function createDraft(scenario) {
   const draft = structuredClone(scenario);
-  for (const key of ["question", "label", "sentence", "events"]) delete draft[key];
+  for (const key of ["question", "label", "sentence", "subject", "events"]) delete draft[key];
   return { ...draft, policies: draft.policies ?? [] };
 }
 
