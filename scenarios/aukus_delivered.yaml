@@ -1,6 +1,7 @@
 # Claims: C038, C039, C054, C152
 title: AUKUS delivered
 question: What if Australia gets its nuclear submarines?
+subject: capability.Australia
 label: Submarines delivered
 sentence: >-
   From 2032 Australia receives the American submarines that it was promised, which add a quarter to the strength of

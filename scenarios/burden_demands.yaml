@@ -1,6 +1,7 @@
 # Claims: C026, C098, C099, C118, C119, C152
 title: Burden demands
 question: What if Washington told Japan and Taiwan to spend more on defence?
+subject: defence_spending.Japan
 label: Pay more for defence
 sentence: From 2027 the United States demands that Japan spend 2 per cent of its GDP on defence, and Taiwan 3 per cent.
 events:

@@ -1,6 +1,7 @@
 # Claims: C008, C028, C031
 title: Dialogue first
 question: What if Washington put talks with Beijing first, and cut its tariffs on Asia?
+subject: crises
 label: Talks first
 sentence: >-
   From 2027 talks are held about every place where war threatens, and the United States reassures China and lowers its

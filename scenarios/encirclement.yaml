@@ -1,6 +1,7 @@
 # Claims: C006, C009, C029, C043, C120
 title: Encirclement
 question: What if America did everything that Beijing calls encirclement?
+subject: crises
 label: China encircled
 sentence: >-
   From 2027 the United States offers six countries, Taiwan among them, a defence pact, has half as many troops again

@@ -1,6 +1,7 @@
 # Claims: C126, C127, C129, C130, C131
 title: America leaves Asia
 question: What if America left Asia?
+subject: nuclear
 label: America leaves Asia
 sentence: >-
   From 2029 the United States withdraws its troops, forces and promises from Asia over four years, and then ends its

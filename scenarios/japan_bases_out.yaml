@@ -1,6 +1,7 @@
 # Claims: C021, C022, C023, C025, C138
 title: Japan without bases
 question: What if Japan sent the American troops home?
+subject: defenders_prevail
 label: Japan without US troops
 sentence: >-
   From 2029 Japanese governments lean to neither side and all American troops leave the country, while the defence

@@ -1,6 +1,7 @@
 # Claims: C023, C024, C025
 title: Japan says no
 question: What if Japan gained a say over US bases?
+subject: expected_conquests.Taiwan
 label: Japan says no
 sentence: >-
   From 2028 Japan refuses half of the requests of the United States for bases and forces in other countries' wars.

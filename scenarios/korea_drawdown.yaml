@@ -1,6 +1,7 @@
 # Claims: C121, C123, C124, C125
 title: Drawdown in Korea
 question: What if half of the American troops left South Korea?
+subject: nuclear.Korea
 label: Troops leave Korea
 sentence: In 2028 half of the American troops leave South Korea for good.
 events:

@@ -1,6 +1,7 @@
 # Claims: C033, C042, C095
 title: The network alone
 question: What if Asia deepened its small partnerships, with no help from Washington?
+subject: defenders_prevail
 label: Partnerships alone
 sentence: >-
   From 2027 Australia, India, Japan, the Philippines and South Korea are asked to work together more closely in twos

@@ -1,6 +1,7 @@
 # Claims: C131
 title: Nuclear threats after a US exit
 question: What if America left Asia, and China and North Korea made nuclear threats?
+subject: nuclear
 label: Nuclear threats
 sentence: >-
   From 2029 the United States leaves Asia over four years, and from 2033 China and North Korea press their neighbours

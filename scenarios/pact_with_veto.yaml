@@ -1,6 +1,7 @@
 # Claims: C136
 title: A pact with a veto
 question: What if every member of an Asian NATO had a veto?
+subject: defenders_prevail
 label: A pact with a veto
 sentence: >-
   From 2027 the United States offers Australia, Japan and the Philippines a defence pact in which any member can keep

@@ -1,6 +1,7 @@
 # Claims: C107
 title: Doubted secrets
 question: What if Australia doubted that Japan keeps secrets?
+subject: minilaterals.Japan
 label: Doubted secrets
 sentence: >-
   In 2028 Japan is invited into AUKUS, which shares technology from 2030, but Australia doubts that secrets

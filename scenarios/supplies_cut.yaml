@@ -1,6 +1,7 @@
 # Claims: C014, C015, C016, C017
 title: China cuts off supplies
 question: What if China withheld critical supplies from America's allies?
+subject: economic_loss
 label: China cuts off supplies
 sentence: >-
   In 2027 and 2028 China withholds a tenth of its exports to Australia, Japan, the Philippines and South Korea.

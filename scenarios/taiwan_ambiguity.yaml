@@ -1,6 +1,7 @@
 # Claims: C008, C077, C103, C146
 title: More ambiguity over Taiwan
 question: What if Washington cast doubt on its promise to help Taiwan?
+subject: expected_conquests.Taiwan
 label: Doubt over Taiwan
 sentence: From 2027 the United States makes it less certain that it would defend Taiwan, and reassures China.
 events:

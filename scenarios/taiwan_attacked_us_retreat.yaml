@@ -10,7 +10,4 @@ events:
   2029: China attacks Taiwan
 group: Beijing
 description: The same attack after the retreat of the scenario `us_retreat`.
-extends: us_retreat
-replicates: 1000
-policies:
-  - {id: attack, type: war, start: 2029, flashpoints: [taiwan_strait]}
+extends: [us_retreat, taiwan_attacked]

@@ -1,6 +1,7 @@
 # Claims: C102, C103, C120, C146
 title: Clarity over Taiwan
 question: What if Washington said clearly that it would defend Taiwan?
+subject: expected_conquests.Taiwan
 label: A promise to Taiwan
 sentence: From 2027 the United States says clearly that it would defend Taiwan, though without a treaty.
 events:

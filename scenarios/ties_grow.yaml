@@ -1,6 +1,7 @@
 # Claims: C041, C046, C150
 title: Ties grow by one step
 question: What if security ties across Asia grew a little, without any grand design?
+subject: defenders_prevail
 label: Ties grow by one step
 sentence: From 2027 all countries but Taiwan may work a little more closely with each other on security, with no treaty.
 events:

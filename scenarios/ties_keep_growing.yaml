@@ -1,6 +1,7 @@
 # Claims: C041, C046, C150
 title: Ties keep growing
 question: What if security ties across Asia kept growing without any grand design?
+subject: defenders_prevail
 label: Ties keep growing
 sentence: >-
   In 2027, 2031, 2035 and 2039, all countries but Taiwan may work a little more closely with each other on

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 from contextlib import nullcontext
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 from shutil import rmtree
 from typing import TYPE_CHECKING, TypeVar
@@ -26,13 +26,20 @@ from sim.common.utils.interrupts import clear_interrupt
 from sim.output.plotting.missing_glyphs import collect_missing_glyphs
 from sim.output.plotting.options import DEFAULT_OPTIONS, FigureOptions
 from sim.output.plotting.renderer import render_figures
-from sim.studies.analysis.loader import analyse_stored_worlds, is_single_run, load_stored_study_results
+from sim.studies.analysis.loader import (
+    analyse_stored_worlds,
+    is_single_run,
+    load_stored_study_results,
+    read_stored_values,
+)
 from sim.studies.analysis.tables.ranking import has_ranking
 from sim.studies.simulation.run_options import RunOptions
 from sim.version import program_version
 
 if TYPE_CHECKING:
     from sim.common.schema.manifest import Manifest, TableFormat
+    from sim.common.schema.outcomes import Array
+    from sim.common.schema.outcomes.resolver import ScopedOutcome
     from sim.common.storage.tables import TableData
     from sim.pipeline.answer import Answer, DeferredTables, StageCallback, TargetStudy
     from sim.pipeline.reporter import ProgressReporter
@@ -119,7 +126,10 @@ def save_answer_as_study(
         is_interrupted = bool(answer.interrupted) or is_cut_short
         if answer.repeated_study is not None and reporter is not None and not is_interrupted:
             reporter.warn(describe_reproduction(answer.repeated_study, open_study(folder)))
-        return publish_study(folder, keep_existing=is_interrupted or answer.repeated_study is not None), is_cut_short
+        published = publish_study(folder, keep_existing=is_interrupted or answer.repeated_study is not None)
+    if answer.needs_analysis:
+        completion.study = open_study(published)  # the footer may still read its runs
+    return published, is_cut_short
 
 
 def _can_show_results_from_memory(answer: Answer, manifest: Manifest) -> bool:
@@ -144,11 +154,16 @@ class StudyCompletion:
     progress: StageCallback | None = None
     reporter: ProgressReporter | None = None
     deferred_tables: DeferredTables | None = None
+    _values: dict[ScopedOutcome, Array] = field(default_factory=dict, init=False)
 
     def run(self, kept_worlds: InMemoryOutcomes | None = None, late_tables: dict[str, TableData] | None = None) -> bool:
         """Run the stages, and return whether Ctrl-C cut them short. The arguments are released after use."""
-        self._analyse(kept_worlds)
+        self._kept_worlds = kept_worlds  # they stand in for the late tables
+        self._analyse()
         self._show_results(is_complete=self.deferred_tables is None)
+        if kept_worlds is not None:
+            kept_worlds.release()
+        self._kept_worlds = None
         self._add_tables(late_tables)  # a study needs them, so a first Ctrl-C waits and a second discards it
         if self.reporter is not None:
             self.reporter.show_study(self.study)
@@ -166,23 +181,33 @@ class StudyCompletion:
         _write_summary_markdown(self.study.path, self._results, files)
         return slow_tables is None
 
-    def _analyse(self, kept_worlds: InMemoryOutcomes | None) -> None:
+    def _analyse(self) -> None:
         if self.progress is not None:
             self.progress("analysis", 0, 1)
-        results = _analyse_new_study(self.study, kept_worlds)
+        results = _analyse_new_study(self.study, self._kept_worlds)
         self._runs = results.alignment_runs
-        if kept_worlds is not None:
-            kept_worlds.release()
         add_tables_to_study(self.study.path, _select_new_analysis_tables(results))
         self.study = open_study(self.study.path)  # without the large tables that the analysis has read
-        self._results = load_stored_study_results(self.study, self._runs)
+        self._load_results()
+
+    def _load_results(self) -> None:
+        self._results = replace(load_stored_study_results(self.study, self._runs), read_values=self._read_values)
+
+    def _read_values(self, selected: ScopedOutcome) -> Array:
+        """Read an outcome from wherever the runs are now, because the reporter keeps results that it has shown."""
+        from sim.studies.analysis.runs.stored_worlds import StoredWorldTrajectories
+
+        if selected not in self._values:
+            worlds = StoredWorldTrajectories(self.study, self._kept_worlds)
+            self._values[selected] = read_stored_values(self.study, selected, worlds)
+        return self._values[selected]
 
     def _add_tables(self, tables: dict[str, TableData] | None) -> None:
         if tables:
             add_tables_to_study(self.study.path, tables)
             tables.clear()
             self.study = self.study.reopen()
-            self._results = load_stored_study_results(self.study, self._runs)
+            self._load_results()
 
     def _show_results(self, *, is_complete: bool) -> None:
         if self.reporter is not None and self.reporter.shows_results:

@@ -14,8 +14,8 @@ from sim.evidence.custom_actors import entry_adds_country
 from sim.scenario.files.search import list_built_in_scenario_folders
 from sim.scenario.models import NARRATIVE_KEYS, Scenario, ScenarioOverride
 
-PROSE_KEYS = (*NARRATIVE_KEYS, "description")
-"""Keys that say in words what a scenario does."""
+PROSE_KEYS = (*NARRATIVE_KEYS, "subject", "description")
+"""Keys that say what a scenario does and asks."""
 
 _DISTINCTIVE_KEYS = ("sentence", "description")
 """Those that are too long to be the same by chance."""

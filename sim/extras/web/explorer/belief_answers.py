@@ -24,6 +24,7 @@ from sim.output.shared.phrases import (
     is_significant_row,
 )
 from sim.studies.analysis.results import Row, StudyResults
+from sim.studies.analysis.runs.scoped_values import read_scoped_values
 from sim.studies.analysis.runs.stored_worlds import StoredWorldTrajectories, open_outcome_source
 from sim.studies.analysis.tables.wars import ScriptedWarStatistics
 from sim.studies.analysis.uncertainty.trends import rank_trends, read_disputed_draws
@@ -85,7 +86,14 @@ class WorldSubsetAnalyser:
         self.replicates = source.replicates.astype(np.int64)
         (final_sides,) = source.read(["side.end"])
         finished = np.asarray(~np.isnan(final_sides.total).any(axis=0))
-        self._in_memory = StudyResults(results.manifest, {}, source, finished, results.years)
+        self._in_memory = StudyResults(
+            results.manifest,
+            {},
+            source,
+            finished,
+            results.years,
+            read_values=lambda selected: read_scoped_values(worlds, selected, "subject")[:, self.replicates],
+        )
         self._source = source
         self._finished = finished
         self._draws = read_disputed_draws(worlds, self.replicates)

@@ -62,7 +62,7 @@ def build_summary(results: StudyResults, scenario: str | None = None) -> Scenari
     regional = [*filter(None, [alignment.mean]), *sides, *outcomes] if results.is_comparison else []
     _, reversal_sentence = build_reversals(results, scenario, reversal_basis, regional)
     faded = find_faded_effects(results, scenario, alignment)
-    context = build_context(results)
+    context = build_context(results, after_sentences=True)
     summary = ScenarioSummary(
         scenario=scenario,
         baseline=results.scenarios[0] if results.is_comparison else None,

@@ -1,9 +1,10 @@
 """Choose what a study's answer is about. The headline, the figure's title, "Why:" and `--json` all read the result.
 
 1. What the user selected: the first `--outcome`, for the first `--country`. A country alone means its alignment.
-2. Else the alignment of the country to which all that the user changed or varied belongs.
-3. Else the chance of a pact, if the baseline offers it too or the offer is the only change.
-4. Else the largest clear effect.
+2. Else the scenario's `subject`. Loading a comparison removes it if the user's own changes are part of the effect.
+3. Else the alignment of the country to which all that the user changed or varied belongs.
+4. Else the chance of an offered pact, or how often defenders win under an imposed one.
+5. Else the largest clear effect.
 
 Only the last rule reads a result, so the others give the same subject with any seed and any number of runs.
 """
@@ -11,14 +12,18 @@ Only the last rule reads a result, so the others give the same subject with any 
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
+from contextlib import suppress
 from typing import Any, Literal, NamedTuple
 
 from sim.common.schema.manifest import Manifest
 from sim.common.schema.outcomes import ALL, define_for_scope
 from sim.common.schema.outcomes.resolver import ScopedOutcome
+from sim.common.schema.outcomes.undefended import lacks_defenders
 from sim.common.schema.risk_causes import has_yearly_causes
+from sim.common.utils.statistics import paired_difference
+from sim.errors import InputError, SourceLocation
 from sim.output.shared.changed_countries import count_changes, list_changed_countries, list_unsimulated_changes
-from sim.studies.analysis.caveats import lacks_defenders
+from sim.studies.analysis.caveats import is_void
 from sim.studies.analysis.main_outcomes import ALIGNMENT, PACT_CHANCES
 from sim.studies.analysis.results import FOCUS_OPTION, Row, StudyResults
 
@@ -27,7 +32,7 @@ class Focus(NamedTuple):
     """The subject of an answer.
 
     Attributes:
-        rule: Which of the four rules chose it.
+        rule: Which of the five rules chose it.
         selected: The outcome and its place.
         year: The year in which an effect peaks that has faded by the last.
         sentence: The answer's first sentence.
@@ -35,7 +40,7 @@ class Focus(NamedTuple):
         varied: The label and the values of each setting of a sweep, without which the sentence cannot be read.
     """
 
-    rule: Literal["selected", "changed", "pact", "largest"]
+    rule: Literal["selected", "subject", "changed", "pact", "largest"]
     selected: ScopedOutcome
     year: int | None = None
     sentence: str = ""
@@ -73,18 +78,21 @@ def choose_focus(
     results: StudyResults,
     scenario: str,
     selected: Sequence[ScopedOutcome],
-    pact_chance: str | None = None,
+    pact_outcome: str | None = None,
     find_largest: Callable[[], Focus | None] = lambda: None,
+    subject: ScopedOutcome | None = None,
 ) -> Focus | None:
-    """Apply the four rules. A comparison and a sweep each know their pact's chance and their largest effect."""
+    """Apply the five rules. A comparison and a sweep each know their pact's outcome and their largest effect."""
     if selected:
         return Focus("selected", pick_selected(selected))
     if list_unsimulated_changes(results.manifest, scenario):
         return None
+    if subject:
+        return Focus("subject", subject)
     if code := find_changed_country(results, scenario):
         return Focus("changed", scope_outcome(results, ALIGNMENT, code))
-    if pact_chance:
-        return Focus("pact", scope_outcome(results, pact_chance))
+    if pact_outcome:
+        return Focus("pact", scope_outcome(results, pact_outcome))
     return find_largest()
 
 
@@ -98,6 +106,33 @@ def scope_outcome(results: StudyResults, name: str, code: str = ALL) -> ScopedOu
     if code == ALL:
         return ScopedOutcome(results.outcomes[name])
     return ScopedOutcome(define_for_scope(results.outcomes[name]), code, results.manifest.country(code), (code,))
+
+
+def find_subject(results: StudyResults, scenario: str) -> ScopedOutcome | None:
+    """Return the outcome that a scenario names as its `subject`, unless the study has no value for it."""
+    text = results.manifest.scenarios[scenario].get("subject")
+    with suppress(InputError):  # its country or its year is not simulated
+        if text and read_row(
+            results, scenario, selected := results.outcome_resolver.resolve(text, SourceLocation(text))
+        ):
+            return selected
+    return None
+
+
+def read_row(results: StudyResults, scenario: str, selected: ScopedOutcome) -> Row | None:
+    """Return any outcome's row of the table `comparison`, or that of `levels` in a run. None if it has no value."""
+    name = selected.outcome.name
+    if is_void(results.manifest, selected, scenario):
+        return None
+    if results.outcomes.is_standard(name) and not selected.is_group:
+        if results.is_comparison:
+            return results.effect_rows(name, scenario, selected.kind).get(selected.scope)
+        return results.level_rows(scenario, name, selected.kind).get(selected.scope)
+    runs = results.measure_runs(selected)
+    if runs is None:
+        return None
+    effect = paired_difference(runs[0], runs[results.scenarios.index(scenario)])._asdict()
+    return {"mean": float(effect["level_b"])} | {column: float(value) for column, value in effect.items()}
 
 
 def find_changed_country(results: StudyResults, scenario: str) -> str | None:

@@ -13,7 +13,7 @@ from sim.output.compare.answer.shown_outcomes import show_outcome
 from sim.output.compare.answer.standings import ALLY, MEMBER, count_allies_and_members, find_likeliest_posture
 from sim.output.shared.changed_countries import list_unsimulated_changes
 from sim.output.shared.outcome_headings import find_outcome_years
-from sim.output.shared.phrases import format_country_name, is_identical_row
+from sim.output.shared.phrases import format_country_name, get_great_power_names, is_identical_row
 from sim.studies.analysis.main_outcomes import ALIGNMENT, PACT_CHANCES
 from sim.studies.analysis.results import Row, StudyResults
 
@@ -23,6 +23,22 @@ _LEVELS = translatable(
         "clear": "{subject} is {after}, instead of {before}",
         "unclear": "{subject} is {after}, against {before}: no clear difference",
         "identical": "{subject} is {after}, identical in every pair of runs",
+    }
+)
+# The subjects that a headline names in plain words, by outcome and kind of scope. Any other is named by its label.
+_HEADLINE_NAMES = translatable(
+    {
+        ("crises.sum", ALL): "the number of crises to {year}",
+        ("flashpoint_deterrence.mean", ALL): "the share of clashes to {year} that defenders win",
+        ("nuclear.end", ALL): "the number of nuclear-armed countries in {year}",
+        ("trust.end", ALL): "mean trust in {hub} in {year}",
+        ("capability.end", "country"): "{owner} military capability in {year} (billion US dollars a year)",
+        ("economic_loss.sum", "country"): "{owner} economic loss by {year} (% of a year's GDP)",
+        ("economic_loss.sum", ALL): "the region's economic loss by {year} (% of a year's GDP)",
+        ("effort.mean", "country"): "{owner} mean defence spending to {year} (% of GDP)",
+        ("expected_conquests.sum", "country"): "{owner} risk of conquest by {year}",
+        ("minilaterals.end", "country"): "{owner} number of minilateral memberships in {year}",
+        ("nuclear.end", "country"): "{owner} chance of having nuclear weapons in {year}",
     }
 )
 _KEPT_POSTURES = translatable(
@@ -49,6 +65,20 @@ def name_subject(results: StudyResults, selected: ScopedOutcome) -> str:
 def state_levels(results: StudyResults, selected: ScopedOutcome, row: Row) -> str:
     """State an outcome in the baseline and in a scenario, given its row of the table `comparison`."""
     return make_sentence(compare_levels(name_subject(results, selected), show_outcome(results, selected).outcome, row))
+
+
+def describe_subject(results: StudyResults, selected: ScopedOutcome, row: Row) -> str:
+    """Return a headline's clause on an outcome: against the baseline, or else its level."""
+    subject = name_subject(results, selected)
+    template = _HEADLINE_NAMES.get((results.get_builtin_name(selected.outcome.name), selected.kind))
+    if template and not selected.is_group:
+        owner = "" if selected.scope == ALL else make_possessive(format_country_name(results, selected.scope))
+        year = selected.outcome.until or results.last_year
+        subject = Message(template, owner=owner, year=year, **get_great_power_names(results))
+    outcome = show_outcome(results, selected).outcome
+    if results.is_comparison:
+        return compare_levels(subject, outcome, row)
+    return Message("{subject} is {level}", subject=subject, level=format_outcome_value(outcome, row["mean"]))
 
 
 def compare_levels(subject: str, outcome: Outcome, row: Row) -> str:
