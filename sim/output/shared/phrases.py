@@ -31,7 +31,8 @@ _POSTURE_PREDICATES = translatable(
 _CUSTOM_POSTURE_PREDICATES = translatable(("chooses {posture}", "choose {posture}"))
 
 NO_LINK_NOTE = Message(
-    "The runs may be too few, or the model may have no such link; see “Known limits” in sim/model/ODD.md."
+    "The dates, the scenario or the model's “Known limits” (sim/model/ODD.md) rule out an effect, "
+    "or the runs are too few."
 )
 IDENTICAL_NOTE = f"Identical: the same in every pair of runs. {NO_LINK_NOTE}"
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 
 import numpy as np
 from numpy.typing import NDArray
@@ -55,8 +55,11 @@ class EffectFinder:
                 return effect
         return None
 
-    def locate(self, row: SweepRow, scenario: int | None = None) -> SweepEffect | None:
-        """Return the effect on a row that `explain` splits: its largest clear one, or else the largest at an end."""
+    def locate(self, row: SweepRow, scenario: int | None = None, others: Iterable[SweepRow] = ()) -> SweepEffect | None:
+        """Return the effect on a row that `explain` splits: its largest clear one, or else the largest at an end.
+
+        Of equal ends, it takes the last at which any of the `others` differs, so not one that repeats the baseline.
+        """
         if scenario is None:
             is_allowed, effect = self._mask_varied_scenarios(row), self.find([row])
         else:
@@ -67,7 +70,9 @@ class EffectFinder:
         reference = self._references[0]
         sizes = np.nan_to_num(np.abs(row.changes[reference, 0]), nan=-1)
         sizes[self._is_inner | ~is_allowed] = -np.inf
-        cell = tuple(np.argwhere(sizes == sizes.max())[-1].tolist())
+        is_largest = sizes == sizes.max()
+        differs = is_largest & np.any([np.abs(other.changes[reference, 0]) > 0 for other in others], axis=0)
+        cell = tuple(np.argwhere(differs if differs.any() else is_largest)[-1].tolist())
         change = row.find_change(reference, cell)
         return SweepEffect(row, cell, reference, change) if change else None
 

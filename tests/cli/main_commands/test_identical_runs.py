@@ -14,7 +14,10 @@ import sim
 # The rate at which a country builds a bomb reads no neighbour, and in two years nothing else passes the change on.
 BOMB = "Korea.nuclear_armed"
 SMALL: dict[str, Any] = {"replicates": 30, "until": 2028, "workers": 1}
-POINTER = "The runs may be too few, or the model may have no such link; see “Known limits” in sim/model/ODD.md."
+POINTER = (
+    "The dates, the scenario or the model's “Known limits” (sim/model/ODD.md) rule out an effect, "
+    "or the runs are too few."
+)
 
 
 def flatten(text: object) -> str:
@@ -45,7 +48,7 @@ def test_screen_has_no_interval_of_zero_width(run_cli: RunCli) -> None:
 
 
 def test_explanation_says_so(study: sim.Comparison) -> None:
-    text = flatten(sim.explain(study, "Japan", outcome="nuclear"))
+    text = flatten(sim.explain(study, "India", outcome="nuclear"))  # it has a bomb in every run
     assert "identical in every pair of runs" in text
     assert POINTER in text
 
@@ -54,7 +57,7 @@ def test_explanation_does_not_doubt_a_link_that_it_shows() -> None:
     tied = sim.compare("status_quo", sets={"tariff": 50}, replicates=2, until=2028, workers=1)
     text = flatten(sim.explain(tied, outcome="crises"))
     assert "identical in every pair of runs: weaker deterrence adds" in text
-    assert "no such link" not in text
+    assert "rule out an effect" not in text
 
 
 @pytest.mark.parametrize(("country", "is_identical"), [("Japan", True), ("Korea", False)])
@@ -63,6 +66,28 @@ def test_sweep_says_so(run_cli: RunCli, country: str, is_identical: bool) -> Non
     screen = flatten(run_cli(*command.split()).out)
     assert "Nuclear-armed" in screen
     assert (POINTER in screen) == is_identical
+
+
+def test_imposed_pact_is_not_blamed_on_the_runs_or_the_model_alone() -> None:
+    imposed = sim.compare(
+        "asian_nato", "asian_nato", sets=["pact.in_force=true", "B:tariff=50"], **SMALL | {"replicates": 4}
+    )
+    assert "The dates, the scenario or" in str(imposed.difference("members.end", of="Japan"))
+
+
+@pytest.mark.slow
+def test_tied_sweep_measures_its_effects_at_the_value_that_differs(run_cli: RunCli) -> None:
+    # The tariff starts after the ten years in which the pact's chance is measured, and 25 is the baseline's value.
+    tariff = "{id: duty, type: tariff, change: 25, start: 2037}"
+    Path("late.yaml").write_text(f"extends: asian_nato\nhorizon: 2039\npolicies: [{tariff}]", encoding="utf-8")
+    command = "sweep late.yaml --vary duty.change=0,25 --runs 30 --workers 1 --no-figures"
+    screen = run_cli(*command.split()).out
+    assert POINTER in flatten(screen)
+    (row,) = re.findall(r"^  Japan +(\S+) +(\S+) +(\S+) +(\S+)$", screen, re.MULTILINE)
+    baseline, without, with_tariff, effect = map(float, row)
+    assert baseline == with_tariff < without
+    assert effect == pytest.approx(without - baseline, abs=0.011)
+    assert "already" not in run_cli("explain", "latest", "--workers", "1", "--no-figures").out
 
 
 def test_known_limits_exist() -> None:
