@@ -23,6 +23,7 @@ from sim.scenario.effective import (
     EffectiveValues,
     find_drawable_parameter,
     is_range_entry,
+    scales_purchasing_power,
 )
 from sim.scenario.models import OVERRIDE_SECTIONS, Scenario, ScenarioOverride
 from sim.scenario.names.lookup import (
@@ -33,6 +34,8 @@ from sim.scenario.names.lookup import (
 )
 from sim.scenario.tariffs import EffectiveTariffs, format_tariff_rate
 from sim.scenario.validation.defaults import complete_scenario_tree
+
+SCALING_REMARK = "gdp_ppp changes in proportion"
 
 _STATUS_KEYS = ("posture", "treaty")
 
@@ -257,7 +260,7 @@ class EffectRecorder:
             key: self._build_change(override, key, self.values_before[path], self.values[path])
             for key, path in paths.items()
         }
-        return remark_on_later_values(OverrideEffect(values=changes), self.scenario, override.path, *paths.values())
+        return remark_on_value(OverrideEffect(values=changes), self.values, override.path, *paths.values())
 
     def compare_tariffs(self, override: ScenarioOverride, tariff: Tariff) -> OverrideEffect:
         """Return the rates that the payers of a tariff pay in its first step, before and after."""
@@ -292,17 +295,19 @@ class EffectRecorder:
         return ValueChange(before=old, after=(after.low, after.value, after.high))
 
 
-def remark_on_later_values(effect: OverrideEffect, scenario: Scenario, path: str, *parts: str) -> OverrideEffect:
-    """Add a remark if a `set_parameter` policy replaces a value, or one of its `parts`, during the run."""
+def remark_on_value(effect: OverrideEffect, values: EffectiveValues, path: str, *parts: str) -> OverrideEffect:
+    """Add a remark if a value, or one of its `parts`, scales another, and if a policy replaces it during the run."""
     equivalents = {path, *parts}
+    remarks = []
+    if any(scales_purchasing_power(one, values.assigned) for one in parts or [path]):
+        remarks.append(InputNote(NoteKind.UNEXPECTED_EFFECT, path, SCALING_REMARK))
     if path.startswith("countries."):
         equivalents.add(f"countries.{ALL_COUNTRIES}.{path.rpartition('.')[2]}")
-    policies = [policy for policy in scenario.policies if isinstance(policy, SetParameter)]
-    starts = [policy.span[0] for policy in policies if policy.parameter in equivalents]
-    if not starts:
-        return effect
-    text = f"a set_parameter policy takes over in {int(min(starts))}"
-    return _attach_remarks(effect, [InputNote(NoteKind.TAKEN_OVER_LATER, path, text)])
+    policies = [policy for policy in values.scenario.policies if isinstance(policy, SetParameter)]
+    if starts := [policy.span[0] for policy in policies if policy.parameter in equivalents]:
+        text = f"a set_parameter policy takes over in {int(min(starts))}"
+        remarks.append(InputNote(NoteKind.TAKEN_OVER_LATER, path, text))
+    return _attach_remarks(effect, remarks)
 
 
 def _attach_remarks(effect: OverrideEffect, remarks: Iterable[InputNote]) -> OverrideEffect:
