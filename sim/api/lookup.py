@@ -1,4 +1,4 @@
-"""Look up the outcomes that users pass to a study's methods."""
+"""Look up the outcomes that users pass to a study's methods, and say what a study lacks."""
 
 from __future__ import annotations
 
@@ -11,6 +11,20 @@ from sim.errors import InputError, SourceLocation, suggest_similar_name
 if TYPE_CHECKING:
     from sim.common.schema.outcomes.resolver import ScopedOutcome
     from sim.studies.analysis.results import StudyResults
+
+_MEANT_ATTRIBUTES = {
+    ("summary", "summarise", "summarize", "describe", "report", "show"): ("in_short", "answer"),
+    ("to_dataframe", "to_frame", "to_pandas", "to_df", "dataframe", "df", "data", "results"): (
+        "to_frame",
+        "differences",
+        "terms",
+        "table",
+    ),
+    ("save",): ("to_folder",),
+    ("to_csv", "to_excel", "to_parquet"): ("export",),
+    ("runs", "replicates"): ("worlds",),
+}
+"""Names from other libraries, and the attributes that do their job. A study suggests the first that it has."""
 
 
 def resolve_outcome_argument(results: StudyResults, name: str, of: str | None = None) -> ScopedOutcome:
@@ -25,6 +39,15 @@ def resolve_outcome_argument(results: StudyResults, name: str, of: str | None = 
     if selected.scope != ALL:
         raise InputError.at("of", f"'{name}' already names {selected.scope_name}; give the scope only once")
     return resolver.add_scope(selected, of, SourceLocation("of"))
+
+
+def make_unknown_attribute_error(study: object, name: str) -> AttributeError:
+    """Return the error for an attribute that a study does not have, with the one that was probably meant."""
+    known = [attribute for attribute in dir(study) if not attribute.startswith("_")]
+    meant = [attribute for names, attributes in _MEANT_ATTRIBUTES.items() if name in names for attribute in attributes]
+    nearest = next((attribute for attribute in meant if attribute in known), None) or suggest_similar_name(name, known)
+    advice = f"did you mean '{nearest}'?" if nearest else f"print(study) shows its summary. It has {', '.join(known)}"
+    return AttributeError(f"'{type(study).__name__}' object has no attribute '{name}'; {advice}", name=name)
 
 
 def make_unknown_name_error(category: str, name: str, known_names: Iterable[str]) -> InputError:

@@ -78,9 +78,9 @@ def _is_comparison(args: Sequence[str]) -> bool:
 
 def _names_sweep(sources: Sequence[str]) -> bool:
     """Return whether a built-in sweep is among some names. `compare` itself recognises the file of a sweep."""
-    from sim.scenario.files.search import find_scenario_files
+    from sim.scenario.files.search import find_scenario_files, resolve_built_in_name
 
-    return not find_scenario_files("sweeps").keys().isdisjoint(sources)
+    return not find_scenario_files("sweeps").keys().isdisjoint(map(resolve_built_in_name, sources))
 
 
 def _list_command_names() -> list[str]:

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Any, Literal, cast
 from sim.api.difference import Difference
 from sim.api.lookup import resolve_outcome_argument
 from sim.api.studies.base import Study, build_table_metadata
+from sim.common.parsing.files import match_scenario_name
 from sim.common.schema.outcomes import ALL
 from sim.common.schema.outcomes.resolver import ScopedOutcome
 from sim.common.schema.repeating import describe_skipped_tables
@@ -274,6 +275,7 @@ class Comparison(Study):
     def _resolve_alternative(self, scenario: str | None, argument: str = "scenario") -> str:
         """Validate the name of a scenario other than the baseline. It can be omitted if there is only one."""
         baseline, *alternatives = self.scenarios
+        scenario = scenario and match_scenario_name(scenario, self.scenarios)
         if scenario is None and len(alternatives) == 1:
             return alternatives[0]
         if scenario is None or scenario == baseline:

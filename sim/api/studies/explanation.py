@@ -10,6 +10,7 @@ from sim.api.display import (
 )
 from sim.api.lookup import make_unknown_name_error
 from sim.api.studies.base import Study
+from sim.common.parsing.files import match_scenario_name
 from sim.common.utils.keywords import check_method_keywords
 from sim.errors import InputError
 from sim.scenario.names.country_resolvers import build_study_resolver
@@ -169,9 +170,8 @@ class Explanation(Study):
         """Return the scenario, country and year of an explained choice, defaulting to the first of each."""
         from sim.output.explain.choices import list_explained_choices
 
-        if scenario is None:
-            scenario = self.scenarios[0]
-        elif scenario not in self.scenarios:
+        scenario = self.scenarios[0] if scenario is None else match_scenario_name(scenario, self.scenarios)
+        if scenario not in self.scenarios:
             raise make_unknown_name_error("scenario", scenario, self.scenarios)
         choices = [choice for choice in list_explained_choices(self.material) if choice[0] == scenario]
         if not choices:

@@ -77,7 +77,7 @@ def _find_or_create_study(study: Path, results_dir: Path, *, as_json: bool) -> P
     """Return the folder of the study. `latest` is the latest run or comparison, which is created if there is none."""
     from sim.common.storage.studies import find_study_folder
     from sim.common.utils.quoting import format_shell_command
-    from sim.scenario.files.catalogue import list_scenarios
+    from sim.scenario.files.search import find_scenario_files, resolve_built_in_name
     from sim.studies.analysis.runs.selection import KINDS_WITH_STORIES
 
     try:
@@ -85,7 +85,7 @@ def _find_or_create_study(study: Path, results_dir: Path, *, as_json: bool) -> P
     except InputError:
         if study == DEFAULT_STUDY:
             return _compare_default_scenarios(results_dir, as_json=as_json)
-        if str(study) not in {entry.name for entry in list_scenarios()}:
+        if resolve_built_in_name(str(study)) not in find_scenario_files():
             raise
         folder = study
     if not folder.is_dir() and folder.suffix in ("", ".yaml", ".yml"):

@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import codecs
+import re
+from collections.abc import Container
 from contextlib import suppress
 from pathlib import Path
 
@@ -55,3 +57,9 @@ def decode_text(content: bytes, file: str) -> str:
         before = content[: error.start]
         location = SourceLocation(file, before.count(b"\n") + 1, error.start - before.rfind(b"\n"))
         raise InputError([InputProblem(location, "", "is not valid UTF-8 text")]) from None
+
+
+def match_scenario_name(text: str, names: Container[str]) -> str:
+    """Return the name that a text spells with capitals, spaces or hyphens. Any other text stays as it is."""
+    plain = re.sub("[ -]", "_", str(text).lower())
+    return plain if plain in names and text not in names else text

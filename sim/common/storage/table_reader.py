@@ -25,8 +25,8 @@ class StudyTableExportReader:
         schema: Arrow schema of the table, without dictionary encoding.
     """
 
-    def __init__(self, study: StoredStudy, name: str) -> None:
-        """Open a table.
+    def __init__(self, study: StoredStudy, name: str, *, as_recorded: bool = False) -> None:
+        """Open a table. With `as_recorded`, it is that of `StoredStudy.recorded_table`.
 
         Raises:
             InputError: If its file is missing, damaged, or not the one that the manifest records.
@@ -34,12 +34,14 @@ class StudyTableExportReader:
         self.name = name
         self._source: pa.Table | pq.ParquetFile
         record = study.manifest.tables.get(name)
-        if record is not None and record.rows >= STREAMING_MIN_ROWS and record.file.endswith(".parquet"):
+        may_stream = as_recorded or all(study.manifest.facts.defended.values())
+        if may_stream and record is not None and record.rows >= STREAMING_MIN_ROWS and record.file.endswith(".parquet"):
             self._source = pq.ParquetFile(verify_table_file(study.path, record))
             self.row_count = record.rows
             self.schema = _remove_dictionary_encoding(self._source.schema_arrow)
         else:
-            table = pa.Table.from_pandas(study.table(name), preserve_index=False)
+            frame = study.recorded_table(name) if as_recorded else study.table(name)
+            table = pa.Table.from_pandas(frame, preserve_index=False)
             replaced_columns = find_columns_replaced_by_rule(study.manifest.options)
             self._source = conform_to_schema(name, table, replaced_columns, is_stored=True)
             self.row_count = self._source.num_rows

@@ -8,7 +8,7 @@ import numpy as np
 
 from sim.common.schema.outcomes.builtin import CONQUERED_AT_END, EXPECTED_CONQUESTS
 from sim.output.compare.answer.country_rows import (
-    CAPABILITY,
+    INDEXED,
     MIN_POSTURE_SHARE,
     MIN_REGIONAL_CHANGE,
     PROFILE,
@@ -61,8 +61,8 @@ def narrow_to_country(
     rows: list[SweepRow] = []
     for row, posture in read_country_rows(reader, code):
         name = row.selected.outcome.name
-        if name in (CAPABILITY, ECONOMIC_LOSS):
-            row = row.relate_to_baseline(as_index=name == CAPABILITY)
+        if name in (*INDEXED, ECONOMIC_LOSS):
+            row = row.relate_to_baseline(as_index=name in INDEXED)
         effect = finder.locate(row) if finder.axes else None
         moves = effect and effect.change.is_clear and not rounds_to_zero(row.selected.outcome, effect.size)
         is_held = not with_others and posture and (row.means >= MIN_POSTURE_SHARE).any()

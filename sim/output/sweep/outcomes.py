@@ -22,7 +22,7 @@ from sim.output.sweep.pact_offers import (
     is_pact_offered,
     list_scenarios_with_pact,
 )
-from sim.studies.analysis.caveats import is_void, lacks_defenders
+from sim.studies.analysis.caveats import is_void
 from sim.studies.analysis.results import SELECTION_OPTION, Row, StudyResults, dataframe_to_dicts
 from sim.studies.sweeps.overview import ALIGNMENT, OVERVIEW_TABLES, PACT_IN_TEN_YEARS
 
@@ -35,7 +35,6 @@ KEY_OUTCOMES = ("flashpoint_deterrence.mean", "alignment.end", "crises.sum", "ef
 MAX_DEFAULT_OUTCOMES = 6
 
 _PACT_COLUMNS = ("pact_in_force", "member")
-_STATISTICS = ["mean", "low", "high", "baseline", "mean_from", "mean_to", "difference", "ci_low", "ci_high"]
 
 
 @dataclass(frozen=True)
@@ -81,10 +80,7 @@ class SweptOutcome(ScopedOutcome):
                 frame = results.frame(name)
                 is_own = (frame["outcome"] == self.outcome.name) & (frame["scope"] == self.scope)
                 if is_own.any():
-                    rows = frame[is_own]
-                    if lacks_defenders(results.manifest.facts, self.outcome, self.scope):  # it is stored as 0
-                        return rows.assign(**dict.fromkeys(rows.columns.intersection(_STATISTICS), math.nan))
-                    return rows
+                    return frame[is_own]
         return pd.DataFrame(columns=["scenario", "point", "number", "mean"])
 
     def select_rows(self, results: StudyResults, table: str) -> Sequence[Row]:

@@ -26,6 +26,7 @@ from sim.scenario.files.search import (
     is_scenario_file_name,
     locate_scenario_file,
     looks_like_file_path,
+    resolve_built_in_name,
 )
 from sim.scenario.loader import ScenarioSource, load_scenario, read_unvalidated_scenario
 from sim.scenario.models import Scenario
@@ -266,7 +267,9 @@ def _find_baseline(source: ScenarioSource, candidates: Sequence[_Candidate]) -> 
     if collection.is_collection(source):
         raise InputError.at("--baseline", f"must be one scenario, but '{source}' stands for several")
     given = next((item for item in candidates if item.source == source), None)
-    return _find_file_by_stem(source, candidates) or given or _Candidate(source, "named")
+    plain = resolve_built_in_name(source) if isinstance(source, str) else source
+    beside = _find_file_by_stem(source, candidates) or _find_file_by_stem(plain, candidates)
+    return beside or given or _Candidate(source, "named")
 
 
 def _find_file_by_stem(stem: ScenarioSource, candidates: Sequence[_Candidate]) -> _Candidate | None:

@@ -233,7 +233,7 @@ def _format_example(scenarios: Sequence[str] = ("asian_nato",)) -> str:
 
 def _locate_sweep_file(session: QuestionSession, sources: Sequence[Any], *, has_vary: bool) -> Path | None:
     """Return the sweep file that the positional arguments name, or None if they are scenarios to be varied."""
-    from sim.scenario.files.search import find_scenario_files, locate_scenario_file
+    from sim.scenario.files.search import find_scenario_files, locate_scenario_file, resolve_built_in_name
     from sim.studies.sweeps.reading.file_schema import refers_to_sweep
 
     sweeps = [source for source in sources if isinstance(source, str) and refers_to_sweep(source)]
@@ -244,7 +244,7 @@ def _locate_sweep_file(session: QuestionSession, sources: Sequence[Any], *, has_
     if has_vary or not sources:
         return None
 
-    first = sources[0]
+    first = resolve_built_in_name(sources[0]) if isinstance(sources[0], str) else sources[0]
     if isinstance(first, str | Path) and first not in find_scenario_files() and not Path(first).is_file():
         return locate_scenario_file(str(first), kind="sweep")  # reports a misspelt name
     raise _ask_what_to_vary(session, sources)

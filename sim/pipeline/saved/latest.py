@@ -34,12 +34,12 @@ OUTCOMES = StudyNeed("outcomes", lambda manifest: manifest.kind in _KINDS_WITH_O
 
 def find_named_study(name: Path, results: Path) -> Path:
     """Return a study's folder like `find_study_folder`. If the name is a scenario's, say how to make a study of it."""
-    from sim.scenario.files.search import find_scenario_files, is_scenario_file_name
+    from sim.scenario.files.search import find_scenario_files, is_scenario_file_name, resolve_built_in_name
 
     try:
         folder = find_study_folder(name, results)
     except InputError:
-        if str(name) not in find_scenario_files():
+        if resolve_built_in_name(str(name)) not in find_scenario_files():
             raise
     else:
         if folder.is_dir() or not is_scenario_file_name(folder.name):

@@ -20,6 +20,7 @@ from sim.scenario.files.search import (
     is_later_scenario,
     is_scenario_file_name,
     looks_like_file_path,
+    resolve_built_in_name,
 )
 from sim.scenario.loader import ScenarioSource
 
@@ -39,9 +40,10 @@ def is_folder(source: ScenarioSource) -> bool:
     """Return whether an argument is a folder. A scenario's name takes precedence, unless it ends with a slash."""
     if not isinstance(source, str | Path) or not os.path.isdir(os.path.expanduser(source)):  # noqa: PTH111
         return False
-    if isinstance(source, Path) or source not in find_scenario_files():
+    if isinstance(source, Path) or resolve_built_in_name(source) not in find_scenario_files():
         return True
-    return is_later_scenario(source) and any(is_scenario_file_name(path.name) for path in Path(source).glob("*"))
+    gives_way = is_later_scenario(source) or source not in find_scenario_files()
+    return gives_way and any(is_scenario_file_name(path.name) for path in Path(source).glob("*"))
 
 
 def is_pattern(source: ScenarioSource) -> bool:

@@ -14,7 +14,7 @@ from sim.errors import InputError
 from sim.evidence.custom_actors import entry_adds_country, iter_added_countries
 from sim.scenario.files.copied_texts import find_copied_texts
 from sim.scenario.files.inheritance import get_yaml_list_values, list_parent_scenarios, merge_scenario_with_ancestors
-from sim.scenario.files.search import find_scenario_files, is_built_in_scenario_file
+from sim.scenario.files.search import find_scenario_files, is_built_in_scenario_file, resolve_built_in_name
 
 
 @dataclass(frozen=True, slots=True)
@@ -69,13 +69,14 @@ def _read_catalogue_entry(name: str, path: Path) -> ScenarioCatalogueEntry:
     if not is_built_in_scenario_file(path) and (copied := find_copied_texts(tree)):
         content = tree.without_keys(*copied.keys).data  # they may describe only the original
     description = str(content.get("description") or "").strip()
+    parents = [str(parent.value) for parent in list_parent_scenarios(tree)]
     first_sentence = re.split(r"(?<=[.!?])\s", description, maxsplit=1)[0]
     return ScenarioCatalogueEntry(
         name=name,
         title=str(content.get("title") or name),
         summary=str(content.get("question") or first_sentence),
         group=str(content.get("group") or ""),
-        extends=", ".join(str(parent.value) for parent in list_parent_scenarios(tree)),
+        extends=", ".join(resolve_built_in_name(parent, path.parent, path) for parent in parents),
         path=path,
         description=description,
     )

@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from string import ascii_uppercase
 from typing import NamedTuple
 
+from sim.common.parsing.files import match_scenario_name
 from sim.errors import InputError, InputProblem, SourceLocation, suggest_similar_name
 from sim.evidence.records import DYAD_PARAMETERS
 from sim.evidence.what_if import WHAT_IF
@@ -64,6 +65,7 @@ def select_scenarios(
     by_letter = [index for index in positions if prefix and prefix == ascii_uppercase[index : index + 1]]
     if by_letter and len(selected) != 1:  # a scenario called B may be compared with itself
         selected = by_letter
+    selected = selected or [index for index in positions if names[index] == match_scenario_name(prefix, names)]
     if not selected:
         message = f"'{prefix}' is not one of the scenarios"
         if len(names) == 1:

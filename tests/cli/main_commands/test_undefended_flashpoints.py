@@ -5,6 +5,7 @@ import re
 from pathlib import Path
 
 import numpy as np
+import pandas as pd
 import pytest
 
 import sim
@@ -60,3 +61,67 @@ def test_sweep_has_no_level_and_suggests_no_explanation(run_cli):
     (row,) = read_rows(result, "Defenders prevail (Taiwan Strait)")
     assert not re.search(r"\d", row)
     assert not read_rows(result, "Why:")
+
+
+STRAIT = f"{CHANCE}.taiwan_strait"
+REFUSAL = "no simulated country is a defender"
+ALLIES = "extends: status_quo\ninclude: [AUS, JPN, PHL]\nhorizon: 2028"
+
+
+def assert_refused(result):
+    assert (result.code, REFUSAL in " ".join(result.err.split())) == (2, True), result.err
+
+
+@pytest.mark.parametrize(
+    "command",
+    [
+        ["tipping", "--until", "MEAN(defenders_prevail.taiwan_strait) < 0.3", "--vary", "commitment.change=-0.5:0.5"],
+        ["advise", "--goal", "higher defenders_prevail.taiwan_strait", "--levers", "us"],
+        ["advise", "--goal", "higher defenders_prevail of east_china_sea, taiwan_strait", "--levers", "us"],
+    ],
+)
+def test_searches_refuse_it(run_cli, command):
+    Path("mine.yaml").write_text(ALLIES, encoding="utf-8")
+    assert_refused(run_cli(command[0], "mine.yaml", *command[1:], "--runs", "20"))
+
+
+def test_readers_of_a_sweep_have_no_value(run_cli):
+    Path("mine.yaml").write_text(ALLIES, encoding="utf-8")
+    run_cli("sweep", "mine.yaml", "--vary", "tariff=0:40:5", "--outcome", STRAIT, *SMALL, "--workers", "1")
+    sweep = sim.open_study("latest")
+    assert sweep.effects(STRAIT)["difference"].isna().all()
+    for frame in (sweep.to_frame(), sweep.table("worlds"), sweep.table("tidy")):
+        assert frame[STRAIT].isna().all()
+        assert frame[CHANCE].gt(0).all()
+
+    assert_refused(run_cli("discover", "latest", "--where", f"{STRAIT} < 0.3"))
+    assert_refused(run_cli("sensitivity", "latest", "--outcome", STRAIT))
+    analysed = json.loads(run_cli("sensitivity", "latest", "--json", "--no-figures").out)
+    assert CHANCE in str(analysed)
+    assert "taiwan_strait" not in set(sim.open_study("latest").table("sufficiency")["scope"])
+
+
+def test_readers_of_a_comparison_have_no_value(run_cli, caplog):
+    Path("mine.yaml").write_text(ALLIES, encoding="utf-8")
+    run_cli("compare", "mine.yaml", "--set", "tariff=30", *SMALL)
+    study = sim.open_study("latest")
+    paths = study.paths("defenders_prevail").set_index("scope")["mean"]
+    assert "no simulated country defends has no chance" in caplog.text
+    assert np.isnan(study.difference(f"{CHANCE}@2027", of="taiwan_strait").level_a)
+
+    study.export("exported", tables=["levels", "flashpoints"])
+    exported = {name: pd.read_csv(next(Path("exported").rglob(f"{name}.csv"))) for name in ("levels", "flashpoints")}
+    levels = exported["levels"].query("outcome == @CHANCE").set_index("scope")["mean"]
+    for values in (paths, levels, exported["flashpoints"].set_index("flashpoint")["deterrence"]):
+        assert values["taiwan_strait"].isna().all()
+        assert values["east_china_sea"].gt(0).all()
+    assert exported["flashpoints"]["hazard"].notna().all()
+
+    assert_refused(run_cli("plot", "latest", "--outcome", "defenders_prevail.taiwan_strait"))
+    for name in (STRAIT, "deterrence.taiwan_strait"):
+        assert_refused(run_cli("story", "latest", "--where", f"{name} < 0.3"))
+
+
+def test_plot_says_why_a_region_without_defenders_has_no_figure(run_cli):
+    run_cli("run", "status_quo", "--set", "include=[IND,NZL,THA]", *SMALL)
+    assert_refused(run_cli("plot", "latest", "--outcome", "defenders_prevail"))

@@ -143,7 +143,7 @@ def parse_outcome_condition(text: str, resolver: OutcomeResolver) -> OutcomeThre
     # Inside the brackets: an outcome and, for a probability, an optional comparison.
     parser.consume("mark", "'('", "(")
     name, is_change = parser.parse_term()
-    selected = resolver.resolve(name.text, parser.location_at(name.column))
+    selected = resolver.requiring_values().resolve(name.text, parser.location_at(name.column))
     has_event = is_probability and parser.next_token.kind == "operator"
     if is_probability and not has_event:
         selected = _choose_binary_outcome(parser, resolver, selected, is_change)

@@ -27,7 +27,7 @@ def read_scoped_values(worlds: StoredWorldTrajectories, selected: ScopedOutcome,
     study = worlds.study
     outcome = selected.outcome
     if study.has_table("worlds"):
-        table = study.table("worlds")
+        table = study.recorded_table("worlds")
         if selected.key not in table:
             message = f"{selected.key} needs the yearly tables; compare again with --keep, or rank by it"
             raise InputError.at(source, message)

@@ -21,7 +21,7 @@ WHERE_OPTION = "--where"
 
 def build_run_resolver(manifest: Manifest) -> ConditionResolver:
     """Return the resolver of the names that a condition on the runs of a study can use."""
-    outcomes = build_study_outcome_resolver(manifest)
+    outcomes = build_study_outcome_resolver(manifest).requiring_values()
     categories = {
         "posture": label_postures([posture.name for posture in manifest.facts.postures], manifest.facts),
         "administration": {name: name for name in ADMINISTRATIONS},

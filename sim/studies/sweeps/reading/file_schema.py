@@ -10,7 +10,12 @@ from sim.common.parsing.yaml_reader import read_yaml
 from sim.common.schema.outcomes.catalogue import build_outcome_catalogue
 from sim.evidence.loader import Evidence
 from sim.policy.base import CountryName, make_known_name_validator
-from sim.scenario.files.search import find_scenario_files, locate_scenario_file, looks_like_file_path
+from sim.scenario.files.search import (
+    find_scenario_files,
+    locate_scenario_file,
+    looks_like_file_path,
+    resolve_built_in_name,
+)
 from sim.studies.sweeps.design import DesignType, SweepDesign
 
 EVIDENCE_RANGE = "evidence"
@@ -88,6 +93,7 @@ class SweepFileSchema(BaseModel):
 
 def refers_to_sweep(name: str) -> bool:
     """Return whether a name or path is that of a sweep, not a scenario. Raise `InputError` for an unreadable file."""
+    name = resolve_built_in_name(name)
     if not looks_like_file_path(name):
         return name in find_scenario_files("sweeps")
     tree = read_yaml(locate_scenario_file(name, kind="sweep"), [])
