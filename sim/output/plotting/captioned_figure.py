@@ -24,11 +24,13 @@ class CaptionedFigure(Figure):
     Attributes:
         header_height: Inches at the top that hold the title and the subtitle.
         footer_height: Inches at the bottom that hold the source note.
+        has_changes: Whether its own subtitle states the study's changes. Otherwise the renderer adds them.
         has_caveats: Whether its own notes include the study's caveats. Otherwise the renderer adds them.
     """
 
     header_height = 0.0
     footer_height = 0.0
+    has_changes = False
     has_caveats = False
 
     def extend_subtitle(self, sentences: Sequence[str]) -> None:

@@ -23,7 +23,7 @@ def test_figure_with_notes_of_its_own_has_the_context_once(others, name) -> None
     options = {"rank": "crises"} if name == "ranking" else {}
     study = sim.compare("status_quo", *others, sets=["China.tariff=60"], quick=True, **options, **SIZE)
     caption = read_caption(study.figure(name))
-    assert [caption.count(text) for text in ("22.8% → 60%", "winners probably gain more")] == [1, 1]
+    assert [caption.count(text) for text in ("60%", "winners probably gain more")] == [1, 1]
 
 
 def test_sweep_of_one_country_says_that_its_gdp_is_a_total() -> None:

@@ -5,11 +5,13 @@ from __future__ import annotations
 from dataclasses import replace
 
 import pytest
+from legible import RenderedFigure
 from matplotlib.colors import to_hex
 
 import sim
 from sim.output.plotting.charts import spread_labels
 from sim.output.plotting.renderer import draw_figure_by_name
+from sim.output.plotting.style import use_figure_style
 
 SIZE = {"replicates": 30, "until": 2030, "workers": 1}
 
@@ -55,7 +57,33 @@ def test_unclear_and_tiny_effects_have_no_colour_and_no_number(pact) -> None:
     colours = {name: to_hex(line.get_color()) for name, line in read_lines(axes).items()}
     assert (colours.pop("Australia"), colours.pop("Vietnam")) == ("#d55e00", "#0072b2")
     assert len(set(colours.values())) == 1
-    assert {"Japan", "India", "Australia \N{MINUS SIGN}0.07", "Vietnam +0.05"} <= set(list_texts(axes))
+
+    # An effect stands in its country's row, in a column of its own below a heading.
+    texts = {text.get_text(): text for text in axes.texts}
+    heading, *effects = (texts[text] for text in ("Effect", "\N{MINUS SIGN}0.07", "+0.05"))
+    assert [effect.xy for effect in effects] == [texts["Australia"].xy, texts["Vietnam"].xy]
+    assert all(effect.xyann == heading.xyann and effect.xy[1] < heading.xy[1] for effect in effects)
+    assert not {"+0.30", "+0.01"} & texts.keys()
+    assert "Effect" not in list_texts(axes.figure.axes[0])
+
+
+@pytest.mark.slow
+def test_subtitle_opens_with_what_was_simulated(pact) -> None:
+    assert pact.figure("paths").texts[1].get_text().startswith("In 2027 the United States offers Australia, Japan")
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("others", [[], ["us_retreat"]])
+def test_subtitle_states_each_policy_and_value_once(others: list[str]) -> None:
+    policies = [{"type": "burden_demand", "start": 2027, "target": 4.5}]
+    mine = {"name": "mine", "extends": "status_quo", "policies": policies, "countries": {"JPN": {"trust_in_us": 0.21}}}
+    study = sim.compare("status_quo", *others, mine, replicates=4, until=2029, workers=1, quick=True)
+    with use_figure_style():
+        figure = study.figure("paths")
+        rendered = RenderedFigure(figure)
+    assert rendered.cut_off == rendered.covered == []
+    subtitle = figure.texts[1].get_text()
+    assert [subtitle.count(text) for text in ("4.5%", "0.21", "US retreat: ")] == [1, 1, len(others)]
 
 
 @pytest.mark.slow
@@ -78,7 +106,7 @@ def test_subtitle_says_what_grey_lines_were_compared_with() -> None:
     short = {**SIZE, "until": 2028, "quick": True}
     # A run has no baseline, so the grey lines of the pact as offered do not mean "no effect".
     subtitle = sim.run("asian_nato", **short).figure("paths").texts[1].get_text()
-    assert "clear effects in 2028 if all join, against no pact" in " ".join(subtitle.split())
+    assert "clear differences in 2028 if all join, against no pact" in " ".join(subtitle.split())
     # Countries move over time even if the scenarios are equal.
     study = sim.compare("status_quo", {"name": "copy", "extends": "status_quo"}, **short)
     assert "no country shown clearly differs from “Status quo”" in study.figure("paths").texts[1].get_text()

@@ -57,7 +57,7 @@ def test_results_decide_neither_the_panels_nor_the_title(results: StudyResults) 
     labels = " ".join(axes.get_title(loc="left") for axes in figure.axes)
     assert all(word in labels for word in ("Pact", "Crisis", "Trust", "Defenders", "Defence", "Peacetime trade"))
     baseline, scenario = figure.axes[-1].lines
-    assert baseline.get_ydata()[0] == pytest.approx(-0.3)  # a loss of trade lies below zero
+    assert baseline.get_ydata()[0] == pytest.approx(0.3)  # a loss is positive, as on the screen
     assert baseline.is_dashed()
     assert baseline.get_zorder() > scenario.get_zorder()
     assert "what happens from 2026" in figure.texts[0].get_text().replace("\n", " ")

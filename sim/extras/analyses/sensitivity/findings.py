@@ -168,13 +168,15 @@ def collect_findings(results: StudyResults, scenario: str) -> list[Finding]:
     findings = []
     for row in rows:
         outcome = results.outcomes[row["outcome"]]
-        label = outcome.label
-        if row["scope"] in results.manifest.facts.flashpoints:
-            label += f", {results.manifest.flashpoint(row['scope'])}"
-        elif row["scope"] != ALL:
-            label += f", {results.manifest.country(row['scope'])}"
+        label = outcome.label if row["scope"] == ALL else f"{outcome.label}, {name_scope(results, row['scope'])}"
         findings.append(Finding(outcome, label, row, indices[get_key(row)]))
     return findings
+
+
+def name_scope(results: StudyResults, scope: str) -> str:
+    """Return the name of a flashpoint, a country or a group."""
+    manifest = results.manifest
+    return manifest.flashpoint(scope) if scope in manifest.facts.flashpoints else manifest.country(scope)
 
 
 def group_by_year(findings: Sequence[Finding]) -> dict[tuple[str, str], list[Finding]]:

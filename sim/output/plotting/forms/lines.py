@@ -91,9 +91,10 @@ def draw_lines(
     grid.label_y_axis(*map(chart.results.insert_power_names, (quantity.label, quantity.unit)))
     decimals = quantity.decimals
     years = chart.results.years
+    n_columns = grid.count_columns()
     for index, (title, curves) in enumerate(panels.items()):
-        first = index - index % grid.n_columns
-        row = list(panels.values())[first : first + grid.n_columns]
+        first = index - index % n_columns
+        row = list(panels.values())[first : first + n_columns]
         captions = [PanelCaption(curve.caption, curve.style.colour, curve.is_bold) for curve in curves if curve.caption]
         limits = _find_limits(chain(*row), list(ticks or ()), decimals)
         axes = grid.add_panel(index, title, limits, captions=captions, ticks=ticks)

@@ -9,6 +9,7 @@ from typing import Any
 import numpy as np
 from matplotlib.axes import Axes
 from matplotlib.figure import Figure
+from matplotlib.transforms import ScaledTranslation
 
 from sim.common.schema.tables import CONQUERED
 from sim.common.utils.formatting import MINUS, SMALLEST_MOVE, format_fixed_decimals, format_year, truncate_text
@@ -20,6 +21,7 @@ from sim.output.plotting.colours import POSTURE_COLOURS
 from sim.output.plotting.differences import choose_direction_colour, format_signed_tick
 from sim.output.plotting.figures.comparisons.paths_content import PathsPanel, iter_paths_panels
 from sim.output.plotting.figures.comparisons.yearly import choose_most_changed_scopes, read_yearly_paths
+from sim.output.plotting.figures.overviews.overview_subtitle import describe_simulation, wrap_subtitle
 from sim.output.plotting.quantities import ALIGNMENT, SIDE
 from sim.output.plotting.style import (
     BAND_COLOUR,
@@ -28,6 +30,7 @@ from sim.output.plotting.style import (
     LOSS_COLOUR,
     MUTED_COLOUR,
     darken_for_text,
+    estimate_text_width,
     wrap_label,
 )
 from sim.output.plotting.tooltips import add_point_tooltip
@@ -47,10 +50,11 @@ _MIN_LABEL_SLOTS = 27
 """A panel is as high as this many labels, or higher if it has many countries."""
 
 # Lengths in inches.
-_WIDTHS = {1: 8.3, 2: 10.2, 3: 12.0}
+_WIDTHS = {1: 8.3, 2: 10.2, 3: 12.6}
 """By the number of columns."""
 _LABEL_HEIGHT = 0.175
-_HEADING_AND_AXIS_HEIGHT = 0.85
+_EFFECT_WIDTH = 0.55
+_HEADING_AND_AXIS_HEIGHT = 0.6
 
 
 def plot_country_paths(results: StudyResults, *, countries: Sequence[str] = ()) -> dict[str, Figure]:
@@ -69,18 +73,20 @@ def plot_country_paths(results: StudyResults, *, countries: Sequence[str] = ()) 
 
     n_rows = math.ceil(len(panels) / max(_WIDTHS))
     n_columns = math.ceil(len(panels) / n_rows)
+    captions = [_write_caption(panel, codes) for panel in panels]
+    n_caption_lines = max(len(caption.splitlines()) for caption in captions)
+    paragraphs = [[sentence] for sentence in describe_simulation(results)]
     n_slots = max(_MIN_LABEL_SLOTS, 1.8 * len(codes))
     layout = FigureLayout(
         title=f"Where countries stand, {format_study_period(results)}",
-        subtitle=notes,
+        subtitle=wrap_subtitle([*paragraphs, [notes]], _WIDTHS[n_columns]),
         source=results.format_source_note(),
-        height=n_rows * (n_slots * _LABEL_HEIGHT + _HEADING_AND_AXIS_HEIGHT),
+        height=n_rows * ((n_slots + n_caption_lines) * _LABEL_HEIGHT + _HEADING_AND_AXIS_HEIGHT),
         width=_WIDTHS[n_columns],
     )
+    layout.figure.has_changes = True
     lowest = min(0.0, *(panel.means[codes].min().min() for panel in panels))
     limits = (lowest - 0.14 * (1 - lowest), 1 + 0.08 * (1 - lowest))  # with room for the texts at both ends
-    captions = [_write_caption(panel, codes) for panel in panels]
-    n_caption_lines = max(len(caption.splitlines()) for caption in captions)
     grid = layout.figure.add_gridspec(n_rows, n_columns)
     for index, panel in enumerate(panels):
         axes = layout.figure.add_subplot(grid[index], ylim=limits, yticks=[])
@@ -104,9 +110,9 @@ def _write_notes(results: StudyResults, panels: Sequence[PathsPanel], codes: Seq
     year = results.last_year
     if any(code in panel.moves for panel in panels for code in codes):
         if results.is_comparison:
-            notes += f" Colours and numbers: clear differences from {baseline} in {year}."
+            notes += f" Colours and “Effect”: clear differences from {baseline} in {year}."
         else:  # the pact as offered is compared with nothing
-            notes += f" Colours and numbers: clear effects in {year} if all join, against no pact."
+            notes += f" Colours and “Effect”: clear differences in {year} if all join, against no pact."
     elif results.is_comparison and results.world_count >= MIN_RELIABLE_RUNS:
         notes += f" In {year}, no country shown clearly differs from {baseline} by {SMALLEST_MOVE} or more."
     return " ".join([notes, *warn_of_few_runs(results)])
@@ -158,11 +164,13 @@ def _label_scale(axes: Axes, results: StudyResults, quantity: str) -> None:
 
 
 def _draw_lines(axes: Axes, results: StudyResults, panel: PathsPanel, codes: Sequence[str], spacing: float) -> None:
-    """Draw each country's line and label its end. An effect is also thicker and signed, for a print in grey."""
+    """Draw each country's line and name its end. One with an effect is also thicker, for a print in grey."""
     years = panel.means.index.to_numpy()
     ends = panel.means[list(codes)].iloc[-1].sort_values()
     leader = years[-1] + (years[-1] - years[0]) * np.array([0.015, 0.05])
     heights = spread_labels(ends.tolist(), spacing, axes.get_ylim())
+    effects = []
+    name_width = 0.0
     for code, end, height in zip(ends.index, ends, heights, strict=True):
         name = results.manifest.country(code)
         label = truncate_text(name, _MAX_NAME_LENGTH)
@@ -170,7 +178,6 @@ def _draw_lines(axes: Axes, results: StudyResults, panel: PathsPanel, codes: Seq
         if code in panel.conquered:
             label += _CONQUEST_MARK
         if move := panel.moves.get(code):
-            label += f" {move.text}"
             colour = choose_direction_colour(move.difference, is_significant=True)
         style: Any = {"linewidth": 2.1, "zorder": 3} if move else {"linewidth": 1.2}
         if code in panel.conquered:
@@ -179,5 +186,25 @@ def _draw_lines(axes: Axes, results: StudyResults, panel: PathsPanel, codes: Seq
         axes.plot(years, panel.means[code].to_numpy(), color=colour, label=name, **style)
         axes.plot(leader, [end, height], color=colour, linewidth=0.6, clip_on=False)
         add_text_annotation(axes, label, (leader[-1], height), (2, 0), size=10, color=darken_for_text(colour))
+        name_width = max(name_width, estimate_text_width(label, 10))
+        if move:
+            effects.append((move.text, height, darken_for_text(colour)))
         tooltip = f"{name}, {panel.heading}, {results.last_year}: {format_fixed_decimals(end)}"
         add_point_tooltip(axes, years[-1], end, tooltip)
+    if effects:
+        _write_effects(axes, effects, leader[-1], name_width, spacing)
+
+
+def _write_effects(
+    axes: Axes, effects: Sequence[tuple[str, float, str]], x: float, name_width: float, spacing: float
+) -> None:
+    """Write each text, at its height and in its colour, in a shaded column beside the names, from the bottom up."""
+    centre = name_width + 0.1 + _EFFECT_WIDTH / 2
+    heights = [height for _, height, _ in effects]
+    top = heights[-1] + 1.1 * spacing
+    for text, height, colour in effects:
+        add_text_annotation(axes, text, (x, height), (72 * centre, 0), size=10, color=colour, ha="center")
+    add_text_annotation(axes, "Effect", (x, top), (72 * centre, 0), size=10, weight="bold", ha="center")
+    beside_names = axes.transData + ScaledTranslation(centre, 0, axes.figure.dpi_scale_trans)
+    style: Any = {"color": BAND_COLOUR, "linewidth": 72 * _EFFECT_WIDTH, "solid_capstyle": "butt", "clip_on": False}
+    axes.plot([x, x], [heights[0] - 0.6 * spacing, top + 0.7 * spacing], transform=beside_names, **style)

@@ -27,6 +27,8 @@ from sim.studies.analysis.scenario_facts import (
     offers_pact,
 )
 
+_MAX_HEADING_LENGTH = 80
+
 
 @dataclass(frozen=True)
 class PathsPanel:
@@ -53,7 +55,7 @@ def iter_paths_panels(results: StudyResults, quantity: YearlyQuantity) -> Iterat
     """Yield a panel for each scenario, and a second one if it offers a pact that the baseline lacks."""
     for scenario, starts in _find_policy_starts(results).items():
         is_after = is_before_after(results) and scenario != results.scenarios[0]
-        name = "After the change" if is_after else results.scenario_title(scenario)
+        name = "After the change" if is_after else results.scenario_title(scenario, _MAX_HEADING_LENGTH)
         victims = _find_victims(results, scenario)
         means = _read_means(results, "paths", scenario, quantity)
         chance = _describe_chance(results, scenario)

@@ -38,7 +38,11 @@ from sim.output.plotting.charts import (
 from sim.output.plotting.colours import POSTURE_COLOURS, alignment_colour
 from sim.output.plotting.figures.overviews.key_numbers import draw_key_numbers, list_key_numbers, measure_key_numbers
 from sim.output.plotting.figures.overviews.overview_bars import build_bar_columns, draw_bar_column
-from sim.output.plotting.figures.overviews.overview_subtitle import describe_simulation
+from sim.output.plotting.figures.overviews.overview_subtitle import (
+    describe_simulation,
+    name_compared_scenarios,
+    wrap_subtitle,
+)
 from sim.output.plotting.figures.overviews.pact_overview import draw_pact_overview, is_about_offered_pact
 from sim.output.plotting.style import (
     BAND_COLOUR,
@@ -123,7 +127,9 @@ def _draw_overview(results: StudyResults, summary: ScenarioSummary, marks: Marks
     columns = build_bar_columns(results, summary)
     affected = {code for code, mark in marks.items() if mark.colour != MUTED_COLOUR}
     affected.update(code for bars in columns.values() for code, bar in bars.items() if bar.value)
-    shown = {*affected, *futures, find_selected_country(results.manifest)}
+    focus = summary.headline.focus
+    subject = focus.country if focus and focus.rule == "subject" else None
+    shown = {*affected, *futures, find_selected_country(results.manifest), subject}
     for row in sorted(summary.alignment.countries, key=lambda row: -row.level):
         if row.scope not in shown:
             continue
@@ -146,11 +152,12 @@ def _draw_overview(results: StudyResults, summary: ScenarioSummary, marks: Marks
     note_top = rows_top + _ROW_HEIGHT * len(rows) + _AXIS_HEIGHT if rows else rule_top
     layout = FigureLayout(
         title=compose_figure_title(results, summary),
-        subtitle=describe_simulation(results, summary, inner_width, details),
+        subtitle=wrap_subtitle([[name_compared_scenarios(results), *describe_simulation(results)], details], _WIDTH),
         source=results.format_source_note(),
         height=note_top + 0.15 * count_wrapped_text_lines(note) - 0.05,
         width=_WIDTH,
     )
+    layout.figure.has_changes = True
     layout.figure.has_caveats = True
     layout.add_note(note, note_top)
 
@@ -186,9 +193,10 @@ def _draw_overview(results: StudyResults, summary: ScenarioSummary, marks: Marks
     # Alignment takes the remaining width.
     left = 0.2 + max(estimate_text_width(label, 9.5) for label, _ in rows)
     caption = results.insert_power_names(f"{MINUS}1: {{challenger}}, or conquered. +1: {{hub}}")
+    heading = f"{summary.alignment.quantity} in {summary.last_year}"
     if summary.baseline:
         caption += f"\n\N{WHITE CIRCLE} baseline {_ARROW} scenario"
-    heading = f"{summary.alignment.quantity} in {summary.last_year}"
+        frame.text(right, rule_top + 0.28, "Effect", size=10.5, weight="bold", ha="right")
     _draw_rows(add_column(left, right - left - _VALUE_WIDTH, heading, caption), rows, left)
     return layout.figure
 

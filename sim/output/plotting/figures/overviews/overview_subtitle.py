@@ -1,11 +1,12 @@
-"""The subtitle of the `overview` figure, which says what was simulated."""
+"""The subtitle of the figures `overview` and `paths`, which says what was simulated."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
 
-from sim.output.compare.answer.parts import ScenarioSummary
-from sim.output.plotting.style import CHAR_WIDTH
+from sim.output.compare.answer.context import build_context
+from sim.output.compare.answer.simulated import describe_scenarios
+from sim.output.plotting.style import CHAR_WIDTH, FIGURE_MARGIN
 from sim.output.shared.changes import is_before_after
 from sim.output.shared.terminal_layout import wrap_lines
 from sim.studies.analysis.results import StudyResults
@@ -21,11 +22,22 @@ def name_compared_scenarios(results: StudyResults) -> str:
     return f"“{results.manifest.title(results.scenarios[-1])}” compared with “{first}”."
 
 
-def describe_simulation(results: StudyResults, summary: ScenarioSummary, width: float, closing: Sequence[str]) -> str:
-    """Say what happens in the scenarios. The `closing` sentences start a new line."""
-    opening = [name_compared_scenarios(results), *summary.simulated]
+def describe_simulation(results: StudyResults) -> list[str]:
+    """Say what happens in the scenarios and what was changed, in the sentences that open the screen."""
+    sentences: list[str] = []
+    for scenario in results.scenarios[1:] or results.scenarios:
+        own = list(describe_scenarios(results, scenario))
+        if own and len(results.scenarios) > 2:
+            own[0] = f"{results.manifest.title(scenario)}: {own[0]}"
+        sentences += own
+    return [*dict.fromkeys(sentences), *build_context(results, after_sentences=True).state_changes()]
+
+
+def wrap_subtitle(paragraphs: Sequence[Sequence[str]], figure_width: float) -> str:
+    """Join the sentences of each paragraph, and wrap them. A user's own may be in wide characters, without spaces."""
     lines = []
-    for sentences in (opening, closing):
-        # A user's own sentence may be in wide characters, without spaces.
-        lines += wrap_lines(" ".join(filter(None, sentences)), width=int(width / CHAR_WIDTH))
+    for sentences in paragraphs:
+        lines += wrap_lines(
+            " ".join(filter(None, sentences)), width=int((figure_width - 2 * FIGURE_MARGIN) / CHAR_WIDTH)
+        )
     return "\n".join(lines)

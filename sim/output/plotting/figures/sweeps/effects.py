@@ -16,6 +16,7 @@ from sim.output.plotting.figures.sweeps.panels import (
     MAX_OUTCOMES,
     format_sweep_title,
     get_axis_multiplier_and_unit,
+    mark_regional_mean,
 )
 from sim.output.plotting.forms.chart import Chart
 from sim.output.plotting.forms.rows import Entry, RowPanel, draw_rows
@@ -63,4 +64,4 @@ def _build_effect_panel(results: StudyResults, outcome: SweptOutcome, rows: Sequ
             text = format_outcome_difference(outcome.outcome, row["difference"])
             interval = (factor * row["ci_low"], factor * row["ci_high"])
             entries.append(Entry(label, factor * row["difference"], text, interval, series[scenario], row["clear"]))
-    return RowPanel(outcome.label, f"Difference, {unit}", entries)
+    return RowPanel(mark_regional_mean(outcome.label, outcome), f"Difference, {unit}", entries)
