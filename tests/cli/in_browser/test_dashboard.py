@@ -4,7 +4,10 @@ from __future__ import annotations
 
 import socket
 import sys
+from collections.abc import Callable
+from typing import Any
 
+import pytest
 from cli_results import RunCli
 
 
@@ -36,3 +39,16 @@ def test_non_local_address_is_reported(run_cli: RunCli) -> None:
     result = run_cli("dashboard", "--host", "192.0.2.1")
     assert (result.code, result.out) == (2, "")
     assert result.err.startswith("--host: 192.0.2.1: ")
+
+
+def test_baseline_itself_can_be_shown(run_cli: RunCli, monkeypatch: pytest.MonkeyPatch) -> None:
+    pages = []
+
+    def render_once(server: Any, render_page: Callable[[], str], *, browser: bool) -> None:
+        pages.append(render_page())
+        server.server_close()
+
+    monkeypatch.setattr("sim.extras.web.server.serve_dashboard", render_once)
+    assert run_cli("dashboard", "status_quo", "--no-browser").code == 0
+    assert "What if nothing changes?" in pages[0]
+    assert "(status_quo)" not in pages[0]

@@ -90,7 +90,7 @@ def test_overrides_are_grouped_by_scenario(small: Any) -> None:
     assert list_all_changes(manifest) == [
         "Changed: JPN, trust in Hubland: 0.48 → 0.30",
         "Changed: Pact, quorum: 3 → 2 (only in Storm)",
-        "Changed: Add: BRN and KHM (only in Flood)",
+        "Changed: Add: Brunei and Cambodia",
     ]
     assert round_trip(manifest) == manifest
 

@@ -56,8 +56,7 @@ def test_brief_shows_the_summary_in_order(before_after: sim.Comparison) -> None:
 
 def test_brief_describes_a_policy_that_an_override_adds() -> None:
     study = sim.compare("status_quo", sets=["tariff=25"], replicates=3, until=2029)
-    sentence, changes = build_brief(study.material).happens
-    assert "sets its tariffs" in sentence
+    (changes,) = build_brief(study.material).happens
     assert changes.startswith("Changed: US tariff: ")
 
 

@@ -85,7 +85,7 @@ def test_old_and_new_values_are_listed_once(evidence, first, second, sets, expec
     request = RunRequest("compare", load_and_harmonise_scenarios(sources, sets, evidence))
     results = StudyResults(build_simulation_manifest(request, evidence, 1), {})
     assert [line.partition(" (")[0] for line in describe_changes(results)] == expected
-    assert "Changed" not in describe_scenarios(results, "b")[0]
+    assert "Changed" not in " ".join(describe_scenarios(results, "b"))
 
 
 @pytest.mark.slow
