@@ -260,7 +260,8 @@ class EffectRecorder:
             key: self._build_change(override, key, self.values_before[path], self.values[path])
             for key, path in paths.items()
         }
-        return remark_on_value(OverrideEffect(values=changes), self.values, override.path, *paths.values())
+        effect = OverrideEffect(values=changes)
+        return remark_on_value(effect, self.values_before, self.values, override.path, *paths.values())
 
     def compare_tariffs(self, override: ScenarioOverride, tariff: Tariff) -> OverrideEffect:
         """Return the rates that the payers of a tariff pay in its first step, before and after."""
@@ -295,15 +296,17 @@ class EffectRecorder:
         return ValueChange(before=old, after=(after.low, after.value, after.high))
 
 
-def remark_on_value(effect: OverrideEffect, values: EffectiveValues, path: str, *parts: str) -> OverrideEffect:
+def remark_on_value(
+    effect: OverrideEffect, before: EffectiveValues, after: EffectiveValues, path: str, *parts: str
+) -> OverrideEffect:
     """Add a remark if a value, or one of its `parts`, scales another, and if a policy replaces it during the run."""
     equivalents = {path, *parts}
     remarks = []
-    if any(scales_purchasing_power(one, values.assigned) for one in parts or [path]):
+    if any(scales_purchasing_power(one, before.assigned | after.assigned) for one in parts or [path]):
         remarks.append(InputNote(NoteKind.UNEXPECTED_EFFECT, path, SCALING_REMARK))
     if path.startswith("countries."):
         equivalents.add(f"countries.{ALL_COUNTRIES}.{path.rpartition('.')[2]}")
-    policies = [policy for policy in values.scenario.policies if isinstance(policy, SetParameter)]
+    policies = [policy for policy in after.scenario.policies if isinstance(policy, SetParameter)]
     if starts := [policy.span[0] for policy in policies if policy.parameter in equivalents]:
         text = f"a set_parameter policy takes over in {int(min(starts))}"
         remarks.append(InputNote(NoteKind.TAKEN_OVER_LATER, path, text))
