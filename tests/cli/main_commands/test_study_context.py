@@ -51,7 +51,8 @@ def test_every_view_has_the_context(show, tmp_path, kind, arguments, figure):
     views = [show(f"{kind} {arguments} {OPTIONS}"), show("results latest"), *read_saved_views(tmp_path, kind, figure)]
     if kind != "tipping":
         views += [show("results latest --country Vietnam"), show("results latest --outcome trust")]
-    views += [show("explain latest Vietnam --no-figures"), *read_saved_views(tmp_path, "explain", "why")]
+    views.append(show("explain latest Vietnam --outcome economic_loss --no-figures"))
+    views += read_saved_views(tmp_path, "explain", "why")
     for view in views:
         assert [view.count(text) for text in (SHARED, OMITTED, CAVEAT)] == [1, 1, 1], view
 

@@ -35,3 +35,11 @@ def test_caption_keeps_the_braces_in_a_name() -> None:
     refusal = {"type": "decision", "start": 2027, "country": "JPN", "sign": False}
     scenario = {"extends": "asian_nato", "countries": {"JPN": {"name": "Land {hub}"}}, "policies": [refusal]}
     assert "Land {hub} (set by the scenario)" in read_caption(sim.run(scenario, quick=True, **SIZE).figure("votes"))
+
+
+@pytest.mark.slow
+def test_overview_of_a_pact_with_another_subject_draws_that_subject() -> None:
+    scenario = {"name": "mine", "extends": "asian_nato", "subject": "alignment.end of Thailand"}
+    figure = sim.compare("status_quo", scenario, quick=True, **{**SIZE, "replicates": 30}).figure("overview")
+    assert "Thailand" in figure.texts[0].get_text()
+    assert "Thailand" in [text.get_text() for text in figure.axes[-1].texts]

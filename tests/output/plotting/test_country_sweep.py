@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from pathlib import Path
 
 import numpy as np
@@ -12,6 +13,7 @@ from matplotlib.figure import Figure
 
 import sim
 from sim.cli.app import run_cli_app
+from sim.output.plotting.renderer import draw_figure_by_name
 from sim.output.plotting.style import use_figure_style
 
 pytestmark = pytest.mark.slow
@@ -86,6 +88,12 @@ def test_sensitivity_figures_draw_the_named_country(tmp_path: Path) -> None:
     tornado = read_text(study.figure("tornado")).replace("\N{MINUS SIGN}", "-")
     assert f"{thirds[0].mean():.3f}" in tornado
     assert f"{thirds[-1].mean():.3f}" in tornado
+
+    # Without a clear effect, the country is still drawn.
+    results = study.material
+    tables = {**results.tables, "effects": results.frame("effects").assign(clear=False)}
+    (figure,) = draw_figure_by_name("tornado", replace(results, tables=tables)).values()
+    assert "(Vietnam)" in read_text(figure)
 
 
 @pytest.mark.release
