@@ -47,3 +47,10 @@ def test_allies_among_themselves_are_not_counted_as_lost(run_cli: RunCli, comman
         result = run_cli(*command, *(() if command[0] == "explain" else (*OPTIONS, "--until", "2028")))
         assert "Crises" in result.out
         assert not re.search(r"(Countries|Capability)\s+with\s+(the US|neither)|With the US", result.out)
+
+
+def test_export_of_a_sweep_of_the_leader_keeps_its_count(run_cli: RunCli) -> None:
+    run_cli("sweep", "asian_nato", "--vary", "pact.led=true,false", *OPTIONS, "--until", "2028")
+    run_cli("export", "--table", "main", "-o", "sheets")
+    texts = [file.read_text(encoding="utf-8-sig") for file in Path("sheets").glob("*.csv")]
+    assert any("Countries with the US in 2028,Countries with China in 2028" in text for text in texts)
