@@ -91,3 +91,16 @@ def test_tariff_from_the_search_is_levied_on_that_country_alone(explorer):
     tariff = evaluate(explorer, "currentScenario().policies.at(-1)")
     assert (tariff["type"], tariff["countries"]) == ("tariff", ["IND"])
     assert explorer.locator("#comparison").text_content().startswith("Alignment of India in 2030: ")
+
+
+def test_slider_of_purchasing_power_follows_gdp(explorer):
+    open_tab(explorer, "More")
+    for name in ("gdp", "gdp_ppp"):
+        explorer.get_by_role("searchbox").fill(f"countries.JPN.{name}")
+        explorer.locator(".found button").first.click()
+    gdp, ppp = (explorer.locator(f"[id='slider-countries.JPN.{name}']") for name in ("gdp", "gdp_ppp"))
+    ratio = float(ppp.input_value()) / float(gdp.input_value())
+    gdp.press("Home")
+    wait_until_refined(explorer)
+    assert float(gdp.input_value()) < 4000
+    assert float(ppp.input_value()) / float(gdp.input_value()) == pytest.approx(ratio, rel=0.03)

@@ -120,6 +120,20 @@ export function getCentralValue(value) {
 }
 
 /**
+ * Return the central value that the model runs with. Unless it is set, `gdp_ppp` changes in proportion to `gdp`.
+ * @param {Scenario} scenario
+ * @param {string} path
+ */
+export function getSimulatedValue(scenario, path) {
+  const value = getCentralValue(getParameter(scenario, path));
+  const gdp = path.replace(/\.gdp_ppp$/, ".gdp");
+  const section = findSection(scenario, path);
+  const isSet = (section?.what_if?.gdp_ppp ?? section?.gdp_ppp) !== undefined;
+  if (gdp === path || isSet || !(gdp in data.controls.numbers)) return value;
+  return value * (getCentralValue(getParameter(scenario, gdp)) / getDefaultValue(gdp));
+}
+
+/**
  * Give a parameter a value or a range in a scenario. Undefined removes its override.
  * @param {Scenario} scenario
  * @param {string} path
