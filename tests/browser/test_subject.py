@@ -47,7 +47,7 @@ def test_subject_leads_until_the_reader_changes_a_country(explorer):
 def test_parent_is_the_first_baseline_on_offer(explorer):
     open_tab(explorer, "More")
     choose(explorer, "Begin with another scenario", "nuclear_threats")
-    menu = explorer.get_by_label("Compare with today’s course")
+    menu = explorer.get_by_label("Compare with today")
     assert menu.locator("option").nth(1).get_attribute("value") == "hub_exit"
-    choose(explorer, "Compare with today’s course", "hub_exit")
+    choose(explorer, "Compare with today", "hub_exit")
     assert explorer.locator("#answer").text_content().startswith("The number of nuclear-armed countries")

@@ -206,8 +206,9 @@ def test_latest_is_the_latest_study_that_has_what_is_asked_for(run_cli, tmp_path
     assert comparison.name in plain.err
 
 
-def test_the_hint_passes_over_a_sentence_without_a_number(run_cli):
-    result = run_cli("compare", "status_quo", "supplies_cut", *QUICK, "--runs", "40")
+def test_the_hint_passes_over_a_sentence_without_a_number(run_cli, tmp_path):
+    (tmp_path / "mine.yaml").write_text("extends: supplies_cut\n", encoding="utf-8")  # without its subject
+    result = run_cli("compare", "status_quo", "mine.yaml", *QUICK, "--runs", "40")
     assert "no country differs clearly from the baseline. South Korea loses most" in result.out
     assert read_hint(result)[2:] == ["South Korea", "--outcome", "economic_loss.sum"]
 

@@ -137,13 +137,12 @@ def test_only_a_clear_laggard_is_named_alone(study, signs: dict[str, float], hub
     assert read_heading(draw(study, pact_votes=votes), WILLINGNESS) == heading
 
 
-def test_large_pact_blames_no_dispensable_country_and_shows_the_moves_of_its_title() -> None:
+def test_large_pact_blames_no_dispensable_country_and_names_no_members_move() -> None:
     study = sim.compare("status_quo", "pact_of_seven", replicates=40, until=2035, workers=1)
     figure = study.figure("overview")
-    row = study.table("comparison").query("outcome == 'alignment.end' and scope == 'TWN'").iloc[0]
-    move = f"{row['difference']:+.2f}"
-    assert f"Taiwan (alignment {row['level_b']:.2f}, instead of {row['level_a']:.2f})" in figure.texts[0].get_text()
-    assert read_rows(figure.axes[-2])["Taiwan"][1][-1] == f"as offered {move}"
+    title = figure.texts[0].get_text()
+    assert "refused by India" in title.replace("\n", " ")
+    assert "Taiwan" not in title
     assert next(iter(read_rows(figure.axes[WILLINGNESS]))) == "India"
     assert read_heading(figure, WILLINGNESS).startswith("Any 4 of the 7 invited are enough")
 
