@@ -303,7 +303,7 @@ def remark_on_value(
     equivalents = {path, *parts}
     remarks = []
     if any(scales_purchasing_power(one, before.assigned | after.assigned) for one in parts or [path]):
-        remarks.append(InputNote(NoteKind.UNEXPECTED_EFFECT, path, SCALING_REMARK))
+        remarks.append(SCALING_REMARK)  # no `InputNote`, of which a sweep would warn
     if path.startswith("countries."):
         equivalents.add(f"countries.{ALL_COUNTRIES}.{path.rpartition('.')[2]}")
     policies = [policy for policy in after.scenario.policies if isinstance(policy, SetParameter)]
@@ -313,7 +313,7 @@ def remark_on_value(
     return _attach_remarks(effect, remarks)
 
 
-def _attach_remarks(effect: OverrideEffect, remarks: Iterable[InputNote]) -> OverrideEffect:
+def _attach_remarks(effect: OverrideEffect, remarks: Iterable[str]) -> OverrideEffect:
     """Return an effect with remarks that keep their kinds, which validation would remove."""
     return effect.model_copy(update={"remarks": tuple(remarks)})
 
