@@ -11,7 +11,7 @@ from cli_results import RunCli
 
 import sim
 
-# The rate at which a country builds a bomb reads no neighbour, and in two years nothing else passes the change on.
+# Without `nuclear_domino`, nothing passes the change on to another country's bomb in two years.
 BOMB = "Korea.nuclear_armed"
 SMALL: dict[str, Any] = {"replicates": 30, "until": 2028, "workers": 1}
 POINTER = "The runs may be too few, or the model may have no such link; see “Known limits” in sim/model/ODD.md."
@@ -23,7 +23,7 @@ def flatten(text: object) -> str:
 
 @pytest.fixture(scope="module")
 def study() -> sim.Comparison:
-    return sim.compare("status_quo", sets={BOMB: 1}, **SMALL)
+    return sim.compare({"extends": "status_quo", "parameters": {"nuclear_domino": 0}}, sets={BOMB: 1}, **SMALL)
 
 
 def test_difference_says_so_only_if_no_pair_differs(study: sim.Comparison) -> None:
@@ -60,6 +60,7 @@ def test_explanation_does_not_doubt_a_link_that_it_shows() -> None:
 @pytest.mark.parametrize(("country", "is_identical"), [("Japan", True), ("Korea", False)])
 def test_sweep_says_so(run_cli: RunCli, country: str, is_identical: bool) -> None:
     command = f"sweep status_quo --vary {BOMB}=0,1 --runs 30 --until 2028 --no-figures --outcome nuclear.{country}"
+    command += " --set nuclear_domino=0"
     screen = flatten(run_cli(*command.split()).out)
     assert "Nuclear-armed" in screen
     assert (POINTER in screen) == is_identical
