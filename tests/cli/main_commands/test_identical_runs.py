@@ -45,7 +45,7 @@ def test_screen_has_no_interval_of_zero_width(run_cli: RunCli) -> None:
 
 
 def test_explanation_says_so(study: sim.Comparison) -> None:
-    text = flatten(sim.explain(study, "Japan", outcome="nuclear"))
+    text = flatten(sim.explain(study, "Japan", outcome="posture.ally"))
     assert "identical in every pair of runs" in text
     assert POINTER in text
 
