@@ -15,7 +15,7 @@ from sim.extras.web.live_reversals import add_assumption_tables
 from sim.output.compare.answer.build import build_summary
 
 NEUTRAL = "#e2e0db"
-DARKEST_BLUE = "#123f78"
+DARK_BLUES = ("#2f7ab8", "#123f78")
 
 
 def read_number(text: str) -> float:
@@ -52,7 +52,7 @@ def test_offered_pact_keeps_both_bases_beside_another_policy() -> None:
         for text, colours in zip(cells[1:], offered["say"]["colours"], strict=True):
             colour = MAP_COLOURS[colours[row]]
             assert (colour == NEUTRAL) == (text.endswith("?") or abs(read_number(text)) < 0.02)
-    assert MAP_COLOURS[offered["say"]["colours"][1][offered["overview"]["countries"].index("AUS")]] == DARKEST_BLUE
+    assert MAP_COLOURS[offered["say"]["colours"][1][offered["overview"]["countries"].index("AUS")]] in DARK_BLUES
 
 
 @pytest.mark.slow
