@@ -1,6 +1,7 @@
 # Claims: C091, C094, C106, C107
 title: AUKUS with Japan
 question: What if Japan were asked to join AUKUS?
+subject: minilaterals.Japan
 label: Japan in AUKUS
 sentence: >-
   In 2028 Japan is invited into AUKUS, the partnership of Australia, Britain and the United States, and from 2030
