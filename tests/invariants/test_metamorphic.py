@@ -26,6 +26,11 @@ def without(*codes):
     return [code for code in TWELVE if code not in codes]
 
 
+@cache
+def baseline(runs=3, end=2032):
+    return Runs(runs=runs, end=end)
+
+
 # --- Composition of the region ------------------------------------------------------------------------------------
 def test_order_of_countries():
     assert Runs(base="asian_nato").equals(Runs(base="asian_nato", include=TWELVE[::-1]))
@@ -84,39 +89,6 @@ def test_absent_host_keeps_its_bases():
 
 
 # --- Time ---------------------------------------------------------------------------------------------------------
-# For each policy: its other fields, its main field, the neutral value, doses in ascending order, and the outcomes that
-# must rise (+1) or fall (-1) with the dose. `grand_bargain` and `hub_exit` combine these levers.
-ALIGNED = ("alignment.end", tuple(ALLIES))
-HAZARD = ("hazard.mean", ())
-DOSES = [
-    ("tariff", {}, "change", 0, [-10, 10, 50, 250], {ALIGNED: -1, ("tariff_loss.mean", ()): 1}),
-    ("trade_access", {}, "change", 0, [-1, -0.2, 1], {ALIGNED: 1}),
-    ("trade_access", {"power": "challenger"}, "change", 0, [-1, -0.2, 1], {ALIGNED: -1}),
-    ("troop_change", {}, "change", 0, [-1, -0.5, 3], {ALIGNED: 1, ("usable_bases.mean", ()): 1}),
-    ("base_veto", {"countries": ALLIES}, "share", 0, [0.25, 0.5, 1], {("conquest_risk.mean", ()): 1}),
-    ("commitment", {}, "change", 0, [-1, -0.7, -0.4, 2], {ALIGNED: 1, ("effort.end", ()): -1}),
-    ("security_guarantee", {"countries": TWELVE}, "change", 0, [-1, -0.5, 0.5], {("effort.end", ()): -1}),
-    ("burden_demand", {}, "target", 0, [2, 3.5, 10], {("effort.end", ()): 1, HAZARD: -1}),
-    ("arms_and_technology", {"countries": TWELVE}, "change", 0, [-0.9, 0.3, 4], {HAZARD: -1}),
-    ("credibility_shock", {}, "size", 0, [-4, -0.5, 2], {ALIGNED: 1}),
-    ("hub_exit", {}, "share", 0, [0.3, 0.6, 0.9], {ALIGNED: -1, ("usable_bases.mean", ()): -1}),
-    ("inducement", {}, "strength", 1, [0, 5, 20], {ALIGNED: -1}),
-    ("assertiveness", {}, "strength", 1, [0.5, 2, 4], {HAZARD: 1, ("effort.end", ()): 1}),
-    ("growth", {"power": "challenger"}, "change", 0, [-4, -1, 3], {HAZARD: 1}),
-    ("regime_change", {}, "change", 0, [-0.7, -0.3, 0.1], {ALIGNED: 1}),
-    ("minilateral", {"members": TWELVE}, "depth", 0, [-1, 0.2, 1], {("mean_tie.end", ()): 1}),
-    ("institution", {"institution": "quad"}, "depth", 1, [0, 1.5, 3], {("mean_tie.end", ()): 1}),
-    ("reassurance", {}, "challenger", 0, [0.25, 0.5, 1], {HAZARD: -1}),
-    ("reassurance", {}, "allies", 0, [-0.5, -0.05, 0.5], {ALIGNED: 1}),
-    ("dialogue", {}, "strength", 0, [0.25, 0.5, 1], {HAZARD: -1}),
-]
-
-
-@cache
-def baseline(runs=3, end=2032):
-    return Runs(runs=runs, end=end)
-
-
 @known_limit("two periods that meet within a step combine as if they overlapped")
 def test_two_periods_that_meet_within_a_step_equal_one():
     halves = policy("troop_change", change=-1, end="2029-06-30"), policy("troop_change", "2029-07-01", change=-1)
@@ -159,6 +131,34 @@ def test_growth_has_no_kink_where_the_projections_end():
 
 
 # --- Dose and response --------------------------------------------------------------------------------------------
+# For each policy: its other fields, its main field, the neutral value, doses in ascending order, and the outcomes that
+# must rise (+1) or fall (-1) with the dose. `grand_bargain` and `hub_exit` combine these levers.
+ALIGNED = ("alignment.end", tuple(ALLIES))
+HAZARD = ("hazard.mean", ())
+DOSES = [
+    ("tariff", {}, "change", 0, [-10, 10, 50, 250], {ALIGNED: -1, ("tariff_loss.mean", ()): 1}),
+    ("trade_access", {}, "change", 0, [-1, -0.2, 1], {ALIGNED: 1}),
+    ("trade_access", {"power": "challenger"}, "change", 0, [-1, -0.2, 1], {ALIGNED: -1}),
+    ("troop_change", {}, "change", 0, [-1, -0.5, 3], {ALIGNED: 1, ("usable_bases.mean", ()): 1}),
+    ("base_veto", {"countries": ALLIES}, "share", 0, [0.25, 0.5, 1], {("conquest_risk.mean", ()): 1}),
+    ("commitment", {}, "change", 0, [-1, -0.7, -0.4, 2], {ALIGNED: 1, ("effort.end", ()): -1}),
+    ("security_guarantee", {"countries": TWELVE}, "change", 0, [-1, -0.5, 0.5], {("effort.end", ()): -1}),
+    ("burden_demand", {}, "target", 0, [2, 3.5, 10], {("effort.end", ()): 1, HAZARD: -1}),
+    ("arms_and_technology", {"countries": TWELVE}, "change", 0, [-0.9, 0.3, 4], {HAZARD: -1}),
+    ("credibility_shock", {}, "size", 0, [-4, -0.5, 2], {ALIGNED: 1}),
+    ("hub_exit", {}, "share", 0, [0.3, 0.6, 0.9], {ALIGNED: -1, ("usable_bases.mean", ()): -1}),
+    ("inducement", {}, "strength", 1, [0, 5, 20], {ALIGNED: -1}),
+    ("assertiveness", {}, "strength", 1, [0.5, 2, 4], {HAZARD: 1, ("effort.end", ()): 1}),
+    ("growth", {"power": "challenger"}, "change", 0, [-4, -1, 3], {HAZARD: 1}),
+    ("regime_change", {}, "change", 0, [-0.7, -0.3, 0.1], {ALIGNED: 1}),
+    ("minilateral", {"members": TWELVE}, "depth", 0, [-1, 0.2, 1], {("mean_tie.end", ()): 1}),
+    ("institution", {"institution": "quad"}, "depth", 1, [0, 1.5, 3], {("mean_tie.end", ()): 1}),
+    ("reassurance", {}, "challenger", 0, [0.25, 0.5, 1], {HAZARD: -1}),
+    ("reassurance", {}, "allies", 0, [-0.5, -0.05, 0.5], {ALIGNED: 1}),
+    ("dialogue", {}, "strength", 0, [0.25, 0.5, 1], {HAZARD: -1}),
+]
+
+
 def assert_monotonic(label, series, direction):
     """Check that a series moves, and that no step between doses goes the wrong way by three standard errors."""
     changes = direction * np.diff(series, axis=0)

@@ -32,9 +32,15 @@ THRESHOLDS = {
 }
 
 
+def _reopens_closed_market(case: Case) -> bool:
+    """Return whether the background closes a market entirely, which the least added access would open again."""
+    closures = [entry for entry in case.background if entry["type"] == "trade_access" and entry["change"] == -1]
+    return case.kind == "trade_access" and bool(closures)
+
+
 def tiny_policy(case: Case) -> Iterator[SameRuns]:
     """A policy of almost no size does nothing, and neither does a tariff from which all are almost exempt."""
-    if case.neutral_sizes and not case.rivals:
+    if case.neutral_sizes and not case.rivals and not _reopens_closed_market(case):
         tiny_sizes = {}
         for name, neutral in case.neutral_sizes.items():
             tiny_sizes[name] = neutral + TINY * (case.entry.get(name, neutral) - neutral)
@@ -52,7 +58,7 @@ def tiny_change(case: Case) -> Iterator[SameRuns]:
         return
     lowest, highest = numbers[0], numbers[-1]
     edges = {lowest, highest}
-    if lowest < 0 < highest:
+    if lowest < 0 < highest and not _reopens_closed_market(case):
         edges.add(0.0)
     if case.kind == "minilateral" and case.entry.get("duty"):
         edges.remove(0.0)  # it offers an alliance at any depth above 0

@@ -96,7 +96,13 @@ class MovesOneWay:
             is_by_chance = is_by_chance | (in_first_step(severity).max(axis=0) >= SERIOUS)
         elif self.column.endswith("_loss"):
             is_by_chance = is_by_chance | in_first_step(chose_otherwise)
-        return np.where(is_by_chance, 0, in_first_step(changes))
+        first_change = np.where(is_by_chance, 0, in_first_step(changes))
+
+        # A country that expected more help has cut its spending, which leaves it weaker if the help is then withdrawn.
+        if self.column == "countries.deterrence" and self.direction > 0:
+            spends_less = in_first_step(after["countries.effort"] - before["countries.effort"]) < -NEGLIGIBLE
+            return np.where(spends_less, np.maximum(first_change, 0), first_change)
+        return first_change
 
 
 @dataclass(frozen=True)
@@ -113,16 +119,20 @@ class CostsHalf:
         return self.without, self.from_july, self.from_january
 
     def find_violation(self) -> Violation | None:
-        found = self._measure_added_loss(self.from_july)
-        expected = self._measure_added_loss(self.from_january) / 2
+        without, from_july, from_january = (variant.simulate() for variant in self.variants)
+        year = 2028 - BASE_YEAR
+        half = (from_july[self.column] - without[self.column])[year]
+        whole = (from_january[self.column] - without[self.column])[year]
+
+        # A loss is recorded after the year's choices, and a dearer policy drives more countries to avoid it.
+        chose_otherwise = (from_july["countries.posture"] != from_january["countries.posture"])[year]
+        chose_otherwise |= (from_july["countries.posture"] != without["countries.posture"])[year]
+        found = np.median(np.where(chose_otherwise, whole / 2, half), axis=1)
+        expected = np.median(whole / 2, axis=1)
         if (np.abs(found - expected) <= np.maximum(0.1 * np.abs(expected), 0.01)).all():
             return None
         text = f"half a year adds to {self.column} {_format_rows(found)}, instead of {_format_rows(expected)}"
         return Violation(text, [self.column])
-
-    def _measure_added_loss(self, variant: Variant) -> np.ndarray:
-        added = variant.simulate()[self.column] - self.without.simulate()[self.column]
-        return np.median(added[2028 - BASE_YEAR], axis=1)
 
 
 def _format_rows(values: np.ndarray) -> str:
@@ -141,6 +151,8 @@ def more_does_more(case: Case) -> Iterator[Check]:
         return  # a tariff on the challenger helps its rivals
     if case.kind == "formal_pact":
         case = replace(case, entry=case.edit(in_force=True))  # better terms may cost signatures
+    if case.kind == "war" and case.option == "flashpoints":
+        case = replace(case, entry=case.edit(us_response=None))  # keeping the hub out of another war makes that cheaper
 
     for part in _split_rises_from_cuts(case):
         for column, direction in find_directions(part).items():
@@ -152,6 +164,10 @@ def half_a_year(case: Case) -> Iterator[Check]:
     """A loss of trade accrues by the day, so the second half of a year costs half as much as the year."""
     if case.step != 1 or case.rivals:
         return
+
+    # Tariffs do not add up linearly, so the other policies must be the same in both halves of the year.
+    background = [entry | {"start": 2028} if entry["start"] == MID_YEAR else entry for entry in case.background]
+    case = replace(case, background=background)
     from_july, from_january = case.with_fields(start=MID_YEAR), case.with_fields(start=2028)
     declared = {column for effect in EFFECTS.get(case.kind, ()) for column in effect.columns}
     for column in declared.intersection(TARIFF_LOSS + COERCION_LOSS):
@@ -221,7 +237,15 @@ def _list_doses(case: Case) -> list[Any]:
         values = values[1:]  # a minor crisis calls for no response
     if case.kind == "hub_exit" and case.option == "share":
         values.remove(1)  # it ends the treaties, so that former allies arm a step sooner
+    if case.option == "coverage" and _has_overlapping_sectors(case):
+        return [values[0], values[-1]]  # a note says that they cannot all be different goods
     return [value for value in values if value in (values[0], drawn, values[-1])]
+
+
+def _has_overlapping_sectors(case: Case) -> bool:
+    """Return whether the scenario's tariffs on sectors cover more than all exports."""
+    sectors = {entry.get("coverage", 1) for entry in case.as_drawn.policies} - {1}
+    return sum(sectors) > 1
 
 
 RELATIONS = (more_does_more, half_a_year)

@@ -65,20 +65,26 @@ def _weakens_promise(entry: Entry) -> bool:
 def _has_threat_beside_other_tariff(case: Case, violation: Violation) -> bool:
     """A threatened tariff is sized as if no other tariff with a condition were in force."""
     threats = [entry for entry in case.background if entry["type"] == "tariff" and entry.get("announced")]
-    return case.kind == "tariff" and bool(threats)
+    pays_otherwise = "countries.tariff_loss" in violation.columns and "countries.posture" not in violation.columns
+    return case.kind == "tariff" and bool(threats) and not pays_otherwise
 
 
 def _precedes_other_offer_of_ties(case: Case, violation: Violation) -> bool:
     """A country gives one answer to all offers of ties, so its yes to a tiny one lets a later one act a step sooner."""
     later_policies = [other for other in case.other_policies if other.span[0] > case.policy.span[0]]
-    return _can_offer_ties(case.policy) and any(map(_can_offer_ties, later_policies))
+    has_later_offer = any(map(_can_offer_ties, later_policies))
+    return _can_offer_ties(case.policy) and has_later_offer and _differs_before_offers(violation)
 
 
 def _reprices_wars_of_pact(case: Case, violation: Violation) -> bool:
     """In a step with any offer of ties, a pact's wars are priced at this step's hazard instead of the last one's."""
     has_pact = any(map(offers_pact, case.other_policies))
-    differs_before_offers = "countries.deterrence" in violation.columns
-    return _can_offer_ties(case.policy) and has_pact and not differs_before_offers
+    return _can_offer_ties(case.policy) and has_pact and not _differs_before_offers(violation)
+
+
+def _differs_before_offers(violation: Violation) -> bool:
+    """Return whether the runs part in a phase before the offers of a step, such as that which finds deterrence."""
+    return "countries.deterrence" in violation.columns
 
 
 def _can_offer_ties(policy: Policy) -> bool:
