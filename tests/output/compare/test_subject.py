@@ -38,6 +38,15 @@ def test_subject_leads_the_headline_and_the_title() -> None:
 
 
 @pytest.mark.slow
+def test_pact_of_the_baseline_leads_with_its_chance_too() -> None:
+    study = sim.compare("asian_nato", "status_quo", until=2035, replicates=100, workers=1, quick=True)
+    chance = study.table("countries").query("scenario == 'asian_nato'").groupby("replicate")["member"].max().mean()
+    first, *others = read_headline(study).sentences
+    assert first == f"The pact's chance by 2035 is 0%, instead of {chance:.0%}."
+    assert not any(member in " ".join(others) for member in ("Australia", "Japan", "Philippines"))
+
+
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("subject", "column", "year", "codes"),
     [
