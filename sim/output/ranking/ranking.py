@@ -98,7 +98,7 @@ def _tabulate_in_full(matrix: RankingMatrix) -> TextTable:
 
 
 def _build_details(matrix: RankingMatrix, outcomes_per_table: int | None) -> list[Section]:
-    shown = [column for column in matrix.list_all_outcomes() if matrix.is_shown(column.selected.key)]
+    shown = matrix.select_shown(matrix.list_all_outcomes())
     columns = [_format_with_intervals(matrix, column) for column in shown]
     step = outcomes_per_table or len(columns)
     tables = []

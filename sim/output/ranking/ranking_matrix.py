@@ -6,7 +6,7 @@ import math
 from collections import defaultdict
 from collections.abc import Mapping
 from dataclasses import dataclass, replace
-from functools import cached_property
+from functools import cached_property, partial
 from typing import NamedTuple
 
 from sim.common.schema.manifest import Manifest
@@ -193,12 +193,17 @@ class RankingMatrix:
     @cached_property
     def outcomes(self) -> list[OutcomeColumn]:
         """The outcome to rank by, if one was chosen, the fixed outcomes that the study has, and the user's own."""
-        return [self._build_column(key) for key in self._list_main_keys() if self.is_shown(key)]
+        return self.select_shown([self._build_column(key) for key in self._list_main_keys()])
 
-    def is_shown(self, key: str) -> bool:
-        """Return whether a screen or figure has a column for an outcome. An export has them all."""
-        is_first = key == (self._ranked_key if self.is_ranked else self._final_alignment)
-        return is_first or not self.results.manifest.miscounts_allies(key)
+    def select_shown(self, columns: list[OutcomeColumn]) -> list[OutcomeColumn]:
+        """Leave out the cells that count allies as lost, except in the first column. An export has them all."""
+        shown = columns[:1]
+        for column in columns[1:]:
+            miscounts = partial(self.results.manifest.miscounts_allies, column.selected.key, self.baseline)
+            changes = {scenario: change for scenario, change in column.changes.items() if not miscounts(scenario)}
+            if changes or not column.changes:
+                shown.append(replace(column, changes=changes))
+        return shown
 
     def _list_main_keys(self) -> list[str]:
         names = [self._final_alignment, _HUB_SIDE, "flashpoint_deterrence.mean", "crises.sum", self.results.war_outcome]

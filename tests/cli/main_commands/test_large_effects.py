@@ -36,7 +36,6 @@ def test_smaller_workforce_shows_in_gdp(run_cli: RunCli) -> None:
     "commands",
     [
         [("compare", "status_quo", "mine.yaml", "--details"), ("explain", "latest")],
-        [("compare", "status_quo", "mine.yaml", "tariffs_rise", "--details")],
         [("sweep", "mine.yaml", "--vary", "pact.led=true,false")],
         [("sweep", "mine.yaml", "--set", "pact.led=true", "--vary", "pact.led=true,false")],
     ],

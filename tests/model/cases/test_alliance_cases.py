@@ -22,10 +22,9 @@ from functools import cache
 
 import pytest
 from paired_runs import ALLIES, assert_within, policy, run_case
+from protocol_cases import missed, run_recording
 
 from sim.model.recorder import RecordedColumns
-
-from .helpers import missed, run_recording
 
 pytestmark = pytest.mark.slow
 

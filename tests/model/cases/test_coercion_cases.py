@@ -21,10 +21,9 @@ from functools import cache
 import numpy as np
 import pytest
 from paired_runs import ALLIES, FOUNDERS, assert_within, policy, run_case
+from protocol_cases import missed, step_to_first_offer
 
 from sim.common.schema.tables import PACT_TERMS
-
-from .helpers import missed, step_to_first_offer
 
 pytestmark = pytest.mark.slow
 

@@ -8,8 +8,7 @@ from functools import cache
 
 import pytest
 from paired_runs import BASE_YEAR, assert_within, policy, run_case
-
-from .helpers import missed, step_to_first_offer
+from protocol_cases import missed, step_to_first_offer
 
 pytestmark = pytest.mark.slow
 

@@ -23,12 +23,11 @@ from typing import NamedTuple
 import numpy as np
 import pytest
 from paired_runs import ALLIES, FOUNDERS, assert_within, build_factory, policy, run_case
+from protocol_cases import RUNS, missed, run_recording, war
 from sampling import release_except
 
 from sim.model.recorder import RecordedColumns
 from sim.studies.explanation.pact_terms import simulate_offers
-
-from .helpers import RUNS, missed, run_recording, war
 
 pytestmark = pytest.mark.slow
 

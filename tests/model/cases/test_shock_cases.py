@@ -24,10 +24,9 @@ from functools import cache
 import numpy as np
 import pytest
 from paired_runs import BASE_YEAR, FOUNDERS, assert_within, policy, run_case
+from protocol_cases import missed, run_recording, war
 
 from sim.model.recorder import RecordedColumns
-
-from .helpers import missed, run_recording, war
 
 pytestmark = pytest.mark.slow
 
