@@ -9,7 +9,7 @@ import sim
 
 NO_OTHER_PRICES = dict.fromkeys(("goodwill", "market", "sanction_rate", "compliance", "war_cost", "alarm_serious"), 0)
 COEFFICIENTS = NO_OTHER_PRICES | {"adjustment": 0.5, "heed": 2, "tariff_elasticity": 2, "lost_exports": 0.25}
-COEFFICIENTS |= {"threat_credibility": 1}
+COEFFICIENTS |= {"threat_credibility": 1, "threat_resentment": 0}
 AUSTRALIA = {"AUS": {"exports_gdp": 20, "export_share_challenger": 25, "export_share_hub": 10}}
 EMBARGO = {"type": "embargo", "start": 2027, "countries": ["AUS"], "share": 0.8}
 """An ally, whose side is 0.8, loses 0.25 x 0.8 x 5 x 0.8 = 0.8% of GDP a year that a hedger does not."""
