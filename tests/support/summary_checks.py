@@ -156,6 +156,9 @@ def check_screen_region(study: sim.Study, text: str) -> None:
     _, header, text = text.partition(f"The region by {study.material.last_year}")
     assert header
     for start, outcome, factor in SCREEN_ROWS:
+        if outcome == "hub_countries.end" and any(map(study.manifest.has_hubless_pact, study.scenarios)):
+            assert "Countries with the US" not in text  # the count omits members that keep their treaties
+            continue
         check_regional_row(study, read_screen_row(text, f"{start}.*?"), outcome, "all", factor)
         text = text.partition(start)[2]  # two labels start alike
     outcome, label = "expected_conquests.sum", "Expected conquest of {}, %"
