@@ -194,6 +194,8 @@ def check_regional_table(study: sim.Study) -> None:
     expected = REGIONAL_ROWS
     if sum(has_pact(study, name) for name in study.scenarios) < 2:
         expected = [row for row in expected if row[1] != "members.end"]
+    if any(map(study.manifest.has_hubless_pact, study.scenarios)):
+        expected = [row for row in expected if row[1] != "hub_countries.end"]
     rows = [
         list(map(normalise, row))
         for row in table.rows

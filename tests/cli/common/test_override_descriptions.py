@@ -22,7 +22,6 @@ def read_text(output) -> str:
     ("scenario", "override", "line"),
     [
         ("status_quo", "Japan.tariff=10", "Japan, US tariff: 13.1% → 10% from 2027"),
-        ("tariffs_rise", "Japan.tariff=0", "Japan, US tariff: 28.1% → 0% from 2027"),
         (
             "status_quo",
             "tariff-=30",
@@ -39,6 +38,14 @@ def read_text(output) -> str:
 )
 def test_changed_line_gives_the_old_and_the_new_value(run_cli, scenario: str, override: str, line: str) -> None:
     assert f"Changed: {line}" in read_text(run_cli("run", scenario, "--set", override, *QUICK))
+
+
+@pytest.mark.slow
+def test_exception_to_a_scenarios_tariff_is_stated_once_beside_it(run_cli) -> None:
+    screen = read_text(run_cli("run", "tariffs_rise", "--set", "Japan.tariff=0", *QUICK))
+    assert "by 15 points" in screen
+    assert "sets its tariffs on Japan at 0%" in screen
+    assert "Changed:" not in screen
 
 
 @pytest.mark.slow

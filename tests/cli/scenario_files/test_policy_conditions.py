@@ -32,8 +32,7 @@ def test_a_sweep_checks_at_every_point_that_a_policy_can_follow_its_condition(ru
 def test_a_changed_tariff_is_described_with_its_duration(run_cli, tmp_path):
     (tmp_path / "mine.yaml").write_text("extends: status_quo\npolicies: [{type: tariff, rate: 30, duration: 3}]")
     result = run_cli("run", "mine.yaml", "--set", "tariff.rate=40", "--runs", "2", "--no-figures")
-    screen = " ".join(result.out.split())
-    assert "In 2027 the United States sets its tariffs on the region at 40%; in 2030 the United States sets" in screen
+    assert "US tariff: 30% → 40% from 2027 for 3 years" in result.out
 
 
 @pytest.mark.slow
