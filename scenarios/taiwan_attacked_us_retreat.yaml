@@ -9,5 +9,8 @@ events:
   2028: half of the troops leave Japan and South Korea; forces for Asia fall 40%
   2029: China attacks Taiwan
 group: Beijing
-description: The same attack after the retreat of the scenario `us_retreat`.
-extends: [us_retreat, taiwan_attacked]
+description: The same attack after the retreat of the scenario `us_retreat`. Compare with taiwan_attacked.
+extends: us_retreat
+replicates: 1000
+policies:
+  - {id: attack, type: war, start: 2029, flashpoints: [taiwan_strait]}
