@@ -65,13 +65,14 @@ def measure_tariff_excesses(levers: Levers, grid: TimeGrid) -> dict[str, Floats]
     by_goods, shares = rates[:, 1:].reshape(by_period), levers._part_share[:, 1:].reshape(by_period)
     other_goods = by_goods[:, :, -1]
 
-    excesses = {}
+    excesses = {}  # a sector is named only where the tariff on all other goods is within the limit
     for limit, sign, bound in zip(TARIFF_LIMITS, (-1, 1), (lowest, highest), strict=True):
         general = (sign * (other_goods - bound)).max(axis=1)
         anywhere = (sign * (rates - bound)).max(axis=1)
         excesses[f"the tariff is clipped to the limit of {limit:g}%"] = general
         excesses[f"the tariff on a sector is clipped to the limit of {limit:g}%"] = anywhere * (general <= 1e-9)
 
+    # If the taxed sectors overlap, the share of the goods that pay no tariff of their own is negative.
     outside_sectors = (shares * np.isclose(by_goods, other_goods[:, :, None])).sum(axis=2)
     overlap = (levers._part_share[:, :1] * shares.sum(axis=2) - outside_sectors).max(axis=1)
     return excesses | {"the sectors cover more than all exports, so the loss is only approximate": overlap}
