@@ -95,10 +95,15 @@ def test_readers_of_a_sweep_have_no_value(run_cli):
         assert frame[CHANCE].gt(0).all()
 
     assert_refused(run_cli("discover", "latest", "--where", f"{STRAIT} < 0.3"))
-    assert_refused(run_cli("sensitivity", "latest", "--outcome", STRAIT))
-    analysed = json.loads(run_cli("sensitivity", "latest", "--json", "--no-figures").out)
-    assert CHANCE in str(analysed)
-    assert "taiwan_strait" not in set(sim.open_study("latest").table("sufficiency")["scope"])
+    screen = run_cli("sensitivity", "latest", "--outcome", STRAIT, "--outcome", CHANCE, "--no-figures")
+    assert (screen.code, " ".join(screen.out.split()).count("unknown no value")) == (0, 1)
+
+    analysed = json.loads(run_cli("sensitivity", "latest", "--json").out)
+    (strait,) = [row for row in analysed["outcomes"] if row["scope"] == "taiwan_strait"]
+    assert (strait["centre"], REFUSAL in strait["sentence"]) == (None, True)
+    centres = sim.open_study("latest").table("sufficiency").query("outcome == @CHANCE").set_index("scope")["centre"]
+    assert np.isnan(centres["taiwan_strait"])
+    assert centres["all"] > 0
 
 
 def test_readers_of_a_comparison_have_no_value(run_cli, caplog):

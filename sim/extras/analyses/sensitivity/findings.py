@@ -12,6 +12,7 @@ from typing import NamedTuple
 
 from sim.common.schema.outcomes import ALL, YEAR_SEPARATOR, Outcome
 from sim.common.schema.outcomes.resolver import ScopedOutcome
+from sim.common.schema.outcomes.undefended import NO_DEFENDERS, lacks_defenders
 from sim.common.utils.formatting import (
     append_unit_to_label,
     format_fixed_decimals,
@@ -79,6 +80,7 @@ class Finding:
     label: str  # the name of the outcome, with its country or flashpoint
     row: Row
     indices: Sequence[Row]
+    is_undefended: bool
 
     @property
     def method(self) -> Method:
@@ -125,6 +127,8 @@ class Finding:
     @property
     def verdict(self) -> str:
         """How far the sample can be trusted; see `report.LEGEND`."""
+        if self.is_undefended:
+            return "no value"
         if self.row["spread"] == 0:
             return "does not vary"
         if self.is_noisy:
@@ -150,6 +154,8 @@ class Finding:
     @property
     def sentence(self) -> str:
         """The finding in words."""
+        if self.is_undefended:
+            return f"{self.label} {NO_DEFENDERS}."
         if self.is_untested:
             return f"{self.label} has too few points."
         causes = join_first_words(self.select("yes"), 4) or "no dimension detectably"
@@ -169,7 +175,8 @@ def collect_findings(results: StudyResults, scenario: str) -> list[Finding]:
     for row in rows:
         outcome = results.outcomes[row["outcome"]]
         label = outcome.label if row["scope"] == ALL else f"{outcome.label}, {name_scope(results, row['scope'])}"
-        findings.append(Finding(outcome, label, row, indices[get_key(row)]))
+        is_undefended = lacks_defenders(results.manifest.facts, outcome, row["scope"])
+        findings.append(Finding(outcome, label, row, indices[get_key(row)], is_undefended))
     return findings
 
 
