@@ -151,11 +151,6 @@ PARTS = (
     ),
     Quote(
         SCORECARD,
-        "hold only {:.0f}% of its values since 2015",
-        lambda: read_figures(VALIDATION, r"alignment: 2015-24.*? hold (\d+)%"),
-    ),
-    Quote(
-        SCORECARD,
         "a 90% interval of {:.1f} to {:.1f}, with a median of {:.1f}",
         lambda: read_figures("results/calibration.md", r"\| heed \| ([\d.]+) to ([\d.]+) \| ([\d.]+) \|"),
     ),

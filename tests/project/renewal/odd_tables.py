@@ -23,15 +23,14 @@ def _format_coefficients() -> str:
     fixed = []
     for name, coefficient in sorted(evidence.law.items()):
         is_sampled = coefficient.draw != "held" and coefficient.low < coefficient.high
-        row = (
-            f"`{name}`",
-            format_range(coefficient),
-            coefficient.unit,
-            "yes" if is_sampled else "",
-            coefficient.meaning,
-        )
+        row = (f"`{name}`", format_range(coefficient), coefficient.unit, coefficient.meaning)
         (sampled if is_sampled else fixed).append(row)
-    return format_table(("coefficient", "value (range)", "unit", "drawn", "meaning"), sampled + fixed)
+    headings = ("value (range)", "unit", "meaning")
+    tables = (
+        format_table(("drawn coefficient", *headings), sampled),
+        format_table(("fixed coefficient", *headings), fixed),
+    )
+    return "\n\n".join(tables)
 
 
 def _format_parameters() -> str:
