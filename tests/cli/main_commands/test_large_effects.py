@@ -2,11 +2,14 @@
 
 from __future__ import annotations
 
+import json
 import re
 from pathlib import Path
 
 import pytest
 from cli_results import RunCli
+
+import sim
 
 pytestmark = pytest.mark.slow
 
@@ -48,8 +51,28 @@ def test_allies_among_themselves_are_not_counted_as_lost(run_cli: RunCli, comman
         assert not re.search(r"(Countries|Capability)\s+with\s+(the US|neither)|With the US", result.out)
 
 
-def test_export_of_a_sweep_of_the_leader_keeps_its_count(run_cli: RunCli) -> None:
-    run_cli("sweep", "asian_nato", "--vary", "pact.led=true,false", *OPTIONS, "--until", "2028")
+@pytest.mark.parametrize(
+    "command",
+    [
+        ("compare", "status_quo", "mine.yaml"),
+        ("sweep", "mine.yaml", "--vary", "tariff=0,30"),
+        ("sweep", "asian_nato", "--vary", "pact.led=true,false"),
+    ],
+)
+def test_exports_keep_the_count_that_screens_leave_out(run_cli: RunCli, command: tuple[str, ...]) -> None:
+    write_scenario("id: pact, type: formal_pact, start: 2027, invited: [JPN, PHL], led: false, in_force: true")
+    data = json.loads(run_cli(*command, *OPTIONS, "--until", "2028", "--json").out)
+    rows = data["comparison" if command[0] == "compare" else "baseline_effects"]
+    assert "hub_countries.end" in {row["outcome"] for row in rows}
+
     run_cli("export", "--table", "main", "-o", "sheets")
     texts = [file.read_text(encoding="utf-8-sig") for file in Path("sheets").glob("*.csv")]
-    assert any("Countries with the US in 2028,Countries with China in 2028" in text for text in texts)
+    assert any(re.search(r'(^|,)"?Countries with the US', text, re.MULTILINE) for text in texts)
+
+
+def test_answer_keeps_the_count_and_says_whom_it_leaves_out() -> None:
+    pact = {"type": "formal_pact", "start": 2027, "invited": ["JPN", "PHL"], "led": False}
+    answer = sim.answer({"scenario": {"extends": "status_quo", "horizon": 2028, "policies": [pact]}, "worlds": 2})
+    labels = answer["overview"]["labels"]
+    assert any("Countries with the US" in label and "not counting members" in label for label in labels)
+    assert len(answer["say"]["cells"]) == len(labels)

@@ -25,6 +25,7 @@ from sim.output.compare.answer.rows import (
     build_outcome_rows,
     build_side_rows,
     list_bases,
+    select_shown_rows,
 )
 from sim.output.compare.answer.simulated import describe_scenarios, describe_study_size, name_scenarios
 from sim.output.compare.answer.standings import ALLY, build_standings, counts_members_as_allies
@@ -57,7 +58,8 @@ def build_summary(results: StudyResults, scenario: str | None = None) -> Scenari
     has_imposed_moves = any(IF_IMPOSED in row.changes for row in alignment.countries)  # older studies have none
     reversal_basis = IF_IMPOSED if is_about_pact and has_imposed_moves else ALL_RUNS
 
-    sides = build_side_rows(results, scenario)
+    all_sides = build_side_rows(results, scenario)
+    sides = select_shown_rows(results, all_sides)
     outcomes = build_outcome_rows(results, scenario)
     regional = [*filter(None, [alignment.mean]), *sides, *outcomes] if results.is_comparison else []
     _, reversal_sentence = build_reversals(results, scenario, reversal_basis, regional)
@@ -83,6 +85,7 @@ def build_summary(results: StudyResults, scenario: str | None = None) -> Scenari
         alignment=alignment,
         standings=build_standings(results, scenario, alignment),
         sides=sides,
+        all_sides=all_sides,
         outcomes=outcomes,
         conquests=build_conquest_rows(results, scenario, results.find_conquest_outcome(scenario)),
         counted_conquests=build_conquest_rows(results, scenario),
