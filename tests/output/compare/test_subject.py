@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
@@ -133,6 +134,14 @@ def test_quorum_below_the_invited_adds_how_often_all_join() -> None:
     text = read_headline(study).text
     assert f"All 4 invited countries join by 2034 in {int(100 * share + 0.5)}% of runs." in text
     assert "refused" not in text
+
+
+@pytest.mark.slow
+def test_summary_of_a_long_list_does_not_read_its_yearly_tables() -> None:
+    names = ["status_quo", "us_retreat", "tariffs_rise", "china_presses", "hub_exit", "pact_with_taiwan"]
+    study = sim.compare(*names, replicates=2, until=2036, workers=1, quick=True)
+    results = replace(study.material, read_values=lambda selected: pytest.fail(f"{selected.key} was read"))
+    assert "pact" in build_summary(results, "pact_with_taiwan").headline.text
 
 
 @pytest.mark.slow
