@@ -47,7 +47,7 @@ class TariffParts:
     """
 
     coverages: Mapping[str, Sequence[float]] = field(default_factory=dict)
-    dates: Mapping[str, Sequence[float]] = field(default_factory=dict)
+    dates: Mapping[str, Floats] = field(default_factory=dict)
     periods: int = 1
     goods: int = 1
 
@@ -115,4 +115,5 @@ def divide_exports(scopes: Iterable[TariffScope], starts: Floats, step: float) -
         kept_dates[code] += kept
         periods = max(periods, len(kept) + 1)
     coverages = {code: sorted(own) for code, own in sectors.items()}
-    return TariffParts(coverages, dict(kept_dates), periods, goods=1 + max(map(len, sectors.values()), default=0))
+    arrays = {code: np.array(own) for code, own in kept_dates.items()}
+    return TariffParts(coverages, arrays, periods, goods=1 + max(map(len, sectors.values()), default=0))
