@@ -271,6 +271,7 @@ pactsim explain asian_nato JPN --year 2030 --until 2031 --against status_quo --w
   - 'There are too few runs to trust these results; use at least #.'
   - Means, rounded to add up; · about zero; ? may be noise. This is not a forecast.
   - 'Saved: plain/explain-asian_nato-status_quo-JPN-* (summary.md, tables)'
+  - 'Figures: pactsim plot plain/explain-asian_nato-status_quo-JPN-*'
   - 'Details: pactsim results plain/explain-asian_nato-status_quo-JPN-* --details'
   files: [plain/explain-asian_nato-status_quo-JPN-*/manifest.json, plain/explain-asian_nato-status_quo-JPN-*/summary.md]
   tables: as in a call above
