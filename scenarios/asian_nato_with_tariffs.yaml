@@ -1,6 +1,6 @@
 # Claims: C002, C011, C080
 title: Asian NATO with tariffs
-question: What if America offered an Asian NATO and raised tariffs as well?
+question: What if an Asian NATO came with higher US tariffs?
 label: Asian NATO plus tariffs
 sentence: >-
   From 2027 the United States offers Australia, Japan and the Philippines a defence pact, and raises its tariffs on

@@ -30,7 +30,7 @@ from sim.output.ranking.ranking_matrix import OutcomeColumn, RankingMatrix, Text
 from sim.output.shared.terminal_layout import shorten_to_width
 from sim.studies.analysis.results import StudyResults
 
-MAX_ROWS = 80
+MAX_ROWS = 100
 """Of more scenarios, only the first and the last are drawn."""
 
 _BLANK_NOTE = f"Blank: a move under {SMALLEST_MOVE}."
