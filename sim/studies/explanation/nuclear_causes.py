@@ -29,7 +29,7 @@ class _Prospects:
             "umbrella": coef.umbrella * motives.lost_cover,
             "conquest": log_with_floor(np.where(batch.state.fallen, 0.0, 1.0)),
         }
-        self.chance = rate_to_probability(np.exp(sum(self.logs.values())), batch.dt)
+        self.chance = rate_to_probability(np.asarray(np.exp(sum(self.logs.values()))), batch.dt)
         self.armed = batch.state.armed
 
 
