@@ -97,11 +97,12 @@ def _remove_absent_legacy_columns(schema: TableSpec, table: pa.Table) -> TableSp
 
 
 def _fill_absent_columns(schema: TableSpec, table: pa.Table) -> pa.Table:
-    """Return a table with a column of missing values for each column outside the key that it lacks."""
+    """Return a table with each column outside the key that it lacks. Its values are `if_absent`, or missing."""
     present = set(table.column_names)
     for column in schema.columns:
         if column.name not in present and column.name not in schema.key:
-            table = table.append_column(column.name, pa.nulls(len(table), arrow_type(column)))
+            value = pa.scalar(column.if_absent, arrow_type(column))
+            table = table.append_column(column.name, pa.repeat(value, len(table)))
     return table
 
 

@@ -81,6 +81,12 @@ def test_tables_of_older_studies_are_accepted(small) -> None:
     )
 
 
+def test_older_study_has_no_loss_from_demand(small) -> None:
+    countries = small.to_arrow_tables(small.make_frames())["countries"]
+    older = conform_to_schema("countries", countries.drop_columns("demand_loss"), is_stored=True)
+    assert older["demand_loss"].to_pylist() == [0.0] * len(countries)
+
+
 @pytest.mark.parametrize("column", ["alignment", "margin", "trust", "accepts_ties"])
 def test_new_table_needs_every_column_and_value(small, column: str) -> None:
     countries = small.to_arrow_tables(small.make_frames())["countries"]

@@ -16,7 +16,7 @@ from sim.common.utils.formatting import join_words
 _SMALLEST_LIKELY_PERCENTAGE = {
     "export_share": 1.0,
     "effort": 0.2,
-    **dict.fromkeys(("trade_loss", "coercion_loss", "tariff_loss", "war_loss", "economic_loss"), 0.1),
+    **dict.fromkeys(("trade_loss", "coercion_loss", "tariff_loss", "demand_loss", "war_loss", "economic_loss"), 0.1),
 }
 """For columns in per cent, the number below which a bare constant was probably meant as a share."""
 
