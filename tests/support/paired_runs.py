@@ -34,11 +34,14 @@ def build_factory(policies, base, end, sets=(), columns=ALL_COLUMNS, **entries):
 
 
 class Runs:
-    """Some runs of a scenario. The defaults suit relations that must hold exactly."""
+    """Some runs of a scenario. The defaults suit relations that must hold exactly.
 
-    def __init__(self, *policies, base="status_quo", runs=3, end=2032, **options):
+    `drawn` replaces the draws of some parameters. It maps their full names to a value for each run.
+    """
+
+    def __init__(self, *policies, base="status_quo", runs=3, end=2032, drawn=None, **options):
         factory = build_factory(policies, base, end, **options)
-        batch, failures = simulate_world_batch(factory, np.arange(runs))
+        batch, failures = simulate_world_batch(factory, np.arange(runs), drawn)
         assert not failures, failures[0]
         self.tables = get_result_tables_of_scenario(factory, batch, 0)
         self.arrays = (batch.countries[0], batch.theatre[0], batch.flashpoints[0])

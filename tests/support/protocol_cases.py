@@ -24,5 +24,14 @@ def step_to_first_offer(*policies, end, **options):
     return model
 
 
+def setting(parameter, value, year):
+    return policy("set_parameter", year, parameter=parameter, value=value)
+
+
+def sign_treaty(code, year):
+    """Return the policies by which the US offers a country a treaty, and it signs."""
+    return policy("treaty_offer", year, countries=[code]), policy("decision", year, country=code, posture="ally")
+
+
 def war(flashpoint, year, us_response="stays_out", **fields):
     return policy("war", year, flashpoints=[flashpoint], us_response=us_response, **fields)
