@@ -172,6 +172,8 @@ class StepLabeller:
                 details.append(Message(singular if policy[field] == 1 else plural, number=f"{policy[field]:g}"))
         if get_builtin_type(policy) == "tariff" and policy.get("coverage", 1) < 1:
             details.append(Message("{number}% of exports", number=f"{100 * policy['coverage']:g}"))
+            if policy.get("sector"):
+                details.insert(0, f"“{policy['sector']}”")
         listed = join_commas(list(filter(None, details)))
         label = Message("{label} ({details})", label=self._name_policy(policy), details=listed)
         return label if edit.after else Message("removed: {label}", label=label)

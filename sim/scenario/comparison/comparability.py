@@ -83,8 +83,13 @@ def _find_period_mismatch(scenarios: Sequence[Scenario]) -> InputProblem | None:
 
     periods = "; ".join(f"{', '.join(names)}: {period}" for period, names in names_by_period.items())
     message = f"must cover the same years to be compared ({periods})"
-    only_end_differs = len({(scenario.start, scenario.step) for scenario in scenarios}) == 1
-    if only_end_differs:
-        ends = [scenario.end for scenario in scenarios]
-        message += f"; use --until {max(ends)} to lengthen the shorter, or --until {min(ends)} to shorten the longer"
+    if len({scenario.start for scenario in scenarios}) == 1:
+        ends = {scenario.end for scenario in scenarios}
+        steps = {scenario.step for scenario in scenarios}
+        if len(ends) > 1:
+            message += (
+                f"; use --until {max(ends)} to lengthen the shorter, or --until {min(ends)} to shorten the longer"
+            )
+        if len(steps) > 1:
+            message += f"; use --set step={min(steps):g} to give all the same step"
     return InputProblem(SourceLocation("scenarios"), "", message)

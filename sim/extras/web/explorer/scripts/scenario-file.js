@@ -100,8 +100,8 @@ export function toYaml({ policies = [], countries, ...settings }, comments = [],
  */
 function resolveBaseline() {
   const baseline = state.customBaseline ?? data.files[BASELINE];
-  // A built-in scenario takes the last year of the file that it is compared with.
-  const isShared = (/** @type {string} */ key) => key === "horizon" && Boolean(currentScenario().horizon);
+  // A built-in scenario takes the last year and the step of the file that it is compared with.
+  const isShared = (/** @type {string} */ key) => ["horizon", "step"].includes(key) && key in currentScenario();
   const keys = Object.keys(baseline).filter((key) => !isShared(key));
   if (typeof baseline !== "string" && keys.join() !== "extends") return baseline;
   const name = typeof baseline === "string" ? baseline : baseline.extends;
