@@ -138,7 +138,7 @@ def test_and_or_not_bind_as_in_logic():
         (TARIFF % "when: member, while: member", "keep one", None),
         (TARIFF % "while: member, duration: 3", "remove 'duration'", None),
         (TARIFF % "end: 2030, duration: 3", "keep one", None),
-        (TARIFF % "when: member, end: 2026", "can never act", None),
+        (TARIFF % "when: member, start: 2026, end: 2026", "can never act", None),
         (TARIFF % f"when: {'(' * 200}member", "nested at most", None),
         (TARIFF % f"when: {'war or ' * 80}war", f"at most {MAX_CONDITION_LENGTH}", None),
         ("{type: war, flashpoints: [korea], while: crisis}", "use 'when'", None),

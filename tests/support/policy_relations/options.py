@@ -17,6 +17,7 @@ Entry = dict[str, Any]
 
 EVIDENCE = load_evidence()
 POLICY_TYPES = {get_policy_type_name(policy_type): policy_type for policy_type in BUILTIN_TYPES}
+LABEL_FIELDS = ("id", "sector")
 TIMING_FIELDS = ("start", "end", "when", "while", "duration")
 
 COUNTRIES = ["AUS", "JPN", "KOR", "PHL", "TWN", "VNM"]
@@ -39,9 +40,9 @@ class ParameterValues(NamedTuple):
 
 
 def list_options(kind: str) -> list[str]:
-    """Return the fields of a policy type, except its id and those that say when it acts."""
+    """Return the fields of a policy type, except those that name it or its goods, or say when it acts."""
     fields = list_accepted_fields(POLICY_TYPES[kind])
-    return [name for name in fields if name != "id" and name not in TIMING_FIELDS]
+    return [name for name in fields if name not in (*LABEL_FIELDS, *TIMING_FIELDS)]
 
 
 def accepts_field(kind: str, name: str) -> bool:
