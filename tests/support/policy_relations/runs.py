@@ -9,6 +9,7 @@ from typing import Any, NamedTuple
 import numpy as np
 
 from sim.errors import InputError
+from sim.model.recorder import ALL_COLUMNS, RecordedColumns
 from sim.scenario.loader import load_scenario
 from sim.scenario.models import Scenario
 from sim.studies.simulation.factory import ModelFactory
@@ -47,9 +48,14 @@ class Variant(NamedTuple):
             return False
         return True
 
-    def simulate(self) -> Columns:
-        """Return everything that the runs record. Raises `InputError` if the scenario is refused."""
-        return _simulate(str(self))
+    def list_places(self, column: str) -> list[str]:
+        """Return the countries or the flashpoints of a column, in the order of its values."""
+        scenario = self.load()
+        return list(scenario.include) if column.startswith("countries.") else sorted(scenario.evidence.flashpoints)
+
+    def simulate(self, run_count: int = RUN_COUNT, recorded: RecordedColumns = ALL_COLUMNS) -> Columns:
+        """Return what the runs record. Raises `InputError` if the scenario is refused."""
+        return _simulate(str(self), run_count, recorded)
 
 
 @lru_cache(maxsize=64)
@@ -58,10 +64,10 @@ def _load(text: str) -> Scenario:
 
 
 @lru_cache(maxsize=32)
-def _simulate(text: str) -> Columns:
+def _simulate(text: str, run_count: int, recorded: RecordedColumns) -> Columns:
     scenario = _load(text)
-    factory = ModelFactory(scenario.evidence, (scenario,), cache=_SHARED_DRAWS)
-    (model,) = factory.build_models(range(RUN_COUNT))
+    factory = ModelFactory(scenario.evidence, (scenario,), columns=recorded, cache=_SHARED_DRAWS)
+    (model,) = factory.build_models(range(run_count))
     record = model.run()
     tables = {"countries": record.countries, "theatre": record.theatre[:, None], "flashpoints": record.flashpoints}
     columns = {}
