@@ -26,7 +26,6 @@ class ColumnSpec:
         high: Largest allowed value, or None.
         missing: Whether values may be missing.
         legacy: Whether only older studies have the column.
-        if_absent: The value in older studies that lack the column, if it is known.
     """
 
     name: str
@@ -37,7 +36,6 @@ class ColumnSpec:
     high: float | None = None
     missing: bool = False
     legacy: bool = False
-    if_absent: float | None = None
 
 
 class ExtraColumnInfo(NamedTuple):

@@ -11,6 +11,7 @@ import pyarrow as pa
 import pyarrow.compute as pc
 
 from sim.common.schema.columns import ColumnSpec, TableSpec
+from sim.common.schema.migrations import ABSENT_VALUES
 from sim.common.schema.registry import find_table_schema, get_table_schema
 
 
@@ -97,11 +98,11 @@ def _remove_absent_legacy_columns(schema: TableSpec, table: pa.Table) -> TableSp
 
 
 def _fill_absent_columns(schema: TableSpec, table: pa.Table) -> pa.Table:
-    """Return a table with each column outside the key that it lacks. Its values are `if_absent`, or missing."""
+    """Return a table with each column outside the key that it lacks. Its values are missing unless known."""
     present = set(table.column_names)
     for column in schema.columns:
         if column.name not in present and column.name not in schema.key:
-            value = pa.scalar(column.if_absent, arrow_type(column))
+            value = pa.scalar(ABSENT_VALUES.get((schema.name, column.name)), arrow_type(column))
             table = table.append_column(column.name, pa.repeat(value, len(table)))
     return table
 
