@@ -36,6 +36,7 @@ RELEASES = (
     "ac3582a",
     "7ed0aa5",
     "f025742",
+    "fda5c23",
 )
 Program = Callable[..., str]
 
