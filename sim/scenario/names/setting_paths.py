@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from pathlib import Path
 from string import ascii_uppercase
 from typing import NamedTuple
 
@@ -66,6 +67,7 @@ def select_scenarios(
     if by_letter and len(selected) != 1:  # a scenario called B may be compared with itself
         selected = by_letter
     selected = selected or [index for index in positions if names[index] == match_scenario_name(prefix, names)]
+    selected = selected or [index for index, source in enumerate(sources) if source == str(Path(prefix).absolute())]
     if not selected:
         message = f"'{prefix}' is not one of the scenarios"
         if len(names) == 1:
