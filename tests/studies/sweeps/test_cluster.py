@@ -7,17 +7,21 @@ from __future__ import annotations
 
 import json
 import logging
+import os
+import signal
 import subprocess
 import sys
 import warnings
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack, contextmanager
 from dataclasses import replace
+from importlib.metadata import version
 from pathlib import Path
 from types import SimpleNamespace
 from typing import Any
 
 import pytest
+from distributed import LocalCluster
 from long_run import wait_until
 
 from sim.errors import InputError, RunFailed
@@ -224,6 +228,76 @@ def test_late_workers_are_used_and_lost_scheduler_keeps_finished_units(
                 run_pending_sweep_units(sweep, store, evidence, None, progress, cluster.run_units)
     assert notes == [f"{address} has no workers; waiting for one"]
     assert 3 <= len(store.find_finished_units()) < 8
+
+
+@pytest.mark.skipif(os.name != "posix", reason="Windows cannot suspend a process with a signal")
+@pytest.mark.parametrize("request_name", ["gather", pytest.param("nthreads", marks=pytest.mark.release)])
+def test_frozen_scheduler_stops_the_sweep_and_keeps_finished_units(
+    sweep: PreparedSweep, evidence: Evidence, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, request_name: str
+) -> None:
+    store, file = SweepCheckpoint.create(tmp_path, sweep), tmp_path / "scheduler.json"
+    with dask("scheduler", "--host", "127.0.0.1", "--port", "0", "--scheduler-file", str(file)) as process:
+        wait_until(process, lambda: read_scheduler_address(file) is not None)
+        address = read_scheduler_address(file)
+        worker = dask("worker", address, "--nthreads", "1", "--host", "127.0.0.1", "--no-nanny")
+        send = getattr(dask_runner.DaskClientWithTimeout, request_name)
+
+        def freeze_and_send(client: Any, *arguments: Any) -> Any:
+            is_empty = arguments == ([],)  # the client answers an empty `gather` itself
+            if store.find_finished_units() and not is_empty:
+                monkeypatch.setattr(dask_runner, "REQUEST_TIMEOUT_SECONDS", 0.5)
+                process.send_signal(signal.SIGSTOP)
+            return send(client, *arguments)
+
+        monkeypatch.setattr(dask_runner.DaskClientWithTimeout, request_name, freeze_and_send)
+        monkeypatch.setattr(dask_runner, "POLL_SECONDS", 0.01)
+        expected = rf"{address} has stopped responding.*pactsim sweep --resume"
+        with worker, DaskSweepExecutor(address, None, print) as cluster, pytest.raises(RunFailed, match=expected):
+            run_pending_sweep_units(sweep, store, evidence, None, remote_executor=cluster.run_units)
+    assert 1 <= len(store.find_finished_units()) < 8
+
+
+def test_unit_that_times_out_is_not_repeated_forever(
+    sweep: PreparedSweep, evidence: Evidence, cluster: DaskSweepExecutor, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(dask_runner, "TASK_EXPRESSION", "exec('raise TimeoutError')")
+    with pytest.raises(RunFailed, match=r"unit 1 of 8 failed 3 times.*timed out"):
+        list(cluster.run_units(sweep, evidence, [0], DeferredInterrupt()))
+
+
+@pytest.fixture
+def idle_cluster() -> Iterator[LocalCluster]:
+    """A cluster without workers, whose scheduler runs in this process."""
+    with dask_runner.start_local_dask_cluster(0) as prepared:
+        yield prepared
+
+
+def reject_arguments(**arguments: Any) -> None:
+    """Fail as a scheduler does when a client of another version sends other arguments."""
+    raise TypeError("got an unexpected keyword argument")
+
+
+def test_sweep_stops_if_a_later_scheduler_drops_every_task(
+    sweep: PreparedSweep, evidence: Evidence, idle_cluster: LocalCluster
+) -> None:
+    idle_cluster.scheduler.stream_handlers["update-graph"] = reject_arguments
+    expected = rf"failed 3 times.*check that it has Dask {version('dask')}"
+    address = idle_cluster.scheduler_address
+    with DaskSweepExecutor(address, None, print) as cluster, pytest.raises(RunFailed, match=expected):
+        list(cluster.run_units(sweep, evidence, [0], DeferredInterrupt()))
+
+
+def test_earlier_scheduler_is_reported_as_bad_input(idle_cluster: LocalCluster) -> None:
+    idle_cluster.scheduler.handlers["identity"] = reject_arguments
+    expected = rf"--scheduler tcp://.*has Dask {version('dask')}"
+    with pytest.raises(InputError, match=expected), DaskSweepExecutor(idle_cluster.scheduler_address, None, print):
+        pass
+
+
+def test_tls_without_certificates_is_reported_as_bad_input(idle_cluster: LocalCluster) -> None:
+    address = idle_cluster.scheduler_address.replace("tcp://", "tls://")
+    with pytest.raises(InputError, match=r"--scheduler tls://.*TLS settings"), DaskSweepExecutor(address, None, print):
+        pass
 
 
 def test_changed_evidence_is_not_sent(sweep: PreparedSweep, evidence: Evidence) -> None:
