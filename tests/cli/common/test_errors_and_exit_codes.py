@@ -7,11 +7,13 @@ import json
 import os
 import subprocess
 import sys
+import tomllib
 from pathlib import Path
 
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
+from packaging.requirements import Requirement
 
 from sim.cli import main
 from sim.cli.terminal import print_errors, print_json, run_with_error_handling
@@ -93,6 +95,36 @@ def test_broken_pipe_is_ignored_only_for_standard_streams(act: str, leaves: bool
         if leaves:
             run.stdout.close()
         assert run.wait(60) == code
+
+
+@pytest.mark.end_to_end
+@pytest.mark.skipif(os.name != "posix", reason="needs a POSIX shell")
+@pytest.mark.parametrize(
+    ("arguments", "code", "prints"),
+    [
+        ("scenarios >&-", 0, False),
+        ("scenarios --json >&-", 0, False),
+        ("--help >&-", 0, False),
+        ("check asian_nato 2>&-", 0, True),
+        ("check asian_natto 2>&-", 2, False),
+    ],
+)
+def test_closed_stream_changes_no_exit_code(tmp_path: Path, arguments: str, code: int, prints: bool) -> None:
+    command = ["sh", "-c", f'"$0" -m sim.cli {arguments}', sys.executable]
+    done = subprocess.run(command, cwd=tmp_path, capture_output=True, text=True, timeout=120)
+    assert (done.returncode, bool(done.stdout), done.stderr) == (code, prints, "")
+
+
+def test_unknown_option_gets_plain_suggestions(capsys: pytest.CaptureFixture[str]) -> None:
+    assert main(["compare", "--runz"]) == 2
+    assert "no such option: --runz (Possible options: --rank, --runs, --until)\n" in capsys.readouterr().err
+
+
+def test_typer_that_garbles_suggestions_is_not_allowed() -> None:
+    """Version 0.26.0 prints them as a tuple."""
+    project = tomllib.loads((SEEDS.parent / "pyproject.toml").read_text(encoding="utf-8"))["project"]
+    (typer,) = (each for each in map(Requirement, project["dependencies"]) if each.name == "typer")
+    assert "0.26.0" not in typer.specifier
 
 
 @pytest.mark.parametrize("encoding", ["ascii", "cp1252", "utf-8"])

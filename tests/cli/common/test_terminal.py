@@ -62,3 +62,10 @@ def test_narrow_console_has_descriptions_below_names(
     lines = run_cli(command, COLUMNS="20").out.splitlines()
     assert lines[lines.index(name) + 1].startswith(description)
     assert max(map(len, lines)) <= 20
+
+
+@pytest.mark.parametrize("columns", ["1", "26"])
+def test_claims_of_a_lever_are_listed_in_a_very_narrow_console(run_cli: RunCli, columns: str) -> None:
+    result = run_cli("levers", "formal_pact", COLUMNS=columns)
+    assert result.code == 0
+    assert "Relatedclaims" in "".join(result.out.split())
