@@ -65,49 +65,49 @@ pactsim explain asian_nato JPN --year 2030 --until 2031 --against status_quo --w
     choice_gaps:
       rows: 70
       columns: [scenario, year, country, leading, other, term, mean, low, high, flip, worlds]
-      content: 2226df27
+      content: 90683c4e
     choice_postures:
       rows: 9
       columns: [scenario, year, country, posture, available, best, chosen, mean, low, high, margin]
-      content: 5f701d4d
+      content: 4050f17e
     choice_terms:
       rows: 90
       columns: [scenario, year, country, posture, term, mean, low, high]
-      content: 3916b6d0
+      content: 3c4de07a
     choices:
       rows: 36
       columns: [scenario, replicate, year, country, posture, utility, probability, held, refused]
-      content: 3bc3317b
+      content: 7207c4e4
     countries:
       rows: 576
       columns: [scenario, replicate, year, country, posture, signed, member, side, trust, effort, capability, gdp,
         deterrence, coercion_loss, tariff_loss, trade_loss, government, nuclear, changed, minilaterals, margin,
         fallen, attack_risk, conquest_risk, war, war_loss, alignment, cooperation, reputation, reliability, sanction,
         export_share, median_age, accepts_ties, utility, utility_security, utility_yielding, utility_trade, utility_market,
-        utility_demands, utility_home, utility_unexplained, economic_loss, blockade, expected_conquests]
-      content: 8232b359
+        utility_demands, utility_home, utility_unexplained, economic_loss, blockade, expected_conquests, demand_loss]
+      content: 1f49480a
     draws:
-      rows: 1600
+      rows: 1608
       columns: [replicate, parameter, value]
-      content: efcb63a2
+      content: 5483cc8b
     drift:
       rows: 112
       columns: [scenario, replicate, year, country, cause, value]
-      content: 795c7e56
+      content: a928506a
     drift_causes:
       rows: 30
       columns: [scenario, year, country, cause, mean, low, high]
-      content: 79020fe4
+      content: 51add0b2
     drift_indicators:
       rows: 4
       columns: [scenario, year, country, alignment, side, cooperation, trust, reputation, export_share, sanction,
         median_age]
-      content: 24a13e89
+      content: 5b003332
     effect_parts:
       rows: 19
       columns: [outcome, scope, split, position, part, label, level_a, difference, ci_low, ci_high, worlds, phrase,
         note]
-      content: 92726fce
+      content: cd4fb0d0
     failures:
       rows: 0
       columns: [scenario, replicate, error, traceback]
@@ -116,7 +116,7 @@ pactsim explain asian_nato JPN --year 2030 --until 2031 --against status_quo --w
       rows: 192
       columns: [scenario, replicate, year, flashpoint, deterrence, provocation, hazard, severity, expected_wars,
         defended]
-      content: 4a77a912
+      content: 43f817a9
     flips:
       rows: 30
       columns: [scenario, knob, meaning, unit, now, posture, needed, rival, country, year, offered, towards, level_a,
@@ -127,9 +127,9 @@ pactsim explain asian_nato JPN --year 2030 --until 2031 --against status_quo --w
       columns: [scenario, year, hub_blocks]
       content: 86501d6d
     numbers:
-      rows: 802
+      rows: 806
       columns: [scenario, path, low, value, high, first, set_for, set_to, unit, meaning]
-      content: 4cbf2126
+      content: 3b854d2f
     politics:
       rows: 0
       columns: [scenario, country, part, meaning, value, worlds, year, median]
@@ -137,14 +137,14 @@ pactsim explain asian_nato JPN --year 2030 --until 2031 --against status_quo --w
     terms:
       rows: 324
       columns: [scenario, replicate, year, country, posture, available, term, value]
-      content: cb4fd728
+      content: 47b8779d
     theatre:
       rows: 48
       columns: [scenario, replicate, year, administration, pact_offered, pact_in_force, signatories, members, hub_side_share,
         challenger_side_share, unaligned_share, polarisation, mean_trust, hub_capability, challenger_capability,
         assertiveness, mean_tie, hub_fights, hub_blocks, tie_strength, hub_wars, allied_forces, usable_bases, hub_gdp,
         challenger_gdp]
-      content: 27b9fbe8
+      content: 48d1ea2a
 pactsim explain asian_nato all --until 2028 --worlds 2 --no-figures --json:
   exit: 0
   json:
@@ -182,44 +182,44 @@ pactsim explain asian_nato all --until 2028 --worlds 2 --no-figures --json:
     choice_gaps:
       rows: 320
       columns: [scenario, year, country, leading, other, term, mean, low, high, flip, worlds]
-      content: 3617573d
+      content: bba0beaf
     choice_postures:
       rows: 44
       columns: [scenario, year, country, posture, available, best, chosen, mean, low, high, margin]
-      content: 6a4faadd
+      content: 92ceff8a
     choice_terms:
       rows: 440
       columns: [scenario, year, country, posture, term, mean, low, high]
-      content: 0af93712
+      content: 4252d54c
     choices:
       rows: 88
       columns: [scenario, replicate, year, country, posture, utility, probability, held, refused]
-      content: 32b2551d
+      content: 916d426d
     countries:
       rows: 72
       columns: [scenario, replicate, year, country, posture, signed, member, side, trust, effort, capability, gdp,
         deterrence, coercion_loss, tariff_loss, trade_loss, government, nuclear, changed, minilaterals, margin,
         fallen, attack_risk, conquest_risk, war, war_loss, alignment, cooperation, reputation, reliability, sanction,
         export_share, median_age, accepts_ties, utility, utility_security, utility_yielding, utility_trade, utility_market,
-        utility_demands, utility_home, utility_unexplained, economic_loss, blockade, expected_conquests]
-      content: 870d3f20
+        utility_demands, utility_home, utility_unexplained, economic_loss, blockade, expected_conquests, demand_loss]
+      content: 663168a4
     draws:
-      rows: 800
+      rows: 804
       columns: [replicate, parameter, value]
-      content: 61a538e1
+      content: 97669fc4
     drift:
       rows: 336
       columns: [scenario, replicate, year, country, cause, value]
-      content: bfa5f294
+      content: d3ab43bf
     drift_causes:
       rows: 180
       columns: [scenario, year, country, cause, mean, low, high]
-      content: ee100081
+      content: 16961a43
     drift_indicators:
       rows: 24
       columns: [scenario, year, country, alignment, side, cooperation, trust, reputation, export_share, sanction,
         median_age]
-      content: d9fa6aa8
+      content: 93244d09
     failures:
       rows: 0
       columns: [scenario, replicate, error, traceback]
@@ -228,20 +228,20 @@ pactsim explain asian_nato all --until 2028 --worlds 2 --no-figures --json:
       rows: 24
       columns: [scenario, replicate, year, flashpoint, deterrence, provocation, hazard, severity, expected_wars,
         defended]
-      content: 1bbf4fdf
+      content: 469bb378
     flips:
       rows: 152
       columns: [scenario, knob, meaning, unit, now, posture, needed, rival, country, year, offered, towards, level_a,
         level_b, difference, ci_low, ci_high, worlds, sets]
-      content: 0f0b8fe1
+      content: '58675720'
     hub_consent:
       rows: 1
       columns: [scenario, year, hub_blocks]
       content: b01f57cc
     numbers:
-      rows: 401
+      rows: 403
       columns: [scenario, path, low, value, high, first, set_for, set_to, unit, meaning]
-      content: df35e3fb
+      content: '28728622'
     politics:
       rows: 4
       columns: [scenario, country, part, meaning, value, worlds, year, median]
@@ -249,14 +249,14 @@ pactsim explain asian_nato all --until 2028 --worlds 2 --no-figures --json:
     terms:
       rows: 792
       columns: [scenario, replicate, year, country, posture, available, term, value]
-      content: 274ba0a7
+      content: ad07c6eb
     theatre:
       rows: 6
       columns: [scenario, replicate, year, administration, pact_offered, pact_in_force, signatories, members, hub_side_share,
         challenger_side_share, unaligned_share, polarisation, mean_trust, hub_capability, challenger_capability,
         assertiveness, mean_tie, hub_fights, hub_blocks, tie_strength, hub_wars, allied_forces, usable_bases, hub_gdp,
         challenger_gdp]
-      content: ca501578
+      content: 24030fdf
 pactsim explain asian_nato JPN --year 2030 --until 2031 --against status_quo --worlds 4 --no-figures --results plain:
   exit: 0
   text:

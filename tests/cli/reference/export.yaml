@@ -18,21 +18,21 @@ pactsim export results/run-* --table countries --table levels --json:
   files: [run-us_retreat-*-csv/codebook.md]
   tables:
     codebook:
-      rows: 53
+      rows: 54
       columns: [table, variable, name, label, unit, definition, type, low, high, missing, key]
-      content: 3c90a757
+      content: 37a310e9
     countries:
       rows: 240
       columns: [scenario, replicate, year, country, posture, signed, member, side, trust, effort, capability, gdp,
         deterrence, coercion_loss, tariff_loss, trade_loss, government, nuclear, changed, minilaterals, margin,
         fallen, attack_risk, conquest_risk, war, war_loss, alignment, cooperation, reputation, reliability, sanction,
         export_share, median_age, accepts_ties, utility, utility_security, utility_yielding, utility_trade, utility_market,
-        utility_demands, utility_home, utility_unexplained, economic_loss, blockade, expected_conquests]
-      content: e6a72aa6
+        utility_demands, utility_home, utility_unexplained, economic_loss, blockade, expected_conquests, demand_loss]
+      content: 6cbf1d8e
     levels:
-      rows: 714
+      rows: 727
       columns: [scenario, outcome, kind, scope, mean, low, high, worlds]
-      content: 62d78ba1
+      content: 8e9b287c
 pactsim export results/run-* --format stata --table levels -o stata --json:
   exit: 0
   json: as in a call above
