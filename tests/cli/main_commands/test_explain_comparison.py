@@ -172,13 +172,13 @@ def test_the_hint_explains_a_changed_chance(run_cli):
     assert (total["part"], first["part"]) == ("total", "terms")
 
 
-def test_a_headline_on_spending_gets_no_hint_that_would_repeat_it(run_cli):
+def test_a_headline_on_spending_is_explained_by_the_demand(run_cli):
     result = run_cli("compare", "status_quo", "--set", "burden_demand.target=6", *QUICK, "--runs", "40")
     headline = r"Mean defence spending to \d+ differs most in (.*?): (\S+)% of GDP, instead of (\S+)%"
     country, after, before = re.search(headline, " ".join(result.out.split())).groups()
-    assert "Why:" not in result.out
-    finding = read_screen(run_cli("explain", "latest", "--no-figures")).partition("\n")[0]
-    size = re.search(rf"{country}: (\S+) higher", finding)[1]
+    assert re.search(r"Why: .* --outcome effort.mean", result.out)
+    finding = " ".join(run_cli("explain", "latest", "--no-figures").out.split())
+    size = re.match(rf"(?i){country}'s? mean .*? is (\S+)% of GDP higher, mostly through demands by", finding)[1]
     assert float(size) == pytest.approx(float(after) - float(before), abs=0.0101)
 
 

@@ -11,7 +11,7 @@ The literature was read in abstracts or excerpts. The bases of the ranges are:
 
 - a1: the crises of 1954 and 1958 came with the US treaty. The size of `red_line` was set by this case.
 - a2, a8: the Strait was calm in 1959-79, and after the treaty ended.
-- a3, a4: of 54 experts, 39 opposed a pledge to defend Taiwan and 8 favoured it (Foreign Affairs, 2022).
+- a3, a4: of 54 respondents, 39 opposed a pledge to defend Taiwan and 8 favoured it (Foreign Affairs, 2022).
 - a5: the crises of 1995-96 and 2022 followed small US steps (Ross, 2000; CSIS, 2022).
 - a6, a9: a treaty is no declaration of independence, and conventional arms are no stated red line.
 - a7, c1: defence pacts deter (Johnson and Leeds, 2011), but new ones brought more disputes before 1945 (Kenwick,

@@ -44,7 +44,7 @@ def pact() -> sim.Comparison:
 
 @pytest.fixture(scope="module")
 def passing() -> sim.Comparison:
-    return sim.compare("status_quo", PASSING_TARIFF, replicates=40, workers=1)
+    return sim.compare("status_quo", PASSING_TARIFF, replicates=RUNS, workers=1)
 
 
 def read_wide(study: sim.Study, column: str, year: int, scenario: int = -1) -> pd.DataFrame:
@@ -253,7 +253,7 @@ def test_effect_that_fades_is_given_with_its_size_and_year(passing: sim.Comparis
     peak = f"South Korea {effects['KOR'][year]:.2f} in {year}".replace("-", "\N{MINUS SIGN}")
 
     assert f"Earlier effects fade: {peak}" in " ".join(str(passing).split())
-    assert peak in sim.answer({"scenario": PASSING_TARIFF, "worlds": 40, "explain": False})["say"]["lines"][-1]
+    assert peak in sim.answer({"scenario": PASSING_TARIFF, "worlds": RUNS, "explain": False})["say"]["lines"][-1]
     assert choose_country(passing.material, build_summary(passing.material)) == ("KOR", year)
 
 

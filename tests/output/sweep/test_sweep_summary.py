@@ -207,7 +207,12 @@ def test_headline_names_its_scenario(two_scenarios):
     after = read_means(two_scenarios, "alignment.end", "TWN")[-1]
     assert "The pact's chance by 2031 in “Asian NATO” is" in text
     assert re.search(rf"in “Status quo” is \S+ at 0%, and {after:.2f} at 50%", text)
-    assert text.count("“Asian NATO” instead of “Status quo” changes") == 1
+
+
+@pytest.mark.slow
+def test_clear_difference_between_scenarios_is_stated_once():
+    study = sim.sweep("status_quo", "us_retreat", vary={"tariff": [0, 50]}, replicates=RUNS, sets=SHORT, workers=1)
+    assert " ".join(lay_out(study.material)).count("“US retreat” instead of “Status quo” changes") == 1
 
 
 @pytest.mark.slow
