@@ -7,40 +7,45 @@ from dataclasses import replace
 import numpy as np
 
 from sim.common.schema.outcomes.builtin import CONQUERED_AT_END, EXPECTED_CONQUESTS
-from sim.output.compare.answer.country_rows import (
-    INDEXED,
-    MIN_POSTURE_SHARE,
-    MIN_REGIONAL_CHANGE,
-    PROFILE,
-    label_alignment,
-    label_willingness,
-    list_country_rows,
-)
+from sim.common.utils.messages import capitalize_first
+from sim.output.compare.answer.country_rows import CAPABILITY, TRUST, label_willingness, list_country_rows
 from sim.output.compare.answer.focus import scope_outcome
-from sim.output.compare.answer.rows import rounds_to_zero
 from sim.output.compare.answer.standings import MEMBER
-from sim.output.sweep.leading_effects import EffectFinder
+from sim.output.compare.answer.subjects import name_subject
 from sim.output.sweep.outcomes import SweptOutcome
 from sim.output.sweep.pact_offers import find_fixed_year_of_offer
 from sim.output.sweep.row_reader import SweepRowReader
 from sim.output.sweep.summary_parts import SweepRow, SweepSummary
-from sim.studies.analysis.main_outcomes import ECONOMIC_LOSS, PACT_CHANCES
+from sim.studies.analysis.main_outcomes import ALIGNMENT, ECONOMIC_LOSS
 from sim.studies.analysis.results import StudyResults
 from sim.studies.sweeps.overview import WILLING
+
+MEAN_TRUST = "trust.mean"
 
 
 def read_country_rows(reader: SweepRowReader, code: str) -> list[tuple[SweepRow, str]]:
     """Return the rows of a country that a grid has measured, each with its posture if it is the share of one."""
-    member = SweptOutcome.from_scoped(scope_outcome(reader.results, f"posture.{MEMBER}.end", code))
-    has_members = bool((reader.read(member, "").means > 0).any())
+    results = reader.results
+    member = SweptOutcome.from_scoped(scope_outcome(results, f"posture.{MEMBER}.end", code))
+    has_members = _is_held(reader.read(member, ""))
+    listed = list_country_rows(results, code, _find_conquest_outcome(reader, code), has_members=has_members)
     rows = []
-    conquests = _find_conquest_outcome(reader, code)
-    listed = list_country_rows(reader.results, code, conquests, has_members=has_members)
     for selected, label, posture in listed:
-        rows.append((reader.read(SweptOutcome.from_scoped(selected), label), posture))
+        is_heading = selected.outcome.name == ALIGNMENT
+        label = capitalize_first(name_subject(results, selected)) if is_heading else f"  {label}"
+        row = reader.read(SweptOutcome.from_scoped(selected), label)
+        if selected.outcome.name == TRUST and np.isnan(row.means).all():  # an older sweep has only the mean
+            mean = SweptOutcome.from_scoped(scope_outcome(results, MEAN_TRUST, code))
+            row = reader.read(mean, results.insert_power_names("  Mean trust in {hub}, 0 to 1"))
+        rows.append((row, posture))
     willing = replace(member, outcome=replace(member.outcome, name=WILLING, decimals=0))
-    rows.append((reader.read(willing, label_willingness(find_fixed_year_of_offer(reader.results))), ""))
+    rows.append((reader.read(willing, f"  {label_willingness(find_fixed_year_of_offer(results))}"), ""))
     return [(row, posture) for row, posture in rows if not np.isnan(row.means).all()]
+
+
+def _is_held(row: SweepRow) -> bool:
+    """Return whether any run of a point or of a baseline ends in a row's posture."""
+    return any((shares > 0).any() for shares in (row.means, row.baselines) if shares is not None)
 
 
 def _find_conquest_outcome(reader: SweepRowReader, code: str) -> str:
@@ -52,31 +57,16 @@ def _find_conquest_outcome(reader: SweepRowReader, code: str) -> str:
     return EXPECTED_CONQUESTS.name
 
 
-def narrow_to_country(
-    results: StudyResults, summary: SweepSummary, code: str, *, with_others: bool, with_profile: bool = False
-) -> SweepSummary:
-    """Keep a country's alignment and postures, and its other rows that move; then also those of others."""
-    reader = SweepRowReader(results)
-    finder = EffectFinder(results, reader.factors)
-    rows: list[SweepRow] = []
-    for row, posture in read_country_rows(reader, code):
+def narrow_to_country(results: StudyResults, summary: SweepSummary, code: str) -> SweepSummary:
+    """Replace the countries by the fixed rows of one. The summary's other outcomes follow them."""
+    rows = {}
+    for row, posture in read_country_rows(SweepRowReader(results), code):
         name = row.selected.outcome.name
-        if name in (*INDEXED, ECONOMIC_LOSS):
-            row = row.relate_to_baseline(as_index=name in INDEXED)
-        effect = finder.locate(row) if finder.axes else None
-        moves = effect and effect.change.is_clear and not rounds_to_zero(row.selected.outcome, effect.size)
-        is_held = not with_others and posture and (row.means >= MIN_POSTURE_SHARE).any()
-        if not rows or moves or is_held or name == WILLING or (with_profile and name in PROFILE):
-            rows.append(row)
-
-    if with_others:
-        others = [replace(row, label=label_alignment(results, row.selected.scope)) for row in summary.countries]
-        others += [row for row in summary.outcomes if row.selected.key != "effort.mean" or row.is_requested]
-        shown = {row.selected.key for row in rows}
-        for row in others:
-            effect = finder.find([row])
-            is_large = effect is not None and effect.size >= MIN_REGIONAL_CHANGE * abs(effect.change.before)
-            is_expected = row.is_requested or row.selected.key in PACT_CHANCES
-            if row.selected.key not in shown and (is_large or is_expected):
-                rows.append(row)
-    return replace(summary, countries=(), outcomes=tuple(rows))
+        if name in (CAPABILITY, ECONOMIC_LOSS):
+            row = row.relate_to_baseline(as_index=name == CAPABILITY)
+        if not posture or _is_held(row):
+            rows[row.selected.key] = row
+    for row in summary.outcomes:
+        if row.selected.key != "effort.mean" or row.is_requested:  # as in a comparison, costs are shown by country
+            rows.setdefault(row.selected.key, row)
+    return replace(summary, countries=(), outcomes=tuple(rows.values()))

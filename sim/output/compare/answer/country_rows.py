@@ -1,4 +1,4 @@
-"""The rows of the screen about one country, which comparisons, sweeps and `--country` share."""
+"""The fixed rows about one country, which comparisons, sweeps and `--country` share."""
 
 from __future__ import annotations
 
@@ -8,37 +8,32 @@ from typing import NamedTuple
 from sim.common.schema.outcomes.builtin import EXPECTED_CONQUESTS
 from sim.common.schema.outcomes.resolver import ScopedOutcome
 from sim.common.schema.tables import CONQUERED
-from sim.common.utils.formatting import MINUS
-from sim.common.utils.messages import capitalize_first
+from sim.common.utils.formatting import MINUS, MISSING_VALUE, PERCENT, format_outcome_difference, format_outcome_value
 from sim.output.compare.answer.focus import scope_outcome
-from sim.output.compare.answer.parts import MARKS_LEGEND
+from sim.output.compare.answer.futures import find_faded_peak, list_yearly_effects
+from sim.output.compare.answer.parts import MARKS_LEGEND, PEAK_MARK
+from sim.output.compare.answer.rows import build_change, format_effect
 from sim.output.compare.answer.standings import ALLY
-from sim.output.compare.answer.subjects import name_subject
 from sim.studies.analysis.main_outcomes import ALIGNMENT, ECONOMIC_LOSS
 from sim.studies.analysis.results import StudyResults
 
+TRUST = "trust.end"
 CAPABILITY = "capability.end"
-INDEXED = ("gdp.end", CAPABILITY)
-"""The measures that are shown as an index of the baseline's level."""
 
 MIN_POSTURE_SHARE = 0.05
-"""With `--country`, a posture has a row, even if it does not move, once the country holds it in this share of runs."""
+"""A headline says that a country goes either way if each side gains this share of runs."""
 
-MIN_REGIONAL_CHANGE = 0.01
-"""A row of the region is shown if it changes by this share of its level."""
+PERIODS_NOTE = "Spending is the mean of all years, GDP lost is their total."
 
-OWN_REST_NOTE = "Other measures are shown only if they clearly change; --outcome shows any."
-
-PROFILE = ("trust.mean", "effort.mean", CAPABILITY, "nuclear.end")
-"""The measures that `--country` shows even if they do not change."""
-
+# The label and the decimals of each measure. Trust, exports and forces are the drivers of alignment.
 _MEASURES = {
-    "trust.mean": ("Mean trust in {hub}, 0 to 1", 2),
-    "effort.mean": ("Defence spending, % of GDP", 2),
-    "gdp.end": ("GDP before losses, baseline = 100", 0),
-    CAPABILITY: ("Capability, baseline = 100", 0),
-    "nuclear.end": ("Nuclear-armed, % of runs", 0),
+    ALIGNMENT: ("Alignment", 2),
+    TRUST: ("Trust in {hub}, 0 to 1", 2),
+    "export_share.end": ("Exports to {challenger}, % of all", 1),
+    CAPABILITY: ("Forces, baseline = 100", 0),
+    "effort.mean": ("Mean spending, % of GDP", 2),
     ECONOMIC_LOSS: ("Extra GDP lost, % of a year", 1),
+    "nuclear.end": ("Nuclear-armed, % of runs", 0),
 }
 
 
@@ -50,41 +45,77 @@ class CountryRow(NamedTuple):
     posture: str = ""
 
 
+class CountryCells(NamedTuple):
+    """A country's level in the baseline and in the scenario, the effect, and the peak of an effect that has faded."""
+
+    before: str = MISSING_VALUE
+    after: str = MISSING_VALUE
+    effect: str = MISSING_VALUE
+    peak: str = ""
+    peak_year: int | None = None
+
+
 def list_country_rows(results: StudyResults, code: str, conquests: str, *, has_members: bool) -> list[CountryRow]:
-    """List a country's alignment, its postures from the hub's side down, its `conquests`, and its other measures."""
-
-    def build(name: str, label: str, decimals: int, posture: str = "") -> CountryRow:
-        selected = scope_outcome(results, name, code)
-        return CountryRow(replace(selected, outcome=replace(selected.outcome, decimals=decimals)), label, posture)
-
-    rows = [build(ALIGNMENT, label_alignment(results, code), 2)]
+    """List a country's measures, its postures from the hub's side down, and the outcome `conquests`."""
+    listed = [(name, label, decimals, "") for name, (label, decimals) in _MEASURES.items()]
     for posture in [name for name in reversed(results.postures) if name != CONQUERED]:
-        label = results.posture_label(posture)
-        if has_members and posture == ALLY:
-            label += ", no pact"
-        rows.append(build(f"posture.{posture}.end", f"  {label}, % of runs", 0, posture))
-    if conquests == EXPECTED_CONQUESTS.name:
-        rows.append(build(conquests, "  Expected conquest, % of runs", 1, CONQUERED))
+        label = results.posture_label(posture) + (", no pact" if has_members and posture == ALLY else "")
+        listed.append((f"posture.{posture}.end", f"{label}, % of runs", 0, posture))
+    label = "Expected conquest" if conquests == EXPECTED_CONQUESTS.name else results.posture_label(CONQUERED)
+    listed.append((conquests, f"{label}, % of runs", 1, CONQUERED))
+
+    rows = []
+    for name, label, decimals, posture in listed:
+        if name in results.outcomes and name not in results.custom_outcomes:  # a user's outcome may displace it
+            selected = scope_outcome(results, name, code)
+            selected = replace(selected, outcome=replace(selected.outcome, decimals=decimals))
+            rows.append(CountryRow(selected, results.insert_power_names(label), posture))
+    return rows
+
+
+def read_country_cells(results: StudyResults, scenario: str, selected: ScopedOutcome) -> CountryCells:
+    """Format a country's outcome in a comparison. The study may lack it, or a scripted conquest may void it."""
+    outcome, code = selected.outcome, selected.scope
+    path = list_yearly_effects(results, scenario, outcome.column, code) if outcome.when == "end" else []
+    if outcome.name == CAPABILITY:  # only `paths` has it
+        path = [
+            {**row, **{key: 100 * row[key] / size for key in ("mean", "difference", "ci_low", "ci_high")}}
+            for row in path
+            if (size := row["mean"] - row["difference"]) > 0
+        ]
+        row = {**path[-1], "level_a": 100, "level_b": path[-1]["mean"]} if path else None
     else:
-        rows.append(build(conquests, f"  {results.posture_label(CONQUERED)}, % of runs", 0, CONQUERED))
-    for name, (label, decimals) in _MEASURES.items():
-        if name in results.outcomes:  # a user's outcome may have displaced it
-            rows.append(build(name, f"  {results.insert_power_names(label)}", decimals))
-    return [row for row in rows if row.selected.outcome.name not in results.custom_outcomes]
+        row = results.effect_rows(outcome.name, scenario, "country").get(code)
+    if row is None:
+        return CountryCells()
+
+    before, after = (format_outcome_value(outcome, row[key]).removesuffix(PERCENT) for key in ("level_a", "level_b"))
+    if outcome.name == ECONOMIC_LOSS:  # the base year's tariffs count as no loss, so a level would mislead
+        before = after = ""
+    cells = CountryCells(before, after, format_effect(outcome, build_change(outcome, row)))
+    if peak := find_faded_peak(results, outcome, path, row["difference"]):
+        return cells._replace(peak=format_outcome_difference(outcome, peak["difference"]), peak_year=int(peak["year"]))
+    return cells
 
 
-def label_alignment(results: StudyResults, code: str) -> str:
-    """Label the row of a country's alignment."""
-    return capitalize_first(name_subject(results, scope_outcome(results, ALIGNMENT, code)))
+def format_trust(results: StudyResults, scenario: str, code: str) -> str:
+    """Format a country's final trust in a run. A comparison gives the effect on it, or the peak of one that passes."""
+    level = results.level_rows(scenario, TRUST, "country").get(code)
+    if level is None or TRUST in results.custom_outcomes:
+        return MISSING_VALUE
+    selected = scope_outcome(results, TRUST, code)
+    if not results.is_comparison:
+        return format_outcome_value(selected.outcome, level["mean"])
+    cells = read_country_cells(results, scenario, selected)
+    return cells.peak + PEAK_MARK if cells.peak else cells.effect
 
 
 def write_legend(results: StudyResults) -> list[str]:
-    """Explain the table."""
+    """Explain the rows."""
     scale = f"Alignment runs from {MINUS}1 ({{challenger}}, or conquered) to +1 ({{hub}})."
-    periods = "Spending is the mean of all years, GDP lost is their total."
-    return [results.insert_power_names(scale), periods, f"Means of all runs, not a forecast.   {MARKS_LEGEND}"]
+    return [results.insert_power_names(scale), PERIODS_NOTE, f"Means of all runs, not a forecast.   {MARKS_LEGEND}"]
 
 
-def label_willingness(year: int | None) -> str:
-    """Label the share of runs in which a country accepts the first offer, with its year if there is only one."""
-    return f"  Willing to sign in {year}, % of runs" if year else "  Willing at first offer, % of runs"
+def label_willingness(year: int | str | None) -> str:
+    """Label the share of runs in which a country accepts the first offer, with its year if that is known."""
+    return f"Willing to sign in {year}, % of runs" if year else "Willing at first offer, % of runs"

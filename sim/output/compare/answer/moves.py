@@ -71,7 +71,7 @@ def describe_moves(results: StudyResults, moves: Mapping[str, Change], *, max_na
 def _add_levels(results: StudyResults, country: str, move: Change) -> str:
     return Message(
         "{country} (alignment {after}, instead of {before})"
-        if has_alignment(results, results.scenarios[0])
+        if results.manifest.kind == "sweep" or has_alignment(results, results.scenarios[0])
         else "{country} (side {after}, instead of {before})",
         country=country,
         after=format_fixed_decimals(move.after),
