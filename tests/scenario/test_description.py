@@ -101,7 +101,7 @@ def test_policies_give_words_and_years(told: Callable[..., ScenarioDescription])
     )
     assert made.label == "Duties that come and…"
     assert made.question.startswith("Duties that come and go")
-    assert made.sentence.endswith("and 2 more changes.")
+    assert made.sentence.endswith("in 2029 internationalist administrations govern the United States.")
 
 
 def test_a_figure_that_is_set_is_told_with_its_value_and_whose_it_is(told: Callable[..., ScenarioDescription]) -> None:
@@ -170,4 +170,4 @@ def test_a_mistake_is_answered_with_the_right_form(
 def test_sentence_says_when_a_temporary_policy_ends():
     tariff = {"type": "tariff", "start": 2027, "end": 2029, "change": 15}
     sentence = get_or_generate_scenario_texts(load_scenario({"policies": [tariff]}).resolved()).sentence
-    assert sentence.endswith("; in 2030 the United States lowers its tariffs on the region again.")
+    assert sentence == "From 2027 to 2029 the United States raises its tariffs on the region by 15 points."

@@ -45,10 +45,14 @@ def _name_parameters(paths: Sequence[str], facts: StudyReferenceData) -> str:
     if len(names) > 1:
         return Message("{number} parameters", number=len(paths))
     if len(paths) > 1:
-        return Message("{number} values of {parameter}", number=len(paths), parameter=names.pop())
+        return Message(
+            "{number} values of {parameter}",
+            number=len(paths),
+            parameter=label_setting(paths[0].rpartition(".")[2], {}, facts),
+        )
     for attribute, level in LEVELS.items():
         if level in names:
-            return Message("every posture's {attribute}", attribute=attribute)
+            return Message("every posture's {attribute}", attribute=label_setting(attribute, {}, facts))
     return label_setting(paths[0], {}, facts)
 
 

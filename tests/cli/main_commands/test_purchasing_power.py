@@ -10,7 +10,7 @@ from sim.scenario.effective import EffectiveValues
 from sim.studies.simulation.factory import ModelFactory
 from sim.studies.simulation.parameter_table import build_parameter_rows
 
-REMARK = "gdp_ppp changes in proportion"
+REMARK = "GDP at purchasing power changes in proportion"
 PAKISTAN = {"name": "Pakistan", "like": "IDN", "near": "IND", "gdp": 300}
 WEAK_YEN = 5715 * 3000 / 4190
 

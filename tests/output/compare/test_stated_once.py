@@ -17,11 +17,16 @@ CARS = {"id": "cars", "type": "tariff", "start": 2027, "change": 50, "coverage":
 DEAL = {**CARS, "id": "deal", "start": 2028, "change": -5}
 RAISES = "In 2027 the United States raises its tariffs on Japan by {} points on 34% of exports."
 LOWERS = "In 2028 the United States lowers its tariffs on Japan by 5 points on 34% of exports."
+SETS = "In 2027 the United States sets its tariffs on Japan at {}% (13.1% in 2026)."
 TRUST = {"type": "set_parameter", "start": 2030, "parameter": "Japan.trust_in_us", "value": 0.3}
 
 
 def rate(code, percent):
     return {"type": "tariff", "start": 2027, "rate": percent, "countries": [code]}
+
+
+def change(code, points):
+    return {"type": "tariff", "start": 2027, "change": points, "countries": [code]}
 
 
 def define(name, *policies, **settings):
@@ -55,26 +60,52 @@ OPENINGS = {
         ["status_quo", define("b", rate("VNM", 46), rate("MYS", 24), rate("IDN", 32))],
         [],
         [
-            "Changed: Vietnam, US tariff: 13.8% → 46% from 2027",
-            "Changed: Malaysia, US tariff: 7.2% → 24% from 2027",
-            "Changed: Indonesia, US tariff: 15.3% → 32% from 2027",
+            "In 2027 the United States sets its tariffs on Vietnam at 46% (13.8% in 2026), "
+            "on Malaysia at 24% (7.2% in 2026), and on Indonesia at 32% (15.3% in 2026)."
         ],
     ),
     "dated value": (
         ["status_quo", define("b", TRUST)],
         [],
-        ["Changed: Japan, trust in the US: 0.48 → 0.30 from 2030"],
+        ["In 2030 a base-year value changes (Japan, trust in the US: 0.48 → 0.30)."],
     ),
-    "rate in a run": (["status_quo"], ["Japan.tariff=30"], ["Changed: Japan, US tariff: 13.1% → 30% from 2027"]),
+    "second dated value": (
+        [define("a", TRUST), define("b", TRUST, {**TRUST, "start": 2035, "value": 0.2})],
+        [],
+        [
+            "In 2035 a base-year value changes (Japan, trust in the US: 0.30 → 0.20).",
+            "Both scenarios: In 2030 a base-year value changes (Japan, trust in the US: 0.3).",
+        ],
+    ),
+    "changes of tariffs": (
+        ["status_quo", define("b", change("VNM", 12), change("MYS", 4), change("IDN", -5))],
+        [],
+        [
+            "In 2027 the United States raises its tariffs on Vietnam by 12 points (rate in 2026: 13.8%), "
+            "on Malaysia by 4 points (rate in 2026: 7.2%), "
+            "and the United States lowers its tariffs on Indonesia by 5 points (rate in 2026: 15.3%)."
+        ],
+    ),
+    "tariff within one year": (
+        ["status_quo", define("b", {**rate("VNM", 46), "start": "2027-04-09", "end": "2027-07-08"})],
+        [],
+        ["From 2027-04-09 to 2027-07-08 the United States sets its tariffs on Vietnam at 46% (13.8% in 2026)."],
+    ),
+    "own sentence and last year": (
+        ["status_quo", define("b", CARS, sentence="Washington taxes Japanese cars.", horizon=2032)],
+        [],
+        ["Washington taxes Japanese cars. " + RAISES.format(50)],
+    ),
+    "rate in a run": (["status_quo"], ["Japan.tariff=30"], [SETS.format(30)]),
     "rate in the file of a run": (
         [define("a", rate("JPN", 40))],
         [],
-        ["In 2027 the United States sets its tariffs on Japan at 40%."],
+        [SETS.format(40)],
     ),
     "vague sentence": (
         ["status_quo", define("b", rate("JPN", 40), sentence="A trade war begins.")],
         [],
-        ["A trade war begins.", "Changed: Japan, US tariff: 13.1% → 40% from 2027"],
+        ["A trade war begins. " + SETS.format(40)],
     ),
     "dropped in both": (
         ["status_quo", define("b", drop=["PHL"])],

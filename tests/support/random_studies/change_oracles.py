@@ -118,7 +118,7 @@ def _check_stated_values(trial: Trial, pair: Sequence[sim.Scenario]) -> None:
             for path in _list_paths(line, change.record.path, pair[1]) & old.keys():
                 steps = _read_steps(line, years)
                 is_unstated[path] &= ~steps
-                if "gdp_ppp changes in proportion" in line:
+                if "GDP at purchasing power changes in proportion" in line:
                     is_unstated[f"{path}_ppp"] &= ~steps
                     ratios = [new[one] / old[one] for one in (path, f"{path}_ppp")]
                     trial.expect("changes: purchasing power follows as stated", np.allclose(*ratios), line)
