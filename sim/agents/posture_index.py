@@ -44,7 +44,7 @@ class PostureNames(NamedTuple):
 
 
 class PostureIndex(int):
-    """The index of a posture in one world. It is hashed, printed and stored as the integer."""
+    """The index of a posture in one world. It is hashed, printed and stored as the integer; `repr` adds its name."""
 
     _names: PostureNames
 
@@ -56,6 +56,11 @@ class PostureIndex(int):
     def __ne__(self, other: object) -> bool:
         return not self == other if isinstance(other, str) else super().__ne__(other)
 
+    def __repr__(self) -> str:
+        name = CONQUERED if self._names.is_conquered else dict(enumerate(self._names.labels)).get(self, "none")
+        return f"<{name}: {int(self)}>"
+
+    __str__ = int.__repr__
     __hash__ = int.__hash__
 
 

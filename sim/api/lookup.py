@@ -26,6 +26,12 @@ _MEANT_ATTRIBUTES = {
 }
 """Names from other libraries, and the attributes that do their job. A study suggests the first that it has."""
 
+_FUNCTION_CALLS = {
+    **dict.fromkeys(("explain", "brief", "explore"), "study, ..."),
+    **dict.fromkeys(("run", "compare", "sweep", "ask"), "..."),
+}
+"""Commands that are functions of `sim` rather than methods of a study, and their arguments."""
+
 
 def resolve_outcome_argument(results: StudyResults, name: str, of: str | None = None) -> ScopedOutcome:
     """Return the outcome that the arguments `outcome` and `of` of a method name."""
@@ -47,6 +53,8 @@ def make_unknown_attribute_error(study: object, name: str) -> AttributeError:
     meant = [attribute for names, attributes in _MEANT_ATTRIBUTES.items() if name in names for attribute in attributes]
     nearest = next((attribute for attribute in meant if attribute in known), None) or suggest_similar_name(name, known)
     advice = f"did you mean '{nearest}'?" if nearest else f"print(study) shows its summary. It has {', '.join(known)}"
+    if name in _FUNCTION_CALLS:
+        advice = f"call sim.{name}({_FUNCTION_CALLS[name]})"
     return AttributeError(f"'{type(study).__name__}' object has no attribute '{name}'; {advice}", name=name)
 
 

@@ -55,7 +55,9 @@ def test_posture_is_still_the_integer(japan: Any) -> None:
     assert {3: "found"}[posture] == "found"
     assert np.arange(5)[posture] == 3
     assert np.array([posture]).dtype == pd.Series([posture]).dtype == np.int64
-    assert (repr(posture), f"{posture}", json.dumps({posture: posture})) == ("3", "3", '{"3": 3}')
+    assert (str(posture), f"{posture}", json.dumps({posture: posture})) == ("3", "3", '{"3": 3}')
+    assert repr(posture) == "<ally: 3>"
+    assert pd.Series([posture], dtype=object).to_csv(index=False, header=False).strip() == "3"
     assert yaml.safe_dump([posture]) == yaml.dump([posture]) == "- 3\n"
     for clone in (copy.copy(posture), copy.deepcopy(posture), pickle.loads(pickle.dumps(posture))):
         assert clone == 3

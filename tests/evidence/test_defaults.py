@@ -93,6 +93,27 @@ def test_own_parameter_with_the_name_of_a_search_word_is_set(tmp_path: Path) -> 
 
 
 @pytest.mark.slow
+def test_own_parameter_named_trust_is_not_taken_for_a_guess(tmp_path: Path) -> None:
+    definition = (
+        "trust: {unit: share, meaning: social trust, mechanism: threat, default: 0.2, warn_if_missing: false}\n"
+    )
+    folder = copy_seeds(tmp_path / "mine", definition)
+    content = {
+        "countries": {"JPN": {"trust": 0.6, "trust_in_us": 0.3}},
+        "country_table": [["country", "trust"], ["Korea", 0.7]],
+    }
+    scenario = sim.load_scenario(content, ["India.trust=0.8", "countries.AUS={trust: 0.9}"], seeds=folder)
+    assert scenario.countries == {
+        "JPN": {"trust": 0.6, "hub_trust": 0.3},
+        "KOR": {"trust": 0.7},
+        "IND": {"trust": 0.8},
+        "AUS": {"trust": 0.9},
+    }
+    study = sim.run({"countries": content["countries"]}, seeds=folder, replicates=2, until=2027)
+    assert study.manifest.scenarios["scenario"]["countries"]["JPN"] == scenario.countries["JPN"]
+
+
+@pytest.mark.slow
 def test_own_parameter_with_the_name_of_an_alias_keeps_its_value_on_agents(tmp_path: Path) -> None:
     fields = "unit: share, meaning: exposure, mechanism: threat, default: 0.2, warn_if_missing: false"
     folder = copy_seeds(tmp_path / "mine", f"import_dependence: {{{fields}}}\n")

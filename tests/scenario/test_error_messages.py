@@ -52,7 +52,7 @@ Refusal = Callable[..., list[str]]
         ("include: []", "1:10: include", "at least 1"),
         ("include: [JPN]\ndrop: [JPN]", "2:7: drop", "removes all countries"),
         ("add: [BRN]\ndrop: [JPN, BRN]", "2:13: drop[1]", "BRN"),
-        ("name: a/b", "1:7: name", "'a/b'"),
+        ("name: [a, b]", "1:7: name", "text"),
         ("policies: [3]", "1:12: policies[0]", "a mapping"),
         ("policies: [{start: 2027}]", "1:12: policies[0]", "'type'"),
         ("policies: [{type: tarif, start: 2027}]", "1:12: policies[0]", "'tariff'"),

@@ -126,8 +126,8 @@ def test_each_type_gets_one_example(read_error):
     ("entry", "fields"),
     [
         # An empty field stands for a conflict between fields.
-        ("type: formal_pact, members: [USA, JPN, AUS], duty: full", ["members", "invited[0]", "duty"]),
-        ("type: formal_pact, members: [allies]", ["members"]),
+        ("type: formal_pact, invitees: [USA, JPN, AUS], duty: full", ["invitees", "invited[0]", "duty"]),
+        ("type: formal_pact, invitees: [allies]", ["invitees"]),
         ("type: formal_pact, invited: [JPN, AUS], quorum: 5, effort: 70", ["", "effort"]),
         ("type: formal_pact, invited: [JPN, AUS], quorum: 5, led: false, command: us", ["", ""]),
         ("type: formal_pact, invited: [alies], quorum: 3", ["invited[0]"]),
@@ -155,7 +155,6 @@ def test_percentage_is_not_told_to_add_its_sign(read_error):
         ("steps: 20", "2026 to 2045, write horizon: 2045"),
         ("n_steps: 10", "2026 to 2035, write horizon: 2035"),
         ("step: 20", "2026 to 2045, write horizon: 2045"),
-        ("name: Tariff shock", "write 'title'"),
         ("countries: [Japan, India]", "write 'include'"),
     ],
 )
@@ -183,7 +182,7 @@ def test_plain_percentage_gets_no_note(load, value):
 
 def test_addition_to_a_misspelt_field_is_not_told_to_replace_the_list():
     with pytest.raises(sim.InputError) as error:
-        sim.load_scenario("asian_nato", ["pact.members+=India"])
+        sim.load_scenario("asian_nato", ["pact.invitees+=India"])
     assert [problem.nearest for problem in error.value.problems] == ["invited"]
 
 

@@ -100,7 +100,10 @@ def test_plus_sign_of_a_signed_value_gets_the_note_of_a_csv_file():
 @pytest.mark.parametrize(
     ("settings", "expected"),
     [
-        ({"policies": [{"type": "formal_pact", "invited": ["AUS", "JPN"]}]}, r"change it with \{id: pact, \.\.\.\}"),
+        (
+            {"policies": [{"id": "b", "type": "formal_pact", "invited": ["AUS", "JPN"]}]},
+            r"change it with \{id: pact, \.\.\.\}",
+        ),
         ({"add": ["Palau"]}, "gdp: 10"),
     ],
 )

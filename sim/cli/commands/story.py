@@ -77,20 +77,25 @@ def _find_or_create_study(study: Path, results_dir: Path, *, as_json: bool) -> P
     """Return the folder of the study. `latest` is the latest run or comparison, which is created if there is none."""
     from sim.common.storage.studies import find_study_folder
     from sim.common.utils.quoting import format_shell_command
-    from sim.scenario.files.search import find_scenario_files, resolve_built_in_name
+    from sim.scenario.files.search import find_scenario_files, resolve_built_in_name, suggest_scenario
     from sim.studies.analysis.runs.selection import KINDS_WITH_STORIES
 
+    scenario = str(study)
     try:
         folder = find_study_folder(study, results_dir, *KINDS_WITH_STORIES)
     except InputError:
         if study == DEFAULT_STUDY:
             return _compare_default_scenarios(results_dir, as_json=as_json)
-        if resolve_built_in_name(str(study)) not in find_scenario_files():
+        files = find_scenario_files()
+        scenario = resolve_built_in_name(scenario)
+        if scenario not in files and " " in scenario:  # a title
+            scenario = suggest_scenario(scenario, files) or scenario
+        if scenario not in files:
             raise
         folder = study
     if not folder.is_dir() and folder.suffix in ("", ".yaml", ".yml"):
-        command = format_shell_command(["pactsim", "run", str(study), "--runs", "1"])
-        raise InputError.at(study, f"is a scenario, not a saved study; to follow one run of it, use '{command}'")
+        command = format_shell_command(["pactsim", "run", scenario, "--runs", "1"])
+        raise InputError.at(study, f"is a scenario, not a saved study; to follow one run of it, use: {command}")
     if study == DEFAULT_STUDY and (latest := find_study_folder(study, results_dir)) != folder:
         print_warnings([f"{latest.name} keeps no events, so the latest run or comparison is used"])
     return folder

@@ -19,6 +19,7 @@ _BOOLEANS = {"true": True, "yes": True, "on": True, "false": False, "no": False,
 _NUMBER = r"[-+]?\d+(?:\.\d*)?"
 _PERCENTAGE = re.compile(rf"({_NUMBER})\s*%")
 _YEARS = re.compile(rf"({_NUMBER})\s*years?", re.IGNORECASE)
+_PART_OF_YEAR = re.compile(r"1\s*/\s*([1-9]\d{0,3})")
 _GROUPED_THOUSANDS = re.compile(r"[-+]?\d{1,3}(?:([ _'\u00a0\u2009\u202f\u2019])\d{3}(?:\1\d{3})*|(?:,\d{3}){2,})")
 _AMBIGUOUS_COMMA = re.compile(r"([-+]?[1-9]\d{0,2}),(\d{3})")  # a thousands separator or a decimal comma
 _DECIMAL_COMMA = re.compile(r"([-+]?\d+),(\d+)\s*(%?)")
@@ -82,6 +83,8 @@ def coerce_scalar(value: Any, kind: ScalarKind, unit: str) -> Any:
         return int(digits) if math.isfinite(float(digits)) else value
     if kind == "float" and unit == "years" and (years := _YEARS.fullmatch(text)):
         return float(years[1])
+    if kind == "float" and unit == "years" and (part := _PART_OF_YEAR.fullmatch(text)):
+        return 1 / int(part[1])
     if kind == "float" and (percentage := _PERCENTAGE.fullmatch(text)):
         if is_fraction_unit(unit):
             return float(Decimal(percentage[1]) / 100)

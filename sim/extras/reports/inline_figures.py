@@ -5,6 +5,7 @@ from __future__ import annotations
 import io
 import math
 import re
+import warnings
 from collections.abc import Iterable, Sequence
 from typing import Any
 
@@ -131,7 +132,8 @@ def _render_figure_as_svg(figure: Figure, figure_id: str, label: str, tooltips: 
     """Render a figure as an inline SVG element, cropped to its content, with the tooltips on top."""
     buffer = io.StringIO()
     # Salting with the figure's id makes Matplotlib's generated ids unique on the page.
-    with rc_context({"svg.id": None, "svg.hashsalt": figure_id}):
+    with rc_context({"svg.id": None, "svg.hashsalt": figure_id}), warnings.catch_warnings():
+        warnings.filterwarnings("ignore", "Glyph")  # the text stays text, which the browser sets in its own fonts
         canvas: Any = FigureCanvasSVG(figure)
         canvas.print_svg(buffer, metadata={"Date": None})
         bounds = figure.get_tightbbox()

@@ -15,6 +15,7 @@ from sim.evidence.custom_actors import entry_adds_country, iter_added_countries
 from sim.scenario.files.copied_texts import find_copied_texts
 from sim.scenario.files.inheritance import get_yaml_list_values, list_parent_scenarios, merge_scenario_with_ancestors
 from sim.scenario.files.search import find_scenario_files, is_built_in_scenario_file, resolve_built_in_name
+from sim.scenario.guesses import resolve_free_name
 
 
 @dataclass(frozen=True, slots=True)
@@ -60,7 +61,7 @@ def list_sweeps() -> tuple[ScenarioCatalogueEntry, ...]:
 def _read_catalogue_entry(name: str, path: Path) -> ScenarioCatalogueEntry:
     """Read the title, summary, group and parents of a scenario or sweep file."""
     try:
-        tree = read_yaml(path)
+        tree = resolve_free_name(read_yaml(path))
     except InputError as error:
         title = f"cannot be read: {error.problems[0]}"
         return ScenarioCatalogueEntry(name, title, summary="", group="", extends="", path=path)

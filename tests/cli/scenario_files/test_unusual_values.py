@@ -56,10 +56,10 @@ def test_scenarios_of_two_eras_share_no_countries(run_cli, arguments, reason):
 
 @pytest.mark.parametrize("key", ["name", "colour"])
 def test_only_one_unknown_key_stands_for_a_missing_one(key):
-    problems = list_problems({"type": "formal_pact", key: "Squad", "members": ["JPN", "AUS"]})
+    problems = list_problems({"type": "formal_pact", key: "Squad", "invitees": ["JPN", "AUS"]})
     assert {problem.path.rpartition(".")[2]: problem.nearest for problem in problems} == {
         key: None,
-        "members": "invited",
+        "invitees": "invited",
     }
 
 
