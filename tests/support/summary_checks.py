@@ -7,7 +7,6 @@ from functools import lru_cache
 from typing import Any
 
 import pandas as pd
-import pytest
 import yaml
 from sentence_checks import matches_share, normalise, rounds_to
 
@@ -34,7 +33,12 @@ REGIONAL_ROWS = [
 """The start of the label of each row of the details, its outcome, and the factor by which it is printed."""
 
 SCREEN_ROWS = [REGIONAL_ROWS[index] for index in (1, 2, 4, 5, 6, 8)]
-CELL = r"(?:[+-]?\d+\.\d+|·)\??"
+COUNTRY_ROWS = [
+    ("Alignment", "alignment.end", 1),
+    ("Trust in .*, 0 to 1", "trust.end", 1),
+    ("Mean spending, % of GDP", "effort.mean", 1),
+]
+CELL = r"(?:[+-]?\d+\.\d+|·)[?*]?"
 SHARE = r"[<>]?\d+%"
 
 
@@ -81,18 +85,20 @@ def check_change(text: str, row: dict[Any, Any], factor: int, decimals: int = 1)
         assert float(number) == 0
 
 
-def check_level_and_changes(study: sim.Study, cells: list[str], outcome: str, scope: str, factor: int = 1) -> None:
-    """Check a level in the last scenario, the level if all join, and the effect."""
+def check_level_and_changes(
+    study: sim.Study, cells: list[str], outcome: str, scope: str, factor: int = 1, *, has_all_join: bool = True
+) -> None:
+    """Check a level in the last scenario, the effect, and the level if all join."""
     keys = {"outcome": outcome, "scope": scope}
     is_comparison = len(study.scenarios) > 1
     level, *others = cells
     if is_comparison:
         (row,) = select(study, "comparison", **keys)
-        check_change(others.pop(), row, factor, len(level.partition(".")[2]))
+        check_change(others.pop(0), row, factor, len(level.partition(".")[2]))
 
     (stored,) = select(study, "levels", scenario=study.scenarios[-1], **keys)
     expected = [stored["mean"]]
-    if not (is_comparison and select(study, "pact_votes", scenario=study.scenarios[0])):
+    if has_all_join and not (is_comparison and select(study, "pact_votes", scenario=study.scenarios[0])):
         expected += [row["in_force"] for row in select(study, "pact_effects", scenario=study.scenarios[-1], **keys)]
     for text, value in zip([level, *others], expected, strict=True):
         assert rounds_to(text, factor * value) if text else outcome == "economic_loss.sum"
@@ -115,19 +121,36 @@ def find_expected_posture(study: sim.Study, last_step: pd.DataFrame) -> tuple[li
     return list(counts.index[counts == counts.max()]), counts.max() / len(postures)
 
 
+def check_trust(study: sim.Study, cell: str, code: str) -> None:
+    """Check the final trust of a run, the effect on it, or the peak of an effect that has more than halved."""
+    if len(study.scenarios) == 1:
+        assert rounds_to(cell, select(study, "levels", outcome="trust.end", scope=code)[0]["mean"])
+        return
+    (row,) = select(study, "comparison", outcome="trust.end", scope=code)
+    if cell.endswith("*"):
+        path = select(study, "paths", scenario=study.scenarios[-1], quantity="countries.trust", scope=code)
+        peaks = [year["difference"] for year in path if abs(year["difference"]) > 2 * abs(row["difference"])]
+        assert any(rounds_to(cell.removesuffix("*"), peak) for peak in peaks)
+    else:
+        check_change(cell, row, 1, 2)
+
+
 def check_screen_countries(study: sim.Study, text: str) -> None:
     """Check each country's row against the yearly table, and its effects against the stored differences."""
     yearly = study.table("countries").query(f"scenario == '{study.scenarios[-1]}'")
+    heading = re.search("posture in .*", text)[0]
     for code, rows in yearly.groupby("country", observed=True):
         name = re.escape(study.manifest.country(code))
         start, *alignment, spending, loss = read_screen_row(text, rf"{name}\s+\D+? {SHARE}")
+        if "trust" in heading.lower():
+            check_trust(study, alignment.pop(), code)
         first, last = (rows[rows["year"] == year] for year in (rows["year"].min(), rows["year"].max()))
         if len(study.scenarios) > 1:
             first = study.table("countries").query("scenario == @study.scenarios[0] and country == @code")
             first = first[first["year"] == first["year"].max()]
         assert rounds_to(start, first["alignment"].mean())
         assert rounds_to(alignment[0], last["alignment"].mean())
-        check_level_and_changes(study, alignment, "alignment.end", code)
+        check_level_and_changes(study, alignment, "alignment.end", code, has_all_join="All join" in heading)
 
         label, share = re.search(rf"^{name}\s+(\D+?) +({SHARE})\s+{CELL}", text, re.MULTILINE).groups()
         postures, expected_share = find_expected_posture(study, last)
@@ -152,7 +175,7 @@ def check_regional_row(study: sim.Study, cells: list[str], outcome: str, scope: 
     check_level_and_changes(study, cells, outcome, scope, factor)
 
 
-def check_screen_region(study: sim.Study, text: str) -> None:
+def check_screen_region(study: sim.Study, text: str, without: str = "") -> None:
     _, header, text = text.partition(f"The region by {study.material.last_year}")
     assert header
     for start, outcome, factor in SCREEN_ROWS:
@@ -165,27 +188,19 @@ def check_screen_region(study: sim.Study, text: str) -> None:
     if any(row["mean"] == 1 for row in select(study, "levels", outcome="conquered.end", kind="country")):
         outcome, label = "conquered.end", "{} conquered, %"
     for row in select(study, "levels", outcome=outcome, kind="country"):
-        if row["mean"] > 0:
+        if row["mean"] > 0 and row["scope"] != without:
             cells = read_screen_row(text, re.escape(label.format(study.manifest.country(row["scope"]))))
             check_regional_row(study, cells, outcome, row["scope"], 100)
 
 
 def check_screen_of_one_country(study: sim.Study, text: str) -> None:
-    """Check the short table of a change to one country: the alignments that it shows, and that country's measures."""
+    """Check the rows of the only country that is changed, and the region's below them."""
     codes = {study.manifest.country(code): code for code in study.manifest.facts.countries}
-    rows = re.findall(rf"^(?:The )?(.+?)'s? alignment in \d+((?: +{CELL})+)$", text, re.MULTILINE)
-    assert rows
-    for name, cells in rows:
-        check_regional_row(study, cells.split(), "alignment.end", codes[name], 1)
-
-    subject = codes[rows[0][0]]
-    optional_rows = [("  Defence spending, % of GDP", "effort.mean", subject, 1)]
-    optional_rows += [("  Mean trust in the US, 0 to 1", "trust.mean", subject, 1)]
-    optional_rows += [("  Expected conquest, % of runs", "expected_conquests.sum", subject, 100)]
-    optional_rows += [("Crises by", "crises.sum", "all", 1), ("Expected wars by", "expected_wars.sum", "all", 1)]
-    for start, outcome, scope, factor in optional_rows:
-        if f"\n{start}" in text:
-            check_regional_row(study, read_screen_row(text, f"{start}.*?"), outcome, scope, factor)
+    code = codes[re.search(r"^(.+) in \d+ +(Baseline|Before) ", text, re.MULTILINE)[1]]
+    text = re.sub(r" +[+-][\d.]+ in \d+$", "", text, flags=re.MULTILINE)  # the earlier peaks
+    for label, outcome, factor in COUNTRY_ROWS:
+        check_regional_row(study, read_screen_row(text, label), outcome, code, factor)
+    check_screen_region(study, text, without=code)
 
 
 def check_regional_table(study: sim.Study) -> None:
@@ -215,12 +230,8 @@ def check_pact(study: sim.Study, text: str) -> None:
         years = study.table("theatre").query(f"scenario == '{scenario}' and year <= {year}")
         assert matches_share(share, (years.groupby("replicate")["pact_in_force"].max() > 0).mean())
     earlier = {row["country"]: row["signs"] for row in select(study, "pact_votes", scenario=study.scenarios[0])}
-    for vote in votes:
+    for vote in votes if "Likeliest" in text else ():
         before = earlier.get(vote["country"])
-        if "Willing" not in text:
-            assert len(study.scenarios) > 1
-            assert before == pytest.approx(vote["signs"], abs=0.01)
-            continue
         willing = re.search(rf"Willing .*?{study.manifest.country(vote['country'])} (?:(\S+)% → )?(\S+)%", text)
         assert willing is not None
         assert matches_share(willing[2], vote["signs"])

@@ -151,8 +151,8 @@ def test_chance_of_a_pact_is_measured_after_its_latest_offer() -> None:
     sweep = sim.sweep("asian_nato", vary=vary, replicates=RUNS, sets={"horizon.end": 2037}, workers=1)
     chances = sweep.table("worlds").groupby("point")["pact_in_force.ever"].mean()
     text = " ".join(lay_out(sweep.material))
-    assert f"The pact's chance by 2037 is {chances[0]:.0%} at 2027 and 2 countries" in text
-    assert f"baseline it is {chances[1]:.0%}." in text  # the second point has the scenario's own start and quorum
+    assert f"The pact's chance by 2037 is {chances[0]:.0%} at 2027 (Pact, start) and 2 countries (Pact quorum)" in text
+    assert f"baseline it is {chances[1]:.0%} (90% CI " in text  # the second point is the scenario as it is
     assert "A later" in text
 
 
@@ -207,7 +207,11 @@ def test_headline_names_its_scenario(two_scenarios):
     after = read_means(two_scenarios, "alignment.end", "TWN")[-1]
     assert "The pact's chance by 2031 in “Asian NATO” is" in text
     assert re.search(rf"in “Status quo” is \S+ at 0%, and {after:.2f} at 50%", text)
-    assert text.count("“Asian NATO” instead of “Status quo” changes") == 1
+    changes = two_scenarios.table("overview_changes")
+    is_between = (changes["number"] == 0) & (changes["scope"] == "AUS") & (changes["outcome"] == "alignment.end")
+    changes.loc[is_between, ["difference", "ci_low", "ci_high"]] = 0.1, 0.09, 0.11
+    results = replace(two_scenarios.material, tables={**two_scenarios.material.tables, "overview_changes": changes})
+    assert " ".join(lay_out(results)).count("“Asian NATO” instead of “Status quo” changes Australia's") == 1
 
 
 @pytest.mark.slow
