@@ -275,8 +275,7 @@ def test_sweep_names_the_policies_of_a_scenario_and_says_if_it_varies_them(capsy
     screen, _ = run_sweep_command(
         capsys, "status_quo", "a.yaml", "--vary", "China.growth_per_worker=2,4", "--runs", "2"
     )
-    assert "sets its tariffs on the region at 25%; in 2028" in screen
-    assert "Changed: US tariff: 5.5" in screen
+    assert "sets its tariffs on the region at 25% (5.5\N{EN DASH}15.3% in 2026); in 2028" in screen
 
     screen, notes = run_sweep_command(capsys, "status_quo", "a.yaml", "--vary", "tariff=10,40", "--runs", "2")
     assert "Varied: US tariff in “a”: 10% to 40% (baseline 25%;" in screen

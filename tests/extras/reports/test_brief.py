@@ -57,7 +57,7 @@ def test_brief_shows_the_summary_in_order(before_after: sim.Comparison) -> None:
 def test_brief_describes_a_policy_that_an_override_adds() -> None:
     study = sim.compare("status_quo", sets=["tariff=25"], replicates=3, until=2029)
     (changes,) = build_brief(study.material).happens
-    assert changes.startswith("Changed: US tariff: ")
+    assert changes == "In 2027 the United States sets its tariffs on the region at 25% (5.5\N{EN DASH}15.3% in 2026)."
 
 
 def test_brief_says_what_reverses_a_conclusion(before_after: sim.Comparison) -> None:

@@ -312,7 +312,9 @@ def test_sweep_opens_with_what_its_scenario_does(path: str, label: str) -> None:
     scenario = {"extends": "status_quo", "policies": [policy]}
     sweep = sim.sweep(scenario, vary={path: [10, 30]}, replicates=2, until=2028, workers=1)
     below_title = " ".join(str(sweep).splitlines()[1:])
-    assert below_title.startswith(f"{label}In 2027 the United States raises its tariffs on Japan by 40 points. ")
+    assert below_title.startswith(
+        f"{label}In 2027 the United States raises its tariffs on Japan by 40 points (rate in 2026: 13.1%). "
+    )
 
 
 def test_sweep_that_adds_a_policy_does_not_deny_it() -> None:
