@@ -21,11 +21,11 @@ def read_text(output) -> str:
 @pytest.mark.parametrize(
     ("scenario", "override", "line"),
     [
-        ("status_quo", "Japan.tariff=10", "Japan, US tariff: 13.1% → 10% from 2027"),
+        ("status_quo", "Japan.tariff=10", "sets its tariffs on Japan at 10% (13.1% in 2026)."),
         (
             "status_quo",
             "tariff-=30",
-            "US tariff: 5.5\N{EN DASH}15.3% → 0% from 2027, for all countries except China",
+            "lowers its tariffs on the region by 30 points (rate in 2026: 5.5\N{EN DASH}15.3%)",
         ),
         (
             "status_quo",
@@ -36,8 +36,8 @@ def read_text(output) -> str:
         ("status_quo", "allies.defence_effort=3.5", "The allies, defence spending: 1.3 to 2.6 → 3.5% of GDP"),
     ],
 )
-def test_changed_line_gives_the_old_and_the_new_value(run_cli, scenario: str, override: str, line: str) -> None:
-    assert f"Changed: {line}" in read_text(run_cli("run", scenario, "--set", override, *QUICK))
+def test_opening_gives_the_old_and_the_new_value(run_cli, scenario: str, override: str, line: str) -> None:
+    assert line in read_text(run_cli("run", scenario, "--set", override, *QUICK))
 
 
 @pytest.mark.slow
