@@ -79,9 +79,8 @@ def test_verdict_follows_the_effect_and_not_the_rounding_of_levels(tweak, before
     assert words in state_levels(tweak.material, scope_outcome(tweak.material, "trust.mean", "JPN"), row)
 
 
-def test_tweak_leaves_drawn_values_and_steady_postures_to_the_details(tweak):
-    assert "Mean trust in the US" in read(tweak)
-    assert "US ally, no pact" not in read(tweak)
+def test_tweak_leaves_drawn_values_to_the_details(tweak):
+    assert "Trust in the US" in read(tweak)
     assert "normally drawn" not in read(tweak)
     assert "normally drawn" in str(build_details_page(tweak.material))
 

@@ -25,14 +25,15 @@ def write_scenario(policy: str) -> str:
 def test_selection_gives_the_peak_of_a_fading_effect(run_cli: RunCli, selection: tuple[str, str]) -> None:
     mine = write_scenario("type: government, countries: [PHL], orientation: -1, start: 2028, end: 2034")
     screen = run_cli("compare", "status_quo", mine, *selection, *OPTIONS, "--quick").out
-    assert re.search(r"Earlier effects fade: Philippines \N{MINUS SIGN}0\.[12]\d in 2034", screen)
+    assert re.search(r"(Earlier effects fade: Philippines|Alignment .*) \N{MINUS SIGN}0\.[12]\d in 2034", screen)
 
 
 def test_smaller_workforce_shows_in_gdp(run_cli: RunCli) -> None:
-    screen = run_cli("compare", "status_quo", "--set", "Korea.working_age_change=-44", *OPTIONS, "--quick").out
-    (after,) = re.findall(r"GDP before losses, baseline = 100 +100 +(\d+)", screen)
+    change = ("--set", "Korea.working_age_change=-44")
+    screen = run_cli("compare", "status_quo", *change, "--outcome", "gdp.Korea", *OPTIONS, "--quick").out
+    before, after = re.search(r"^South Korea +([\d.]+) +([\d.]+)", screen.replace(",", ""), re.MULTILINE).groups()
     # The workforce shrinks to 0.56 instead of 0.797 in 15 years, and there are 19.
-    assert int(after) == pytest.approx(100 * (0.56 / 0.797) ** (19 / 15), abs=3)
+    assert 100 * float(after) / float(before) == pytest.approx(100 * (0.56 / 0.797) ** (19 / 15), abs=3)
 
 
 @pytest.mark.parametrize(

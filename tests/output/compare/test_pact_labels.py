@@ -14,5 +14,5 @@ def test_willingness_is_labelled_as_such_and_exceeds_signatures() -> None:
     signed = study.table("countries").query("country == 'PHL' and year == 1952")["signed"].mean()
     assert willing > signed
     text = str(study)
-    assert "Willing at the first offer (1952)" in text
+    assert "Willing in 1952" in text
     assert "Signs" not in text
