@@ -219,7 +219,9 @@ function comparePolicies(originals, policies) {
 
   originals.forEach((original, index) => {
     if ([...matches.values()].includes(original)) return;
-    addChange(`removed.${original.type}.${index}`, describePolicyChange(original, false), (draft) =>
+    const endsPact = original.type === "formal_pact" && !policies.some(({ type }) => type === "formal_pact");
+    const sentence = endsPact ? message("No pact.") : describePolicyChange(original, false);
+    addChange(`removed.${original.type}.${index}`, sentence, (draft) =>
       draft.policies.splice(index, 0, structuredClone(original)),
     );
   });

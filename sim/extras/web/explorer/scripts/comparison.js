@@ -1,6 +1,5 @@
 /** Say what the reader's last change did, by comparing live answers that come from the same runs. */
 
-import { hasEdits } from "./changes.js";
 import { data } from "./data.js";
 import { message, toEnglish } from "./messages.js";
 import { computeMean, CONQUERED_ALIGNMENT, formatSigned } from "./moves.js";
@@ -111,7 +110,7 @@ function describePreview({ before, after }, shown) {
 /**
  * Describe the measure now, with the previous setting and without the reader's changes.
  * @param {Summary} shown The summary on display.
- * @returns {Phrase} Empty if there is nothing to compare with.
+ * @returns {Phrase} Empty if there is nothing to compare with, or if nothing differs.
  */
 export function describeComparison(shown) {
   if (data.preview) return describePreview(data.preview, shown);
@@ -120,7 +119,7 @@ export function describeComparison(shown) {
 
   const { title, formatLevel } = chooseMeasure(previous ?? unchanged, current, unchanged);
   const levels = [current, previous ?? unchanged, unchanged].map(formatLevel);
-  if (new Set(levels.map((level) => toEnglish(level))).size === 1 && !hasEdits()) return "";
+  if (new Set(levels.map((level) => toEnglish(level))).size === 1) return "";
 
   const values = { outcome: title, now: levels[0], unchanged: levels[2] };
   if (!previous || previous === unchanged) {
