@@ -74,7 +74,8 @@ function chooseMeasure(before, after, ...others) {
   if (isOffered && (isInvited || !named.length)) return pact;
 
   const defenders = measureShare("flashpoint_deterrence.mean", "Defenders prevail");
-  if (policies.some(({ type }) => type === "formal_pact")) return defenders; // members move by definition
+  const changesPact = policies.some(({ type }) => type === "formal_pact");
+  if (changesPact && !named.length) return defenders; // members move by definition
   const measures = named.length ? named.map(measureAlignment) : [defenders, ...countries.map(measureAlignment)];
   const sizes = measures.map(({ listValues, share }) => {
     const [change, low, high] = measureChange(listValues(before), listValues(after), after);
