@@ -26,6 +26,8 @@ for _representer in (SafeRepresenter, Representer):
 TAXED_POWER = "CHN"
 """The challenger for which the evidence has a tariff of the hub, so that a tariff can name it."""
 
+_OUTCOMES_OF_SIDES = ("hub_countries", "hub_side", "unaligned_countries", "unaligned", "side")
+
 
 def get_builtin_type(policy: Settings) -> str | None:
     """Return the type of a built-in policy, or None for a custom one."""
@@ -35,6 +37,20 @@ def get_builtin_type(policy: Settings) -> str | None:
 def list_builtin_policies(scenario: Settings, *types: str) -> list[Settings]:
     """Return the policies of a scenario that have one of some built-in types."""
     return [policy for policy in scenario.get("policies") or () if get_builtin_type(policy) in types]
+
+
+def has_hubless_pact(scenario: Settings) -> bool:
+    """Return whether a scenario has a pact that the hub is not part of."""
+    policies = scenario.get("policies") or ()
+    has_alliance = any(policy["type"] == "minilateral" and policy.get("duty") for policy in policies)
+    has_formal_pact = any(policy["type"] == "formal_pact" for policy in policies)  # it takes precedence
+    return any(policy.get("led") is False for policy in policies) or (has_alliance and not has_formal_pact)
+
+
+def miscounts_allies(outcome: str, scenarios: Iterable[Settings], varied: Iterable[str]) -> bool:
+    """Return whether an outcome counts allies of the hub as lost, because they join a pact without it."""
+    is_hubless = any(path.endswith(".led") for path in varied) or any(map(has_hubless_pact, scenarios))
+    return is_hubless and outcome.partition(".")[0] in _OUTCOMES_OF_SIDES
 
 
 def is_conditional(policy: Settings) -> bool:

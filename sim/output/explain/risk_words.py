@@ -11,7 +11,7 @@ from sim.common.utils.formatting import ZERO_MARK, format_outcome_difference
 from sim.common.utils.messages import Message, join_list, translatable
 from sim.output.explain.split_effects import SplitEffect, find_last_year, round_parts
 from sim.studies.analysis.results import StudyResults
-from sim.studies.analysis.scenario_facts import find_offered_pact, has_pact
+from sim.studies.analysis.scenario_facts import differs_only_by_pact, find_offered_pact, has_pact
 
 _COUNTS = translatable(
     {
@@ -50,7 +50,8 @@ def state_count(results: StudyResults, effect: SplitEffect) -> str:
         return Message("{label} ({details})", label=finding, details=effect.selected.scope_name)
     finding = add_region(results, effect, finding)
     scenario, baseline = _order_scenarios(results)
-    if has_pact(results, scenario) and not find_offered_pact(results, scenario) and not has_pact(results, baseline):
+    is_imposed = has_pact(results, scenario) and not find_offered_pact(results, scenario)
+    if is_imposed and differs_only_by_pact(results, scenario, baseline):
         return Message("if all join, {finding}", finding=finding)
     return finding
 

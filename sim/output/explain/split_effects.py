@@ -25,7 +25,7 @@ from sim.output.shared.phrases import is_significant_row
 from sim.studies.analysis.main_outcomes import ALIGNMENT, PACT_CHANCES
 from sim.studies.analysis.outcome_resolvers import build_study_outcome_resolver
 from sim.studies.analysis.results import Row, StudyResults
-from sim.studies.analysis.scenario_facts import get_pact_formation_outcome
+from sim.studies.analysis.scenario_facts import get_pact_formation_outcome, list_pact_policies
 from sim.studies.simulation.factory import ModelFactory
 
 
@@ -157,6 +157,9 @@ def find_leading_effect(results: StudyResults, effects: Sequence[SplitEffect]) -
     is_named = options["split"]["outcomes"] or options["country"] != ALL
     named = [effect.selected for effect in effects] if is_named else []
     chance = next((key for key, effect in by_key.items() if effect.decisions and not effects[0].outcome.until), None)
+    old_pact, new_pact = (list_pact_policies(results, name) for name in (results.scenarios[0], results.scenarios[-1]))
+    if chance and not by_key[chance].is_changed and largest.is_changed and old_pact == new_pact:
+        chance = None
     focus = choose_focus(results, results.scenarios[-1], named, chance)
     return by_key.get(focus.selected.key, largest) if focus else largest
 

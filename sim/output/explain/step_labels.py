@@ -10,7 +10,7 @@ from typing import Any
 from sim.common.parsing.country_groups import GROUPS
 from sim.common.schema.labels import build_power_name_placeholders, label_posture
 from sim.common.schema.metadata import StudyReferenceData
-from sim.common.schema.stored_policies import Settings, get_builtin_type
+from sim.common.schema.stored_policies import Settings, get_builtin_type, read_first_active_year, read_start_year
 from sim.common.utils.formatting import MINUS
 from sim.common.utils.messages import (
     Message,
@@ -166,6 +166,9 @@ class StepLabeller:
 
     def _label_policy(self, edit: ScenarioEdit) -> str:
         (policy,) = (edit.after or edit.before).values()
+        if edit.policy is not None and edit.policy.one_time and read_start_year(policy) == self.scenario.start:
+            year = read_first_active_year(policy, self.scenario.resolved())  # the base year stays as it was observed
+            policy = policy if year == self.scenario.start else {**policy, "start": year}
         details = [self._name_places(policy), _format_period(policy)]
         for field, (singular, plural) in _DURATIONS.items():
             if get_builtin_type(policy) and policy.get(field):

@@ -228,7 +228,9 @@ def _wrap_cell(cell: str, width: int, indent: int) -> list[str]:
 
 
 def _align_arrows(cells: Sequence[str]) -> list[str]:
-    """Pad the values after the arrows of a column, so that the arrows line up."""
+    """Pad the values after the arrows of a column of numbers, so that the arrows line up."""
+    if not _holds_only_numbers(cells):
+        return list(cells)
     width = max((len(cell.partition(ARROW)[2]) for cell in cells), default=0)
     aligned = []
     for cell in cells:

@@ -32,9 +32,8 @@ def test_sweep_of_one_country_says_that_its_gdp_is_a_total() -> None:
 
 
 def test_caption_keeps_the_braces_in_a_name() -> None:
-    refusal = {"type": "decision", "start": 2027, "country": "JPN", "sign": False}
-    scenario = {"extends": "asian_nato", "countries": {"JPN": {"name": "Land {hub}"}}, "policies": [refusal]}
-    assert "Land {hub} (set by the scenario)" in read_caption(sim.run(scenario, quick=True, **SIZE).figure("votes"))
+    scenario = {"extends": "asian_nato", "countries": {"JPN": {"name": "Land {hub}"}}}
+    assert "Changed: Land {hub}: " in read_caption(sim.run(scenario, quick=True, **SIZE).figure("votes"))
 
 
 @pytest.mark.slow

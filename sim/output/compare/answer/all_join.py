@@ -18,7 +18,7 @@ from sim.studies.analysis.scenario_facts import is_pact_the_only_change
 _CRISES = "crises.sum"
 
 # The words for a lower and for a higher level.
-_CONQUEST = translatable(("{owner} conquest risk is lower ({levels})", "{owner} conquest risk is higher ({levels})"))
+_CONQUEST = translatable(("{owner} conquest is less likely ({levels})", "{owner} conquest is likelier ({levels})"))
 _REGION = translatable(
     {
         "flashpoint_deterrence.mean": (

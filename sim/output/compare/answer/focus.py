@@ -2,11 +2,13 @@
 
 1. What the user selected: the first `--outcome`, for the first `--country`. A country alone means its alignment.
 2. Else the scenario's `subject`. Loading a comparison removes it if the user's own changes are part of the effect.
-3. Else the alignment of the country to which all that the user changed or varied belongs.
-4. Else the chance of an offered pact, or how often defenders win under an imposed one.
+3. Else the alignment of the country to which all that the user changed or varied belongs, or its spending if that is
+   demanded.
+4. Else the chance of an offered pact, or how often defenders win under an imposed one. A pact on the baseline's terms
+   whose chance does not clearly change gives way to a clear effect.
 5. Else the largest clear effect.
 
-Only the last rule reads a result, so the others give the same subject with any seed and any number of runs.
+The first three rules read no result, so they give the same subject with any seed and any number of runs.
 """
 
 from __future__ import annotations
@@ -132,7 +134,8 @@ def read_row(results: StudyResults, scenario: str, selected: ScopedOutcome) -> R
     if runs is None:
         return None
     effect = paired_difference(runs[0], runs[results.scenarios.index(scenario)])._asdict()
-    return {"mean": float(effect["level_b"])} | {column: float(value) for column, value in effect.items()}
+    row = {column: float(value) for column, value in effect.items()}
+    return {**row, "mean": row["level_b"], "worlds": runs.shape[1]}
 
 
 def find_changed_country(results: StudyResults, scenario: str) -> str | None:

@@ -26,6 +26,8 @@ _DIRECTIONS = translatable({1: "closer to {hub} than in the baseline", -1: "furt
 _MIN_SHARE_OF_CONQUEST = 0.4
 """Ratio of the change in conquests to that in alignment from which conquest, a move of about 1.5, explains most."""
 
+_MIN_SHARE_OF_MEMBERSHIP = 0.5
+
 
 def is_large_enough(difference: float) -> bool:
     """Return whether a change in alignment, as it reads with two decimals, is large enough to count as a move."""
@@ -40,6 +42,12 @@ def is_move(change: Change) -> bool:
 def is_moved_by_conquest(move: float, more_conquered: float) -> bool:
     """Return whether a move is mainly due to the change in the share of runs in which the country is conquered."""
     return bool(-more_conquered / move >= _MIN_SHARE_OF_CONQUEST)
+
+
+def is_moved_by_membership(move: Change, more_members: float) -> bool:
+    """Return whether a move is mainly due to the change in a country's share of runs in a pact, which lies near +1."""
+    by_membership = more_members * (1 - min(move.before, move.after))
+    return by_membership / move.difference >= _MIN_SHARE_OF_MEMBERSHIP
 
 
 def describe_moves(results: StudyResults, moves: Mapping[str, Change], *, max_named: int = MAX_NAMED_MOVERS) -> str:

@@ -16,7 +16,7 @@ from sim.common.schema.outcomes.resolver import ScopedOutcome
 from sim.common.utils.formatting import format_unit
 from sim.errors import SourceLocation
 from sim.output.compare.answer.rows import MEAN_ALIGNMENT_DECIMALS, SUMMARY_DECIMALS
-from sim.output.shared.outcome_headings import find_outcome_years, name_outcome
+from sim.output.shared.outcome_headings import find_outcome_years, name_outcome, qualify_count_of_allies
 from sim.studies.analysis.main_outcomes import ALIGNMENT, PACT_CHANCES
 from sim.studies.analysis.results import StudyResults
 
@@ -75,6 +75,7 @@ def show_outcome(results: StudyResults, selected: ScopedOutcome) -> ShownOutcome
     name = name_outcome(results, selected)
     undated = replace(outcome, unit=outcome.unit.replace(f"to {outcome.until}", "over the horizon"))
     unit = abbreviate_unit(replace(selected, outcome=undated)).removesuffix(" over the horizon")
+    unit = qualify_count_of_allies(results, selected) or unit
     preposition = _PREPOSITIONS.get(outcome.when, "by")
 
     if selected.kind != "country" and builtin in _REGIONAL_NAMES:

@@ -4,10 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from sim.common.schema.outcomes import ALL, Outcome
+from sim.common.schema.outcomes import ALL
+from sim.common.schema.outcomes.labels import SUMMARY_LABELS
 from sim.common.schema.outcomes.resolver import ScopedOutcome
 from sim.common.utils.formatting import format_outcome_value, format_outcome_value_pair, format_percent
-from sim.common.utils.messages import Message, make_possessive, make_sentence, translatable
+from sim.common.utils.messages import Message, join_commas, join_sentences, make_possessive, make_sentence, translatable
 from sim.output.compare.answer.rows import is_clear_effect
 from sim.output.compare.answer.shown_outcomes import show_outcome
 from sim.output.compare.answer.standings import ALLY, MEMBER, count_allies_and_members, find_likeliest_posture
@@ -23,6 +24,16 @@ _LEVELS = translatable(
         "clear": "{subject} is {after}, instead of {before}",
         "unclear": "{subject} is {after}, against {before}: no clear difference",
         "identical": "{subject} is {after}, identical in every pair of runs",
+        "run": "{subject} is {level}",
+    }
+)
+# A label is no part of a sentence, so it stands before a colon.
+_LABELLED_LEVELS = translatable(
+    {
+        "clear": "{subject}: {after}, instead of {before}",
+        "unclear": "{subject}: {after}, against {before}; no clear difference",
+        "identical": "{subject}: {after}, identical in every pair of runs",
+        "run": "{subject}: {level}",
     }
 )
 # The subjects that a headline names in plain words, by outcome and kind of scope. Any other is named by its label.
@@ -30,15 +41,19 @@ _HEADLINE_NAMES = translatable(
     {
         ("crises.sum", ALL): "the number of crises to {year}",
         ("flashpoint_deterrence.mean", ALL): "the share of clashes to {year} that defenders win",
+        ("expected_wars.sum", ALL): "the number of expected wars to {year}",
         ("nuclear.end", ALL): "the number of nuclear-armed countries in {year}",
         ("trust.end", ALL): "mean trust in {hub} in {year}",
+        (ALIGNMENT, "country"): "{owner} alignment in {year}",
         ("capability.end", "country"): "{owner} military capability in {year} (billion US dollars a year)",
         ("economic_loss.sum", "country"): "{owner} economic loss by {year} (% of a year's GDP)",
         ("economic_loss.sum", ALL): "the region's economic loss by {year} (% of a year's GDP)",
         ("effort.mean", "country"): "{owner} mean defence spending to {year} (% of GDP)",
         ("expected_conquests.sum", "country"): "{owner} risk of conquest by {year}",
+        ("members.end", "country"): "{owner} chance of being a pact member in {year}",
         ("minilaterals.end", "country"): "{owner} number of minilateral memberships in {year}",
         ("nuclear.end", "country"): "{owner} chance of having nuclear weapons in {year}",
+        ("trust.end", "country"): "{owner} trust in {hub} in {year}",
     }
 )
 _KEPT_POSTURES = translatable(
@@ -52,43 +67,57 @@ _KEPT_POSTURES = translatable(
 
 def name_subject(results: StudyResults, selected: ScopedOutcome) -> str:
     """Name an outcome with its place and its years, for use within a sentence."""
-    if selected.key in PACT_CHANCES:
-        return f"the pact's chance {show_outcome(results, selected).period}"
-    if results.get_builtin_name(selected.outcome.name) == ALIGNMENT and selected.members == (selected.scope,):
-        years = find_outcome_years(results, selected.outcome)
-        owner = make_possessive(format_country_name(results, selected.scope))
-        return Message("{owner} alignment in {year}", owner=owner, year=years[1] if years else "the last year")
+    if name := _name_in_words(results, selected):
+        return name
     label = f"“{show_outcome(results, selected).label}”"
     return f"the region's {label}" if selected.scope == ALL and selected.outcome.across != "only" else label
 
 
+def _name_in_words(results: StudyResults, selected: ScopedOutcome) -> str:
+    """Name the pact's chance or one of the `_HEADLINE_NAMES`. Empty for any other outcome."""
+    if selected.key in PACT_CHANCES:
+        return f"the pact's chance {show_outcome(results, selected).period}"
+    template = _HEADLINE_NAMES.get((results.get_builtin_name(selected.outcome.name), selected.kind))
+    if not template or selected.is_group:
+        return ""
+    years = find_outcome_years(results, selected.outcome)
+    owner = "" if selected.scope == ALL else make_possessive(format_country_name(results, selected.scope))
+    return Message(template, owner=owner, year=years[1] if years else "the last year", **get_great_power_names(results))
+
+
 def state_levels(results: StudyResults, selected: ScopedOutcome, row: Row) -> str:
-    """State an outcome in the baseline and in a scenario, given its row of the table `comparison`."""
-    return make_sentence(compare_levels(name_subject(results, selected), show_outcome(results, selected).outcome, row))
+    """State an outcome, given its row of the table `comparison`, or of `levels` in a run."""
+    return add_number_of_runs(results, make_sentence(describe_subject(results, selected, row)), row)
+
+
+def add_number_of_runs(results: StudyResults, sentence: str, row: Row) -> str:
+    """Follow a sentence with the number of runs behind its row, unless those are all."""
+    if row.get("worlds", results.world_count) >= results.world_count:
+        return sentence
+    return join_sentences([sentence, Message("That covers {number} of the runs.", number=f"{row['worlds']:,.0f}")])
 
 
 def describe_subject(results: StudyResults, selected: ScopedOutcome, row: Row) -> str:
-    """Return a headline's clause on an outcome: against the baseline, or else its level."""
-    subject = name_subject(results, selected)
-    template = _HEADLINE_NAMES.get((results.get_builtin_name(selected.outcome.name), selected.kind))
-    if template and not selected.is_group:
-        owner = "" if selected.scope == ALL else make_possessive(format_country_name(results, selected.scope))
-        year = selected.outcome.until or results.last_year
-        subject = Message(template, owner=owner, year=year, **get_great_power_names(results))
-    outcome = show_outcome(results, selected).outcome
-    if results.is_comparison:
-        return compare_levels(subject, outcome, row)
-    return Message("{subject} is {level}", subject=subject, level=format_outcome_value(outcome, row["mean"]))
-
-
-def compare_levels(subject: str, outcome: Outcome, row: Row) -> str:
     """Return a clause such as "Japan's alignment in 2045 is 0.75, instead of 0.78"."""
-    before, after = (format_outcome_value(outcome, row[level]) for level in ("level_a", "level_b"))
-    kind = "identical" if is_identical_row(row) else "unclear"
-    if is_clear_effect(outcome, row):
-        kind = "clear"
-        before, after = format_outcome_value_pair(outcome, row["level_a"], row["level_b"])
-    return Message(_LEVELS[kind], subject=subject, before=before, after=after)
+    shown = show_outcome(results, selected)
+    if not results.is_comparison:
+        kind, levels = "run", {"level": format_outcome_value(shown.outcome, row["mean"])}
+    else:
+        kind = "identical" if is_identical_row(row) else "unclear"
+        before, after = (format_outcome_value(shown.outcome, row[level]) for level in ("level_a", "level_b"))
+        if is_clear_effect(shown.outcome, row):
+            kind = "clear"
+            before, after = format_outcome_value_pair(shown.outcome, row["level_a"], row["level_b"])
+        levels = {"before": before, "after": after}
+
+    if subject := _name_in_words(results, selected):
+        return Message(_LEVELS[kind], subject=subject, **levels)
+    name = results.get_builtin_name(selected.outcome.name)
+    is_regional = selected.scope == ALL and selected.outcome.across != "only"
+    place = Message("the region") if is_regional and name not in SUMMARY_LABELS else ""
+    details = join_commas(list(filter(None, [place, shown.unit])))
+    label = Message("{label} ({details})", label=shown.dated_name, details=details) if details else shown.dated_name
+    return Message(_LABELLED_LEVELS[kind], subject=label, **levels)
 
 
 def find_usual_posture(results: StudyResults, shares: Mapping[str, float]) -> tuple[str, float]:

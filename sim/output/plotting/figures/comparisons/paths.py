@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import math
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from typing import Any
 
 import numpy as np
@@ -14,7 +14,7 @@ from matplotlib.transforms import ScaledTranslation
 from sim.common.schema.tables import CONQUERED
 from sim.common.utils.formatting import MINUS, SMALLEST_MOVE, format_fixed_decimals, format_year, truncate_text
 from sim.output.compare.answer.build import warn_of_few_runs
-from sim.output.compare.answer.moves import MIN_RELIABLE_RUNS
+from sim.output.compare.answer.moves import MIN_RELIABLE_RUNS, describe_moves
 from sim.output.compare.answer.rows import has_alignment
 from sim.output.plotting.charts import EDGE_COORDS, FigureLayout, add_text_annotation, format_year_axis, spread_labels
 from sim.output.plotting.colours import POSTURE_COLOURS
@@ -29,6 +29,7 @@ from sim.output.plotting.style import (
     GRID_COLOUR,
     LOSS_COLOUR,
     MUTED_COLOUR,
+    TEXT_COLOUR,
     darken_for_text,
     estimate_text_width,
     wrap_label,
@@ -78,7 +79,7 @@ def plot_country_paths(results: StudyResults, *, countries: Sequence[str] = ()) 
     paragraphs = [[sentence] for sentence in describe_simulation(results)]
     n_slots = max(_MIN_LABEL_SLOTS, 1.8 * len(codes))
     layout = FigureLayout(
-        title=f"Where countries stand, {format_study_period(results)}",
+        title=_state_moves(results, panels, codes) or f"Where countries stand, {format_study_period(results)}",
         subtitle=wrap_subtitle([*paragraphs, [notes]], _WIDTHS[n_columns]),
         source=results.format_source_note(),
         height=n_rows * ((n_slots + n_caption_lines) * _LABEL_HEIGHT + _HEADING_AND_AXIS_HEIGHT),
@@ -88,11 +89,12 @@ def plot_country_paths(results: StudyResults, *, countries: Sequence[str] = ()) 
     lowest = min(0.0, *(panel.means[codes].min().min() for panel in panels))
     limits = (lowest - 0.14 * (1 - lowest), 1 + 0.08 * (1 - lowest))  # with room for the texts at both ends
     grid = layout.figure.add_gridspec(n_rows, n_columns)
+    moved = {code for panel in panels[1 : len(results.scenarios)] for code in panel.moves}
     for index, panel in enumerate(panels):
         axes = layout.figure.add_subplot(grid[index], ylim=limits, yticks=[])
         _write_heading(axes, panel.heading, captions[index], n_caption_lines)
         _draw_frame(axes, results.years, panel.starts)
-        _draw_lines(axes, results, panel, codes, (limits[1] - limits[0]) / n_slots)
+        _draw_lines(axes, results, panel, codes, (limits[1] - limits[0]) / n_slots, () if index else moved)
         if index % n_columns == 0:
             _label_scale(axes, results, quantity.label)
     layout.arrange_subplots()
@@ -102,6 +104,15 @@ def plot_country_paths(results: StudyResults, *, countries: Sequence[str] = ()) 
 def explain_missing_paths(results: StudyResults) -> str:
     """Say why a study with many scenarios has no such figure. Empty for any other study."""
     return f"it has room for {_MAX_SCENARIOS} scenarios at most" if len(results.scenarios) > _MAX_SCENARIOS else ""
+
+
+def _state_moves(results: StudyResults, panels: Sequence[PathsPanel], codes: Sequence[str]) -> str:
+    """Name the largest of the coloured moves, if two scenarios are compared. A conquest is no move."""
+    if len(results.scenarios) != 2 or not results.is_comparison:
+        return ""
+    moves = {code: move for code, move in panels[1].moves.items() if code in {*codes} - panels[1].conquered}
+    opening = "As offered, in" if len(panels) > 2 else "In"
+    return f"{opening} {results.last_year}, {describe_moves(results, moves)}" if moves else ""
 
 
 def _write_notes(results: StudyResults, panels: Sequence[PathsPanel], codes: Sequence[str]) -> str:
@@ -163,8 +174,10 @@ def _label_scale(axes: Axes, results: StudyResults, quantity: str) -> None:
     add_text_annotation(axes, downwards, (0, axes.get_ylim()[0]), (4, 23), **style)
 
 
-def _draw_lines(axes: Axes, results: StudyResults, panel: PathsPanel, codes: Sequence[str], spacing: float) -> None:
-    """Draw each country's line and name its end. One with an effect is also thicker, for a print in grey."""
+def _draw_lines(
+    axes: Axes, results: StudyResults, panel: PathsPanel, codes: Sequence[str], spacing: float, marked: Collection[str]
+) -> None:
+    """Draw and name each country's line. One with an effect is thicker, and so is its `marked` line in the baseline."""
     years = panel.means.index.to_numpy()
     ends = panel.means[list(codes)].iloc[-1].sort_values()
     leader = years[-1] + (years[-1] - years[0]) * np.array([0.015, 0.05])
@@ -174,12 +187,12 @@ def _draw_lines(axes: Axes, results: StudyResults, panel: PathsPanel, codes: Seq
     for code, end, height in zip(ends.index, ends, heights, strict=True):
         name = results.manifest.country(code)
         label = truncate_text(name, _MAX_NAME_LENGTH)
-        colour = _UNMOVED_COLOUR
+        colour = TEXT_COLOUR if code in marked else _UNMOVED_COLOUR
         if code in panel.conquered:
             label += _CONQUEST_MARK
         if move := panel.moves.get(code):
             colour = choose_direction_colour(move.difference, is_significant=True)
-        style: Any = {"linewidth": 2.1, "zorder": 3} if move else {"linewidth": 1.2}
+        style: Any = {"linewidth": 2.1, "zorder": 3} if move or code in marked else {"linewidth": 1.2}
         if code in panel.conquered:
             colour = POSTURE_COLOURS[CONQUERED]
             style["dashes"] = (3, 1)

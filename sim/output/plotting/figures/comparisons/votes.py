@@ -10,10 +10,9 @@ from collections.abc import Mapping, Sequence
 
 from matplotlib.figure import Figure
 
-from sim.common.schema.tables import REFUSAL_THRESHOLD
 from sim.common.utils.formatting import format_signed
 from sim.common.utils.messages import capitalize_first
-from sim.output.compare.answer.votes import list_relevant_pact_vote_terms, name_largest_cost, needs_hub_consent
+from sim.output.compare.answer.votes import list_relevant_pact_vote_terms, needs_hub_consent
 from sim.output.plotting.colours import TERM_COLOURS
 from sim.output.plotting.forms.chart import Chart
 from sim.output.plotting.forms.rows import PERCENT_SCALE, Entry, RowPanel, build_share_entry, draw_rows
@@ -57,23 +56,10 @@ def _draw_votes(results: StudyResults, votes: Mapping[str, Sequence[Row]]) -> Fi
         if has_hub and not math.isnan(share):
             shares.append(build_share_entry(hub, share, n_runs, series))
 
-    notes = ["Dots: gains minus losses.", _describe_refusals(results, votes)]
+    notes = ["Dots: gains minus losses.", "Bars cover all runs, so the largest cost in a typical refusal can differ."]
     colours = {results.term_label(term): TERM_COLOURS[term] for term in terms}
     return draw_rows(
         Chart(results, "Answers to the first offer", notes, colours, list(votes)),
         [RowPanel("Willing to sign", "% of runs", shares, "bar", PERCENT_SCALE)],
         [RowPanel("Mean gains and losses from signing", "% of GDP a year", utilities)],
     )
-
-
-def _describe_refusals(results: StudyResults, votes: Mapping[str, Sequence[Row]]) -> str:
-    """Name the largest cost of each country that often refuses in the last scenario."""
-    costs = []
-    for vote in list(votes.values())[-1]:
-        if vote["signs"] < REFUSAL_THRESHOLD:
-            name = results.manifest.country(vote["country"])
-            costs.append(f"{name} ({name_largest_cost(results, vote)})")
-    if not costs:
-        return ""
-    heading = "Largest costs in a typical refusal" + (", after the change" if len(votes) > 1 else "")
-    return f"{heading}: {', '.join(costs)}."

@@ -36,6 +36,7 @@ from sim.output.plotting.charts import (
     format_value_axis,
 )
 from sim.output.plotting.colours import POSTURE_COLOURS, alignment_colour
+from sim.output.plotting.figures.overviews.country_overview import draw_country_overview
 from sim.output.plotting.figures.overviews.key_numbers import draw_key_numbers, list_key_numbers, measure_key_numbers
 from sim.output.plotting.figures.overviews.overview_bars import build_bar_columns, draw_bar_column
 from sim.output.plotting.figures.overviews.overview_subtitle import (
@@ -109,10 +110,12 @@ def has_overview(results: StudyResults) -> bool:
 
 
 def plot_overview(results: StudyResults) -> dict[str, Figure]:
-    """Draw a study's summary, in four panels if it is about a pact on offer, and otherwise with a row per country."""
+    """Draw a study's summary: a changed country's paths, four panels on an offered pact, or a row per country."""
     if not has_overview(results):
         return {}
     summary = build_summary(results)
+    if figure := draw_country_overview(results, summary):
+        return {"overview": figure}
     if summary.pact and is_about_offered_pact(results, summary):
         return {"overview": draw_pact_overview(results, summary, summary.pact)}
     marks = _mark_moves(results, summary) if summary.baseline else _mark_levels(results, summary)
@@ -185,6 +188,8 @@ def _draw_overview(results: StudyResults, summary: ScenarioSummary, marks: Marks
     for quantity, bars in reversed(columns.items()):
         unit = f"change, {quantity.unit}" if summary.baseline else quantity.unit
         period = quantity.period.format(first=summary.first_year, last=summary.last_year)
+        if quantity.is_loss and any(bar.value < 0 for bar in bars.values()):
+            period += f"; {MINUS} is a gain"
         axes = add_column(right - _BARS_WIDTH, _BARS_WIDTH, quantity.heading, f"{unit}\n{period}")
         axes.set_axis_off()
         draw_bar_column(axes, quantity, bars, centres)
