@@ -178,14 +178,14 @@ def test_a_headline_on_spending_gets_no_hint_that_would_repeat_it(run_cli):
     country, after, before = re.search(headline, " ".join(result.out.split())).groups()
     assert "Why:" not in result.out
     finding = read_screen(run_cli("explain", "latest", "--no-figures")).partition("\n")[0]
-    size = re.search(rf"{country}: (\S+) higher", finding)[1]
+    size = re.search(rf"{country.removeprefix('the ')}: (\S+) higher", finding)[1]
     assert float(size) == pytest.approx(float(after) - float(before), abs=0.0101)
 
 
 def test_the_hint_of_a_refusal_repeats_the_comparisons_runs(run_cli, tmp_path):
     (tmp_path / "base.yaml").write_text("extends: status_quo\nseed: 7", encoding="utf-8")
     result = run_cli("compare", "base.yaml", "asian_nato", "--runs", "70", "--until", "2027", "--no-figures")
-    share, cost = re.search(r"Australia +(\d+%) +(.*)", result.out).groups()
+    share, cost = re.search(r"Australia +(\d+%) +\d+% +(.*)", result.out).groups()
     lines = run_cli(*read_hint(result), "--no-figures").out.splitlines()
     willing = f"Australia is the least willing: it would sign in {share} of runs"
     assert f"{willing}. Its largest cost is {cost}" in " ".join(lines)

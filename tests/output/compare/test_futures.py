@@ -249,7 +249,7 @@ def test_svg_file_is_small(tmp_path) -> None:
 def test_effect_that_fades_is_given_with_its_size_and_year(passing: sim.Comparison) -> None:
     effects = pd.DataFrame({year: read_effects(passing, year).mean() for year in range(2026, 2046)}).T
     year = effects["KOR"].idxmin()
-    assert effects["KOR"][year] < -0.02 < -0.015 < effects["KOR"][2045]
+    assert effects["KOR"][year] < min(-0.02, 2 * effects["KOR"][2045])
     peak = f"South Korea {effects['KOR'][year]:.2f} in {year}".replace("-", "\N{MINUS SIGN}")
 
     assert f"Earlier effects fade: {peak}" in " ".join(str(passing).split())
@@ -265,8 +265,9 @@ def test_move_that_has_more_than_halved_is_given_with_its_peak() -> None:
     )
     effects = pd.Series({year: read_effects(study, year)["KOR"].mean() for year in range(2026, 2046)})
     assert effects.min() / 2 < effects[2045] < -0.02
-    peak = f"South Korea {effects.min():.2f} in {effects.idxmin()}".replace("-", "\N{MINUS SIGN}")
-    assert f"Earlier effects fade: {peak}" in " ".join(str(study).split())
+    peak = f"{effects.min():.2f} in {effects.idxmin()}".replace("-", "\N{MINUS SIGN}")
+    (row,) = (line for line in str(study).splitlines() if line.startswith("Alignment  "))
+    assert row.endswith(peak)
 
 
 @pytest.mark.slow

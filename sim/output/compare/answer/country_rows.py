@@ -15,7 +15,7 @@ from sim.output.compare.answer.parts import MARKS_LEGEND, PEAK_MARK
 from sim.output.compare.answer.rows import build_change, format_effect
 from sim.output.compare.answer.standings import ALLY
 from sim.studies.analysis.main_outcomes import ALIGNMENT, ECONOMIC_LOSS
-from sim.studies.analysis.results import StudyResults
+from sim.studies.analysis.results import Row, StudyResults
 
 TRUST = "trust.end"
 CAPABILITY = "capability.end"
@@ -77,6 +77,7 @@ def read_country_cells(results: StudyResults, scenario: str, selected: ScopedOut
     """Format a country's outcome in a comparison. The study may lack it, or a scripted conquest may void it."""
     outcome, code = selected.outcome, selected.scope
     path = list_yearly_effects(results, scenario, outcome.column, code) if outcome.when == "end" else []
+    row: Row | None
     if outcome.name == CAPABILITY:  # only `paths` has it
         path = [
             {**row, **{key: 100 * row[key] / size for key in ("mean", "difference", "ci_low", "ci_high")}}
