@@ -10,9 +10,11 @@ import pytest
 
 import sim
 from sim.errors import InputError
+from sim.evidence.loader import Evidence
 from sim.extras.web.endpoint import answer_explorer_request
 from sim.policy import Policy
 from sim.policy.builtin import register_policies
+from sim.scenario.comparison.study import load_and_harmonise_scenarios
 from sim.scenario.files.catalogue import list_scenarios
 from sim.scenario.loader import load_scenario
 from sim.scenario.templates import build_scenario_json_schema
@@ -95,6 +97,7 @@ def test_list_of_scenarios_shows_the_name_as_the_title() -> None:
         ("status_quo", "allies.trust-=0.1", "allies.trust_in_us-=0.1"),
         ("status_quo", "countries.JPN.trust=30%", "Japan.trust_in_us=0.3"),
         ("status_quo", "countries.JPN={trust: 0.3}", "Japan.trust_in_us=0.3"),
+        ("asian_nato", "members+=Korea", "pact.invited+=Korea"),
         ("asian_nato", "pact.members+=Korea", "pact.invited+=Korea"),
         ("asian_nato", "policies.pact.members=[JPN,AUS,KOR]", "pact.invited=[JPN,AUS,KOR]"),
         ("status_quo", "formal_pact.members=[JPN,AUS]", "formal_pact.invited=[JPN,AUS]"),
@@ -127,6 +130,18 @@ def test_sweep_varies_guessed_paths() -> None:
     guessed = tabulate("trust", "until", "pact", "members")
     assert len(guessed) >= 8
     assert guessed.equals(tabulate("trust_in_us", "horizon", "formal_pact", "invited"))
+
+
+def test_sweep_offers_a_pact_to_a_scenario_without_one() -> None:
+    sweep = sim.sweep("status_quo", vary={"pact.members": [["JPN", "AUS"], ["JPN", "PHL"]]}, until=2027, **TINY)
+    assert sweep.to_frame()["pact.invited"].nunique() == 2
+
+
+def test_members_of_one_scenario_are_not_the_invitees_of_another(evidence: Evidence) -> None:
+    ties = {"extends": "status_quo", "policies": [{"type": "minilateral", "members": ["JPN", "KOR"], "depth": 0.2}]}
+    pact, changed = load_and_harmonise_scenarios(["asian_nato", ties], ["members=[IND,JPN,PHL]"], evidence)
+    assert pact.policies == load_scenario("asian_nato").policies
+    assert changed.resolved()["policies"][0]["members"] == ["IND", "JPN", "PHL"]
 
 
 def test_child_overrides_its_parent_in_either_spelling() -> None:
