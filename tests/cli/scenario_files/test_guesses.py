@@ -184,6 +184,12 @@ def test_pact_without_an_id_edits_the_inherited_one(parent: str) -> None:
     assert grandchild.policies == load_scenario(parent, ["pact.quorum=2", "pact.start=2030"]).policies
 
 
+def test_note_on_an_edited_pact_is_shown_once(run_cli: Any) -> None:
+    file = write("extends: asian_nato\nuntil: 2027\npolicies: [{type: pact, quorum: 2}]\n")
+    result = run_cli("compare", file, "--runs=2", "--no-figures", "--workers=1")
+    assert (result.code, result.err.count("edits the inherited one")) == (0, 1)
+
+
 def test_pact_in_place_of_a_removed_one_is_no_edit() -> None:
     pact = {"type": "formal_pact", "invited": ["JPN", "KOR"]}
     removal = {"id": "pact", "remove": True}
