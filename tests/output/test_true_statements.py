@@ -72,7 +72,7 @@ def test_only_more_conquests_are_marked(tweak, share, is_marked):
 
 @pytest.mark.parametrize(
     ("before", "after", "words"),
-    [(0.404, 0.407, "no clear difference"), (0.396, 0.404, "is 0.404, instead of 0.396")],
+    [(0.404, 0.407, "no clear difference"), (0.396, 0.404, ": 0.404, instead of 0.396")],
 )
 def test_verdict_follows_the_effect_and_not_the_rounding_of_levels(tweak, before, after, words):
     row = {"level_a": before, "level_b": after, "difference": after - before, "ci_low": 0.002, "ci_high": 0.009}

@@ -135,9 +135,10 @@ def test_demand_on_one_country_leads_with_its_spending(code: str) -> None:
     [
         {"extends": "status_quo", "policies": [demand("AUS", "IND")]},
         {"extends": "status_quo", "policies": [demand("AUS", "IND", target="0.5%")]},
+        {"extends": "status_quo", "subject": "effort.India", "policies": [demand("AUS", "IND")]},
         {"extends": "asian_nato", "policies": [demand("AUS"), NO_TROOPS_IN_JAPAN]},
     ],
-    ids=["two countries", "no effect", "beside larger effects"],
+    ids=["two countries", "no effect", "with a subject", "beside larger effects"],
 )
 def test_headline_of_any_demand_names_spending(scenario: dict[str, Any]) -> None:
     assert read_headline(sim.compare("status_quo", scenario, **QUICK)).text.count("defence spending") == 1

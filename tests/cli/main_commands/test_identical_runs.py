@@ -83,12 +83,12 @@ def test_tied_sweep_measures_its_effects_at_the_value_that_differs(run_cli: RunC
     Path("late.yaml").write_text(f"extends: asian_nato\nhorizon: 2039\npolicies: [{tariff}]", encoding="utf-8")
     command = "sweep late.yaml --vary duty.change=0,25 --runs 30 --workers 1 --no-figures"
     screen = run_cli(*command.split()).out
-    assert POINTER in flatten(screen)
+    assert POINTER in flatten(run_cli("results", "latest", "--outcome", "pact").out)
     (row,) = re.findall(r"^  Japan +(\S+) +(\S+) +(\S+) +(\S+)$", screen, re.MULTILINE)
     baseline, without, with_tariff, effect = map(float, row)
     assert baseline == with_tariff < without
     assert effect == pytest.approx(without - baseline, abs=0.011)
-    assert "already" not in run_cli("explain", "latest", "--workers", "1", "--no-figures").out
+    assert "already" not in run_cli("explain", "latest", "--outcome", "pact", "--workers", "1", "--no-figures").out
 
 
 def test_known_limits_exist() -> None:

@@ -35,7 +35,7 @@ def test_custom_outcome_can_be_the_subject(run_cli, tmp_path):
     outcome = 'sim.Outcome("peak.any", "Peak spending", "% of GDP", "countries", "effort", "any", "mean")'
     (tmp_path / "own.py").write_text(f"import sim\npeak = {outcome}\n", encoding="utf-8")
     (tmp_path / "mine.yaml").write_text("extends: hub_exit\nsubject: peak.Japan\n", encoding="utf-8")
-    opening = "\n\n“Peak spending (Japan) by 2033, % of GDP” is "
+    opening = "\n\nPeak spending (Japan) by 2033 (% of GDP): "
     assert opening in run_cli("compare", "status_quo", "mine.yaml", "--levers", "own.py", *SMALL).out
     assert opening in run_cli("results", "latest").out
 

@@ -20,10 +20,10 @@ from sim.studies.analysis.results import StudyResults
 
 _PANEL_TITLES = {
     "alignment": "Alignment ({challenger} \N{MINUS SIGN}1, {hub} +1)",
-    "trust": "Trust in {hub}\n0 to 1",
-    "export_share": "Exports to {challenger}\n% of all",
-    "capability": "Forces\nbillion US$ a year",
-    "effort": "Defence spending\n% of GDP",
+    "trust": "Trust in {hub}, 0 to 1",
+    "export_share": "Exports to {challenger}, %",
+    "capability": "Forces, billion US dollars a year",
+    "effort": "Defence spending, % of GDP",
 }
 """By the column of the yearly table."""
 
