@@ -48,7 +48,7 @@ def test_further_invitee_shows_both_quorums_everywhere(caplog):
     study = sim.compare("asian_nato", sets=["pact.invited+=KOR"], quick=True, **SMALL)
     assert "needs 3 of 4, instead of all 3; to require all, add --set pact.quorum=4" in caplog.text
     for text in (read(study), read_figure(study, "paths"), read(sim.explain(study, outcome="pact", workers=1))):
-        assert text.count("Pact quorum: 3 of 3 → 3 of 4") == 1
+        assert text.count("3 of 4") == text.count("quorum: 3 of 3") == 1
 
 
 @pytest.mark.parametrize("other", ["pact.quorum=4", "pact.quorum=3", "pact.in_force=true", "pact.invited-=AUS"])
@@ -72,16 +72,15 @@ def test_only_more_conquests_are_marked(tweak, share, is_marked):
 
 @pytest.mark.parametrize(
     ("before", "after", "words"),
-    [(0.404, 0.407, "no clear difference"), (0.396, 0.404, "is 0.404, instead of 0.396")],
+    [(0.404, 0.407, "no clear difference"), (0.396, 0.404, ": 0.404, instead of 0.396")],
 )
 def test_verdict_follows_the_effect_and_not_the_rounding_of_levels(tweak, before, after, words):
     row = {"level_a": before, "level_b": after, "difference": after - before, "ci_low": 0.002, "ci_high": 0.009}
     assert words in state_levels(tweak.material, scope_outcome(tweak.material, "trust.mean", "JPN"), row)
 
 
-def test_tweak_leaves_drawn_values_and_steady_postures_to_the_details(tweak):
-    assert "Mean trust in the US" in read(tweak)
-    assert "US ally, no pact" not in read(tweak)
+def test_tweak_leaves_drawn_values_to_the_details(tweak):
+    assert "Trust in the US" in read(tweak)
     assert "normally drawn" not in read(tweak)
     assert "normally drawn" in str(build_details_page(tweak.material))
 

@@ -17,21 +17,22 @@ pactsim brief results/compare-*:
   - 'The pact needs all # and the US. Willing at the first offer, in # (largest cost): Australia # of # (its government
     and public opinion), Japan # of # (Article # of its constitution), Philippines # of #, the US # of # (America
     First).'
-  - '| The region | Status quo | Asian NATO | All join | Effect |'
+  - '| The region | Status quo | Asian NATO | Effect | All join |'
   - '| --- | ---: | ---: | ---: | ---: |'
-  - '| Mean alignment of unconquered countries | # | # | # | #? |'
+  - '| Mean alignment of unconquered countries | # | # | #? | # |'
   - '| Countries with the US in # | # | # | # | # |'
   - '| Countries with China in # | # | # | # | # |'
-  - '| Defenders win a clash, % | # | # | # | #? |'
-  - '| Crises by # | # | # | # | #? |'
-  - '| Expected wars by # | # | # | # | #? |'
+  - '| Defenders win a clash, % | # | # | #? | # |'
+  - '| Crises by # | # | # | #? | # |'
+  - '| Expected wars by # | # | # | #? | # |'
   - '| Mean defence spending, % of GDP | # | # | # | # |'
   - '| Nuclear-armed countries in # | # | # | # | # |'
-  - '| Economic loss by #, % of a year''s GDP | | | | # |'
+  - '| Economic loss by #, % of a year''s GDP | | | # | |'
   - '| Taiwan conquered by #, % | # | # | # | # |'
-  - '| Expected conquest of Taiwan by #, % | # | # | # | #? |'
-  - 'All join: the level if every invitee joined. Effect: scenario minus baseline. Only # runs: too few to trust
-    these results; use at least #. Means of all runs; ? marks a change that may be noise. This is not a forecast.'
+  - '| Expected conquest of Taiwan by #, % | # | # | #? | # |'
+  - 'All join: the level if every invitee joined. Effect: scenario minus baseline. Assumed: no direct effect on
+    trust (add one: pactsim levers credibility_shock). Only # runs: too few to trust these results; use at least
+    #. Means of all runs; ? marks a change that may be noise. This is not a forecast.'
   - '## What would change the answer'
   - These runs show no assumption that reverses a change; more runs might.
   - '## Limitations'
