@@ -62,9 +62,9 @@ def measure_added_crises() -> float:
     return float(after / before - 1)
 
 
-def measure_taiwan_risks() -> list[float]:
-    """Return the risk of conquest without a pact, and under each of `COMMANDS`."""
-    return list(measure_paired_runs(["status_quo", *map(impose_pact, COMMANDS)], [TAIWAN_RISK])[0].mean(1))
+def measure_taiwan_risks(command: str) -> list[float]:
+    """Return the risk of conquest without a pact, and if all join one with this `command`."""
+    return list(measure_paired_runs(["status_quo", impose_pact(command)], [TAIWAN_RISK])[0].mean(1))
 
 
 def measure_moves_of_japan(*overrides: str) -> tuple[float, float]:
@@ -274,12 +274,9 @@ PARTS = (
     Quote(README, "without it, the pact forms in {:.0%}", lambda: [measure_pact_chance("parameters.mutual_defence=1")]),
     Quote(README, "a lower chance, of {:.0f} to {:.0f}%", measure_range_of_polled_chances),
     Quote(README, "there are {:.0%} more crises by 2045", lambda: [measure_added_crises()]),
-    Quote(
-        README,
-        "| No pact | {:.1%} | | All join, and the US decides | {:.1%} | "
-        "| All join, and each member decides for itself | {:.1%} | | All join, and each member has a veto | {:.1%} |",
-        measure_taiwan_risks,
-    ),
+    Quote(README, "conquest by 2045, from {:.1%} to {:.1%}", lambda: measure_taiwan_risks("national")),
+    Quote(README, "and the risk is {:.1%}", lambda: measure_taiwan_risks("veto")[1:]),
+    Quote(README, "it hardly changes ({:.1%})", lambda: measure_taiwan_risks("us")[1:]),
     Quote(README, "alignment in 2045 by {:.2f}, whereas the offer raises it by {:.2f}", measure_moves_of_japan),
     Quote(
         README,
