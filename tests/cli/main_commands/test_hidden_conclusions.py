@@ -130,6 +130,14 @@ def test_demand_on_one_country_leads_with_its_spending(code: str) -> None:
 
 
 @pytest.mark.slow
+def test_demand_among_other_changes_to_a_country_follows_its_alignment() -> None:
+    scenario = {"extends": "status_quo", "policies": [demand("JPN"), TARIFF_ON_JAPAN]}
+    first, *_, last = read_headline(sim.compare("status_quo", scenario, **QUICK)).sentences
+    assert first.startswith("Japan's alignment in 2031 is ")
+    assert last.startswith("Mean defence spending to 2031 in Japan is ")
+
+
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "scenario",
     [

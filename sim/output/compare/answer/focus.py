@@ -2,8 +2,8 @@
 
 1. What the user selected: the first `--outcome`, for the first `--country`. A country alone means its alignment.
 2. Else the scenario's `subject`. Loading a comparison removes it if the user's own changes are part of the effect.
-3. Else the alignment of the country to which all that the user changed or varied belongs, or its spending if that is
-   demanded.
+3. Else the alignment of the country to which all that the user changed or varied belongs, or its spending if a demand
+   is the only change.
 4. Else the chance of an offered pact, or how often defenders win under an imposed one. A pact on the baseline's terms
    whose chance does not clearly change gives way to a clear effect.
 5. Else the largest clear effect.
