@@ -1,7 +1,7 @@
 # Claims: C009, C010, C014, C043
 title: China punishes pact members
 question: What if China boycotted each country that joins an Asian NATO?
-subject: economic_loss
+subject: economic_loss.Australia
 label: China boycotts members
 sentence: >-
   From 2027 the United States offers Australia, Japan and the Philippines a defence pact; after a country joins, China

@@ -1,7 +1,7 @@
 # Claims: C046
 title: A hasty pact
 question: What if an offer of an Asian NATO that failed cost trust in America?
-subject: trust.end
+subject: trust.end@2032
 label: A pact offered in haste
 sentence: >-
   From 2027 the United States offers Australia, Japan and the Philippines a defence pact; if none is in force after four
