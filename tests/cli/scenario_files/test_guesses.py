@@ -264,7 +264,9 @@ def test_json_schema_has_both_spellings() -> None:
     keys, pact = schema["properties"], schema["$defs"]["FormalPact"]
     assert keys["until"] == keys["horizon"]
     assert "pattern" not in json.dumps(keys["name"])
-    assert pact["properties"]["type"]["enum"] == ["formal_pact", "pact"]
+    assert pact["properties"]["type"]["const"] == "formal_pact"
+    assert schema["$defs"]["GuessedPact"]["properties"] == pact["properties"] | {"type": {"const": "pact"}}
+    assert {"$ref": "#/$defs/GuessedPact"} in keys["policies"]["items"]["anyOf"]
     assert pact["properties"]["members"] == pact["properties"]["invited"]
     assert pact["required"] == ["type"]
     assert {"trust", "trust_in_us"} <= schema["$defs"]["CountryOverride"]["properties"].keys()
