@@ -14,4 +14,10 @@ def combine_ancestors(files: Sequence[Path]) -> ScenarioSource:
     parents = [file for file in files if file not in inherited]
     if len(parents) == 1:
         return parents[0]
-    return {"name": "_and_".join(file.stem for file in parents), "extends": list(map(str, parents))}
+    name = "_and_".join(file.stem for file in parents)
+    return {"name": name, "title": " + ".join(map(_read_title, parents)), "extends": list(map(str, parents))}
+
+
+def _read_title(file: Path) -> str:
+    tree = read_unvalidated_scenario(file).tree
+    return (tree and tree.get_text("title")) or file.stem

@@ -94,7 +94,7 @@ def test_a_sweep_gives_a_countrys_outcomes_as_a_run_does(run_cli, study):
 def test_a_sweep_prints_only_the_named_country(run_cli):
     out = run_cli(*SWEEP, "--country", "Korea").out
     assert "South Korea" in out
-    assert "Defence spending" in out
+    assert "Mean spending" in out
     assert "Vietnam" not in out
 
 

@@ -31,8 +31,8 @@ pactsim brief results/compare-*:
   - '| Taiwan conquered by #, % | # | # | # | # |'
   - '| Expected conquest of Taiwan by #, % | # | # | #? | # |'
   - 'All join: the level if every invitee joined. Effect: scenario minus baseline. Assumed: no direct effect on
-    trust (add one: pactsim levers credibility_shock). Only # runs: too few to trust these results; use at least
-    #. Means of all runs; ? marks a change that may be noise. This is not a forecast.'
+    trust (the policy “credibility shock” adds one). Only # runs: too few to trust these results; use at least #.
+    Means of all runs; ? marks a change that may be noise. This is not a forecast.'
   - '## What would change the answer'
   - These runs show no assumption that reverses a change; more runs might.
   - '## Limitations'

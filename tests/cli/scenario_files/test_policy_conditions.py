@@ -32,7 +32,7 @@ def test_a_sweep_checks_at_every_point_that_a_policy_can_follow_its_condition(ru
 def test_a_changed_tariff_is_described_with_its_duration(run_cli, tmp_path):
     (tmp_path / "mine.yaml").write_text("extends: status_quo\npolicies: [{type: tariff, rate: 30, duration: 3}]")
     result = run_cli("run", "mine.yaml", "--set", "tariff.rate=40", "--runs", "2", "--no-figures")
-    assert "US tariff: 30% → 40% from 2027 for 3 years" in result.out
+    assert "From 2027 for 3 years the United States sets its tariffs on the region at 40%" in result.out
 
 
 @pytest.mark.slow

@@ -250,11 +250,11 @@ def test_debrief_explains_a_lead_from_the_same_actions() -> None:
     data = build_game_debrief_data(create_initial_game_state(load_game_deck(), 1).play_round({"AUS": "stay_ally"}))
     (seat,) = data["seats"]
     assert seat["did"] == [action for action, _ in seat["model"]]
-    assert seat["here"] != 0  # China sanctions another country instead of Australia.
-    assert "The same actions can score differently" in render_debrief_page(data)
+    assert seat["here"] == 0  # A refusal diverts no sanctions to another country.
+    assert "can score differently" not in render_debrief_page(data)
     assert "Not for commercial use" in render_debrief_page(data)
-    without_lead = {**seat, "here": 0.0}
-    assert "can score differently" not in render_debrief_page({**data, "seats": [without_lead]})
+    with_lead = {**seat, "here": 1.0}
+    assert "The same actions can score differently" in render_debrief_page({**data, "seats": [with_lead]})
 
 
 @pytest.mark.slow
