@@ -16,6 +16,7 @@ Write = Callable[[str, str], Path]
 SHIPPED = sorted(path.stem for path in (Path(__file__).parents[2] / "scenarios").glob("*.yaml"))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", SHIPPED)
 def test_copy_equals_original_except_for_name(write: Write, evidence: Evidence, name: str) -> None:
     source = find_scenario_files()[name]

@@ -40,6 +40,7 @@ def test_range_of_the_evidence_that_starts_at_zero_gets_no_note():
     assert list_notes([], "history_1951") == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("sets", "is_possible"),
     [

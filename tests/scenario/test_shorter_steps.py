@@ -11,6 +11,7 @@ DUTY = {"type": "tariff", "change": 46, "countries": ["JPN"]}
 QUARTERLY = {"name": "quarterly", "extends": "status_quo", "step": 0.25, "horizon": 2028, "policies": [DUTY]}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("keyword", ["when", "while"])
 def test_policy_with_a_condition_starts_in_the_second_year(keyword):
     scenario = QUARTERLY | {"policies": [DUTY | {keyword: "posture == ally"}]}

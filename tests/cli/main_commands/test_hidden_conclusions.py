@@ -56,6 +56,7 @@ def test_membership_explains_only_a_move_of_its_size_and_sign(
     assert is_moved_by_membership(move, more_members) == expected
 
 
+@pytest.mark.slow
 def test_fall_of_an_invitee_leads_the_moves_in_a_study_and_on_the_page() -> None:
     offer = {"extends": "asian_nato", "policies": [NO_TROOPS_IN_JAPAN]}
     study = sim.compare("status_quo", offer, **QUICK)
@@ -104,6 +105,7 @@ def test_sweep_leads_with_a_clear_move_before_a_pact_that_does_not_change() -> N
     assert screen.index("Vietnam's alignment in 2031 is") < screen.index("The pact's chance by 2031")
 
 
+@pytest.mark.slow
 def test_first_hint_gives_the_other_order_if_the_baseline_has_the_policy(run_cli) -> None:
     size = ("--runs", "2", "--until", "2028", "--quick", "--no-figures")
     lines = run_cli("compare", "asian_nato", "status_quo", *size).out.splitlines()
@@ -119,6 +121,7 @@ def demand(*countries: str, target: str = "3.5%") -> dict[str, Any]:
     return {"type": "burden_demand", "target": target, "countries": list(countries)}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("code", ["AUS", pytest.param("IND", marks=pytest.mark.slow)])
 def test_demand_on_one_country_leads_with_its_spending(code: str) -> None:
     study = sim.compare("status_quo", {"extends": "status_quo", "policies": [demand(code)]}, **SIZE)
@@ -196,6 +199,7 @@ def test_if_all_join_is_said_only_of_the_pact_alone(others: list[Any], is_alone:
     assert finding.startswith("If all join, there are" if is_alone else "There are")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("keep", "remark"), [(10, " That covers 10 of the runs."), (30, "")])
 def test_subject_from_the_kept_runs_gives_their_number(run_cli, tmp_path, keep: int, remark: str) -> None:
     (tmp_path / "dated.yaml").write_text("extends: tariffs_rise\nsubject: crises@2028\n", encoding="utf-8")
@@ -223,6 +227,7 @@ def test_subject_is_named_in_words_or_stands_before_a_colon(subject: str, policy
     assert read_headline(study).text.startswith(opening)
 
 
+@pytest.mark.slow
 def test_yearly_risk_of_conquest_points_to_the_measure_of_the_screen(run_cli, tmp_path) -> None:
     study = sim.compare("status_quo", "tariffs_rise", replicates=2, until=2028, workers=1, results=tmp_path)
     assert "see expected_conquests" in unwrap(run_cli("results", str(study.path), "--outcome", "conquest_risk").out)

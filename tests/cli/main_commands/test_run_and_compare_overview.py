@@ -89,6 +89,7 @@ def test_headline_does_not_wait_for_pandas() -> None:
     assert subprocess.run([sys.executable, "-c", program], capture_output=True, text=True, check=True).stdout == "\n"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("opening", "parent"),
     [
@@ -112,6 +113,7 @@ def test_first_hint_after_running_a_file_is_its_effect(
         assert run_cli(*command, *QUICK, cwd=tmp_path).code == 0
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("entry", "is_comparable"), [("seed: 3", True), ("step: 0.5", True), ("horizon: {start: 2027}", False)]
 )

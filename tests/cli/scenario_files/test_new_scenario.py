@@ -51,6 +51,7 @@ def test_unedited_file_gives_the_results_of_its_parent(run_cli, option, parent):
     assert_same_runs("mine.yaml", parent)
 
 
+@pytest.mark.slow
 @pytest.mark.sample(3)
 @pytest.mark.parametrize(
     ("old", "new", "override", "listed"),

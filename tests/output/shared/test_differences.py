@@ -79,6 +79,7 @@ CASES = [
 ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("first", "second", "sets", "expected"), CASES)
 def test_old_and_new_values_are_listed_once(evidence, first, second, sets, expected):
     sources = [{"name": "a", "extends": "asian_nato", **first}, {"name": "b", "extends": "asian_nato", **second}]

@@ -304,6 +304,7 @@ def test_heat_map_and_main_effects_count_a_late_offer() -> None:
     assert outcomes[0].key == "pact_in_force.ever"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("path", "label"), [("Japan.trade_dependence", ""), ("policies.duty.change", "Before varying: ")]
 )
@@ -317,6 +318,7 @@ def test_sweep_opens_with_what_its_scenario_does(path: str, label: str) -> None:
     )
 
 
+@pytest.mark.slow
 def test_sweep_that_adds_a_policy_does_not_deny_it() -> None:
     sweep = sim.sweep("status_quo", vary={"tariff": [0, 30]}, replicates=2, until=2028, workers=1)
     assert "Before varying: No new policy begins." in str(sweep).splitlines()
