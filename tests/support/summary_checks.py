@@ -155,8 +155,10 @@ def check_screen_countries(study: sim.Study, text: str) -> None:
         label, share = re.search(rf"^{name}\s+(\D+?) +({SHARE})\s+{CELL}", text, re.MULTILINE).groups()
         postures, expected_share = find_expected_posture(study, last)
         labels = [study.material.posture_label(posture) for posture in postures]
-        is_shortened = label.endswith("\N{HORIZONTAL ELLIPSIS}")
-        assert label in ([full[: len(label) - 1] + label[-1] for full in labels] if is_shortened else labels)
+        if label.endswith("\N{HORIZONTAL ELLIPSIS}"):
+            assert label in [full[: len(label) - 1] + label[-1] for full in labels]
+        else:
+            assert label in labels or f"{label} China" in labels  # a narrow column keeps whole words
         assert matches_share(share.removesuffix("%"), expected_share)
 
         for cell, outcome, decimals in ((spending, "effort.mean", 2), (loss, "economic_loss.sum", 1)):
