@@ -60,6 +60,10 @@ def tell(*policies: str) -> list[str]:
             "country by 25 points (only from 2030 to 2035).",
         ),
         (
+            "{type: troop_change, change: -1, countries: [Korea], when: nuclear.Korea, start: 2030, end: 2030}",
+            "When “nuclear.Korea” holds, the US withdraws all its troops from South Korea (only in 2030).",
+        ),
+        (
             "{type: troop_change, change: -1, countries: [Korea], when: nuclear.Korea, start: 2030}",
             "When “nuclear.Korea” holds, the US withdraws all its troops from South Korea (not before 2030).",
         ),
