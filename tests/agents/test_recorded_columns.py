@@ -48,6 +48,7 @@ def tables() -> dict[str, pd.DataFrame]:
     return {name: study.table(name).set_index(list(RUN_TABLES[name].key[1:])).sort_index() for name in COLUMNS}
 
 
+@pytest.mark.slow
 def test_attributes_equal_the_tables_from_the_base_year_on(tables: dict[str, pd.DataFrame]) -> None:
     model = sim.PactModel(SCENARIO, world=1)
     for year in range(2026, 2030):

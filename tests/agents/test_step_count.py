@@ -40,6 +40,7 @@ class OneModelPerRun(Seeing):
         return super().choose()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("rule", [Seeing, RunByRun, OneModelPerRun])
 def test_first_year_after_the_base_year_is_step_one(rule):
     sets = {"horizon.end": 2028, "policies.calm": {"type": "dialogue", "strength": 1}}

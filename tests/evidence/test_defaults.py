@@ -146,6 +146,7 @@ def test_added_country_has_the_imports_of_the_country_that_it_is_like(evidence: 
     assert (imports.low, imports.value, imports.high) == (4.7, 5.2, 6.0)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("default", "message"),
     [

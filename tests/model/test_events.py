@@ -147,6 +147,7 @@ def test_the_cases_have_every_kind_and_cause() -> None:
     assert set(events["cause"]) == {"", *EVENT_CAUSES}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("case", CASES)
 def test_gains_agree_with_causes(case: str) -> None:
     events = simulate(case)["events"]

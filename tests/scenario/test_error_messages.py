@@ -18,6 +18,7 @@ Write = Callable[[str, str], Path]
 Refusal = Callable[..., list[str]]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("text", "place", "names"),
     [

@@ -108,6 +108,7 @@ def test_known_limits_name_exactly_the_scenarios_with_surprises() -> None:
     assert set(re.findall(r"`(\w+)`", headings)) == surprising
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("scenario", release_except(EXPECTED, "status_quo", "tariffs_rise", "china_presses"))
 def test_effects_have_the_expected_signs(scenario: str, measure: Measure) -> None:
     """A listed surprise must still be one, so that the known limits stay true."""

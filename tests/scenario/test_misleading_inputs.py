@@ -47,6 +47,7 @@ def test_threat_that_does_something_else_than_it_says(fields, expected):
     assert [expected in note for note in notes] == ([True] if expected else [])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("path", "values", "expected"),
     [

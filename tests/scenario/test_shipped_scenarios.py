@@ -46,6 +46,7 @@ def test_bundled_scenario_is_valid_and_documented(path: Path, evidence: Evidence
     assert set(re.findall(r"C\d{3}", claims)) <= set(evidence.claims)
 
 
+@pytest.mark.slow
 @each
 def test_bundled_scenario_has_narrative_without_jargon(path: Path, evidence: Evidence) -> None:
     scenario = load_scenario(path, (), evidence)

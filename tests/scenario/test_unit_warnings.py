@@ -67,6 +67,7 @@ def test_unit_warning_for_policy_field() -> None:
     assert load_scenario({"edition": 2015, "policies": [small]}).notes == ()  # as duties were then
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", sim.scenarios().index)
 def test_bundled_scenarios_have_no_unit_warnings(name: str) -> None:
     assert not [note for note in load_scenario(name).notes if "write" in note]

@@ -238,6 +238,7 @@ def test_yearly_risk_of_conquest_points_to_the_measure_of_the_screen(run_cli, tm
 # --- The table of changes ---
 
 
+@pytest.mark.slow
 def test_table_of_changes_has_its_unit_unpadded_labels_and_the_year_in_which_a_shock_acts() -> None:
     changed = {
         "extends": "status_quo",

@@ -29,6 +29,7 @@ def study() -> sim.Comparison:
     return sim.compare({"extends": "status_quo", "parameters": {"nuclear_domino": 0}}, sets={BOMB: 1}, **SMALL)
 
 
+@pytest.mark.slow
 def test_difference_says_so_only_if_no_pair_differs(study: sim.Comparison) -> None:
     runs = study.table("countries").query("country == 'JPN'")
     before, after = (list(rows["nuclear"]) for _, rows in runs.groupby("scenario", observed=True))
@@ -37,6 +38,7 @@ def test_difference_says_so_only_if_no_pair_differs(study: sim.Comparison) -> No
     assert "identical" not in str(study.difference("nuclear", of="Korea"))
 
 
+@pytest.mark.slow
 def test_screen_has_no_interval_of_zero_width(run_cli: RunCli) -> None:
     command = f"compare status_quo --set {BOMB}=1 --runs 30 --until 2028 --no-figures --outcome nuclear"
     screen = run_cli(*command.split()).out
@@ -53,6 +55,7 @@ def test_explanation_says_so(study: sim.Comparison) -> None:
     assert POINTER in text
 
 
+@pytest.mark.slow
 def test_explanation_does_not_doubt_a_link_that_it_shows() -> None:
     tied = sim.compare("status_quo", sets={"tariff": 50}, replicates=2, until=2028, workers=1)
     text = flatten(sim.explain(tied, outcome="crises"))
@@ -60,6 +63,7 @@ def test_explanation_does_not_doubt_a_link_that_it_shows() -> None:
     assert "rule out an effect" not in text
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("country", "is_identical"), [("Japan", True), ("Korea", False)])
 def test_sweep_says_so(run_cli: RunCli, country: str, is_identical: bool) -> None:
     command = f"sweep status_quo --vary {BOMB}=0,1 --runs 30 --until 2028 --no-figures --outcome nuclear.{country}"
@@ -69,6 +73,7 @@ def test_sweep_says_so(run_cli: RunCli, country: str, is_identical: bool) -> Non
     assert (POINTER in screen) == is_identical
 
 
+@pytest.mark.slow
 def test_imposed_pact_is_not_blamed_on_the_runs_or_the_model_alone() -> None:
     imposed = sim.compare(
         "asian_nato", "asian_nato", sets=["pact.in_force=true", "B:tariff=50"], **SMALL | {"replicates": 4}

@@ -22,6 +22,7 @@ def study():
     return sim.run("status_quo", sets={"tariff": 40}, replicates=4, until=2029)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("column", ["capability", "trade_loss", "export_share"])
 def test_values_equal_those_of_the_yearly_table(study, column):
     by_year = study.table("countries").query("country == 'JPN'").groupby("year")[column].mean()

@@ -44,6 +44,7 @@ def test_pdf_has_truetype_fonts_and_no_date(plot: RunCli, figures: Path) -> None
     assert b"/CreationDate" not in content
 
 
+@pytest.mark.slow
 def test_workers_is_accepted_with_a_warning(plot: RunCli, figures: Path) -> None:
     result = plot("--figure sides --format svg --workers 2")
     assert result.code == 0

@@ -20,6 +20,7 @@ def read_simulated(scenario, path, runs):
     return model.scenario_parameters.get(model.inputs.evidence, path)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("owner", "keys", "sets"),
     [
@@ -51,6 +52,7 @@ def test_listed_value_is_the_simulated_one(owner, keys, sets):
         assert simulated == pytest.approx(listed)
 
 
+@pytest.mark.slow
 def test_unchanged_cell_of_a_table_is_scaled_and_named(run_cli):
     Path("weak_yen.csv").write_text("country,gdp,gdp_ppp\nJapan,3000,5715\n", encoding="utf-8")
     command = "compare status_quo --countries weak_yen.csv --until 2027 --runs 2 --no-figures"

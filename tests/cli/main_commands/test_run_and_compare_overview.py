@@ -24,6 +24,7 @@ def read_footer(output: str) -> dict[str, str]:
     return {label: text.strip() for label, _, text in (line.partition(":") for line in lines[start:])}
 
 
+@pytest.mark.slow
 def test_saved_study_is_shown_again_with_its_details(run_cli: RunCli, compared: CommandStudy) -> None:
     footer = read_footer(compared.result.out)
     assert list(footer) == ["Saved", "Why", "Crises", "Details"]

@@ -57,6 +57,7 @@ def test_other_commands_accept_it(run_cli, command):
     assert result.code == 0, result.err
 
 
+@pytest.mark.slow
 def test_python_and_extends_accept_it():
     assert sim.load_scenario("Asian NATO").resolved() == sim.load_scenario("asian_nato").resolved()
     assert sim.load_scenario({"extends": "ASIAN-nato"}).resolved() == (

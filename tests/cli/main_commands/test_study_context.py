@@ -104,6 +104,7 @@ def test_a_rate_that_is_replaced_within_its_year_is_paid(country, change):
     assert "→ 30% from 2027-11-12" in second
 
 
+@pytest.mark.slow
 def test_a_sweep_lists_the_values_of_its_file_except_the_varied_one():
     scenario = {"extends": "status_quo", "countries": {"Japan": {"trust_in_us": 0.45, "median_age": 60}}}
     sweep = sim.sweep(scenario, vary={"Japan.trust_in_us": [0.2, 0.7]}, replicates=1, until=2027, workers=1)

@@ -109,6 +109,7 @@ def test_override_means_the_documented_one(base: str, guessed: str, documented: 
     assert load_scenario(base, [guessed]) == load_scenario(base, [documented]) != load_scenario(base)
 
 
+@pytest.mark.slow
 def test_last_year_reaches_both_sides_of_a_change(run_cli: Any) -> None:
     sets = ("--set", "until=2028", "--set", "Japan.trust=0.3")
     result = run_cli("compare", "status_quo", *sets, "--runs=2", "--no-figures", "--workers=1")
@@ -132,6 +133,7 @@ def test_sweep_varies_guessed_paths() -> None:
     assert guessed.equals(tabulate("trust_in_us", "horizon", "formal_pact", "invited"))
 
 
+@pytest.mark.slow
 def test_sweep_offers_a_pact_to_a_scenario_without_one() -> None:
     sweep = sim.sweep("status_quo", vary={"pact.members": [["JPN", "AUS"], ["JPN", "PHL"]]}, until=2027, **TINY)
     assert sweep.to_frame()["pact.invited"].nunique() == 2
@@ -184,6 +186,7 @@ def test_pact_without_an_id_edits_the_inherited_one(parent: str) -> None:
     assert grandchild.policies == load_scenario(parent, ["pact.quorum=2", "pact.start=2030"]).policies
 
 
+@pytest.mark.slow
 def test_note_on_an_edited_pact_is_shown_once(run_cli: Any) -> None:
     file = write("extends: asian_nato\nuntil: 2027\npolicies: [{type: pact, quorum: 2}]\n")
     result = run_cli("compare", file, "--runs=2", "--no-figures", "--workers=1")

@@ -9,6 +9,7 @@ import sim
 from sim.policy.builtin import registry
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", sorted(registry()))
 def test_command_without_a_file_gives_the_example(run_cli, name):
     lines = run_cli("levers", name).out.splitlines()

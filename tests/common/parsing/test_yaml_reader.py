@@ -155,6 +155,7 @@ def test_exponential_aliases_are_rejected_as_soon_as_they_exceed_the_limit() -> 
     assert last_line_read == math.ceil(math.log(MAX_NODES, 9))  # line n expands to 9 ** n values
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("opening", "column"), [("[", 40), ("{", 40), ("{a: ", 157), ("- ", 79), ("? [", 60)])
 @pytest.mark.parametrize("loader", LOADERS)
 def test_both_parsers_stop_at_the_nesting_limit(opening: str, column: int, loader: type[Any]) -> None:

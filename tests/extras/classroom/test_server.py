@@ -82,6 +82,7 @@ def test_round_played_on_phones_appears_on_projector(
     assert len(shown["headlines"]) > 0
 
 
+@pytest.mark.slow
 def test_long_poll_waits_for_a_change(server: ClassroomGameServer, browser: Callable[[], Browser]) -> None:
     phone, other = browser(), browser()
     seen = phone.request("/phone.json")[1]["version"]

@@ -269,6 +269,7 @@ def read_edited_file(file: Path, old: str, new: str) -> str:
     return str(error.value)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("old", "new", "message"),
     [

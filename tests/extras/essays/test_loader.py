@@ -74,6 +74,7 @@ def make_experiment_text(parts: str) -> str:
     return f"C011:\n{WORDS}{ARMS}  expect:\n    - {{{parts}}}\n"
 
 
+@pytest.mark.slow
 @pytest.mark.sample(3)
 @pytest.mark.parametrize(
     ("text", "below", "names"),

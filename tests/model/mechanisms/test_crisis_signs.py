@@ -22,6 +22,7 @@ def get_provocation(model, flashpoint):
     return model.record.flashpoints[:, row, FLASHPOINT_COLUMNS.index("provocation"), 0]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "policy",
     [EXIT, {"type": "credibility_shock", "start": 2027, "size": -1}, TREATIES_END],

@@ -113,6 +113,7 @@ def test_runs_are_split_by_a_fixed_rule_into_groups_of_20_or_more(has_pact, fall
     assert {future.kind: future.mask.sum() for future in futures} == expected
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["attack", "pact"])
 def test_effects_are_paired_and_add_up_to_the_overall_effect(name: str, request: pytest.FixtureRequest) -> None:
     study = request.getfixturevalue(name)

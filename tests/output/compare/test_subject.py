@@ -28,6 +28,7 @@ def read_year(study: Any, year: int) -> Any:
     return countries[countries["year"] == year]
 
 
+@pytest.mark.slow
 def test_subject_leads_the_headline_and_the_title() -> None:
     study = sim.compare("status_quo", "japan_says_no", **SMALL)
     rows = study.table("countries").query("country == 'TWN'")
@@ -99,11 +100,13 @@ def test_own_changes_outrank_the_subject_of_a_file(baseline: str, sets: list[str
     assert load_and_harmonise_scenarios([baseline, "hub_exit"], sets, evidence)[1].subject == expected
 
 
+@pytest.mark.slow
 def test_table_of_a_file_does_not_outrank_its_subject() -> None:
     mine = {"extends": "status_quo", "subject": "crises", "country_table": [["country", "trust_in_us"], ["Japan", 0.2]]}
     assert read_headline(sim.compare("status_quo", mine, **SMALL)).text.startswith("The number of crises to 2034 is")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("subject", "reason"), [("alignment.Cambodia", "KHM"), ("crises@2040", "2040")])
 def test_subject_that_is_not_simulated_is_ignored_with_a_warning(subject: str, reason: str, caplog: Any) -> None:
     study = sim.compare("status_quo", {"extends": "hub_exit", "subject": subject}, **SMALL)
@@ -118,6 +121,7 @@ def test_unknown_subject_has_a_line_and_a_suggestion(tmp_path: Path) -> None:
         load_scenario(file)
 
 
+@pytest.mark.slow
 def test_imposed_pact_leads_with_defenders_and_crises() -> None:
     first, second, *rest = read_headline(sim.compare("status_quo", "jimbo_view", **SMALL)).sentences
     assert first.startswith("The share of clashes to 2034 that defenders win is ")

@@ -80,6 +80,7 @@ FORMS = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.filterwarnings("ignore:Glyph")  # a Korean font may be missing
 @pytest.mark.sample(6)
 @pytest.mark.parametrize("case", CASES)

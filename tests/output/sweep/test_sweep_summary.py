@@ -101,6 +101,7 @@ def test_stored_alignments_and_changes_equal_those_of_separate_runs(one_way: sim
         assert changes.loc[code, ["ci_low", "ci_high"]].tolist() == pytest.approx(list(interval), abs=1e-4)
 
 
+@pytest.mark.slow
 def test_countries_stay_out_of_the_listed_outcomes_but_can_be_asked_for(one_way: sim.Sweep) -> None:
     assert not [name for name in (*one_way.table("worlds"), *one_way.to_frame()) if "VNM" in name]
     assert all(set(one_way.table(name)["scope"]) == {"all"} for name in ("summary", "responses", "effects"))
@@ -167,6 +168,7 @@ def test_a_late_offer_counts_if_only_its_position_names_the_pact():
     assert "2035" not in text
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("effects", "margin", "expected"),
     [

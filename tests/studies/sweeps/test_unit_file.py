@@ -22,6 +22,7 @@ def make_results(n_columns: int, n_worlds: int) -> UnitResults:
     return UnitResults(columns, values, errors, {"unit": "3", "plan": "abc"})
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("shape", [(1, 1), (3, 40), (788, 1), (1100, 2048)])
 def test_results_are_restored(transposed: bool, shape: tuple[int, int]) -> None:
     results = make_results(*shape)

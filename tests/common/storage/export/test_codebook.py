@@ -113,6 +113,7 @@ def test_outcome_definition_describes_its_measurement(name: str, definition: str
     assert describe_outcome_computation(build_outcome_catalogue()[name]) == definition
 
 
+@pytest.mark.slow
 @given(st.lists(st.text(min_size=1, max_size=50), unique=True, max_size=20))
 def test_stata_names_are_valid_and_unique(columns: list[str]) -> None:
     names = make_stata_variable_names(columns)
