@@ -33,15 +33,6 @@ def test_plot_passes_its_arguments_to_figure(monkeypatch):
     assert sim.Study(None).plot("alignment", 1, **options) == (("alignment", 1), options)
 
 
-@pytest.mark.slow
-def test_quick_sweep_is_the_same_study_and_says_so(caplog):
-    full = sim.sweep("status_quo", vary=VARY, replicates=2, **SMALL)
-    assert "--quick" not in caplog.text
-    quick = sim.sweep("status_quo", vary=VARY, replicates=2, quick=True, **SMALL)
-    assert "--quick has no effect" in caplog.text
-    assert (quick.name, quick.tables) == (full.name, full.tables)
-
-
 @pytest.mark.parametrize("text", ["Article 9", "article9", "Japan's Article Nine"])
 def test_evidence_finds_article_9(evidence, text):
     assert [entry["id"] for entry in look_up_evidence(evidence, text)] == ["duty_ceiling"]

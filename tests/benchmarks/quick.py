@@ -1,6 +1,6 @@
-"""Measure `--quick`: `python tests/benchmarks/quick.py [CHECKOUT]`.
+"""Measure what a comparison saves by skipping reruns: `python tests/benchmarks/quick.py [CHECKOUT]`.
 
-The ratios are to the same command without the option. With a checkout of another version, they are to that version.
+The ratios are to the command with `--details`. With a checkout of another version, they are to its default.
 """
 
 from __future__ import annotations
@@ -15,19 +15,20 @@ COMMANDS = ("compare asian_nato --set Japan.trust_in_us=0.3", "compare status_qu
 
 
 def measure_quick(*, is_trial: bool, checkout: Path | None = None) -> str:
-    """Measure each command with and without the option, and format the ratios."""
+    """Measure each command with `--details`, by default and with `--quick`, and format the ratios."""
     rows = []
     for command in COMMANDS:
         words = command.split() + (["--runs=4", "--until=2028", "--no-figures"] if is_trial else [])
-        usage = {command: measure_command(words), f"{command} --quick": measure_command([*words, "--quick"])}
-        base = usage[command]
+        options = ("--details", "", "--quick")
+        usage = {f"{command} {option}".strip(): measure_command([*words, *option.split()]) for option in options}
+        base = usage[f"{command} --details"]
         if checkout:
             base = measure_command(words, environment={**os.environ, "PYTHONPATH": str(checkout.resolve())})
         rows += [(f"`{text}`", f"{cost.cpu:.1f}", *format_ratios(cost, base)) for text, cost in usage.items()]
     return f"""\
 ## Quick answers
 
-Each command ran once. The ratios are to the command without `--quick`{f" in {checkout}" if checkout else ""}.
+Each command ran once. The ratios are to the command {f"in {checkout}" if checkout else "with `--details`"}.
 
 {format_table(("Command", "CPU, s", "Wall-clock ratio", "CPU ratio", "Memory ratio", "Wait for the table"), rows)}
 """

@@ -93,6 +93,7 @@ def export_study_tables(
     from sim.common.storage.output_files import check_output_folder
     from sim.pipeline.saved.export import can_export_tables, export_tables
     from sim.pipeline.saved.latest import StudyNeed, choose_study
+    from sim.pipeline.saved.skipped_tables import add_skipped_tables
     from sim.policy.plugins import load_plugins
     from sim.studies.analysis.tables.tidy import TIDY_TABLE, add_tidy_table
 
@@ -101,6 +102,8 @@ def export_study_tables(
     stored_study = _open_possibly_unfinished_study(
         choose_study(study, results or DEFAULT_RESULTS_DIR, need, print_warnings)
     )
+    with TerminalProgressBar(1, "reading the study", silent=json) as bar:
+        add_skipped_tables(stored_study, bar.set_stage, table_names or None)
     if TIDY_TABLE in table_names:
         load_plugins(levers or ())
         stored_study, warnings = add_tidy_table(stored_study)

@@ -14,7 +14,6 @@ import pyarrow as pa
 import pyarrow.parquet as pq
 
 from sim.common.parsing.files import display_path
-from sim.common.schema.repeating import reject_skipped_table
 from sim.common.storage.codebook import CODEBOOK_COLUMNS, CodebookEntry, build_codebook, format_codebook_markdown
 from sim.common.storage.data_notice import write_study_data_notice
 from sim.common.storage.excel import write_excel_workbook
@@ -214,7 +213,6 @@ def _check_export_arguments(study: StoredStudy, file_format: str, tables: Sequen
         known_names.append(MAIN_TABLES)
     for name in tables:
         if name not in study.table_names:
-            reject_skipped_table(study.manifest, name)
             others = [known for known in known_names if known != name]
             message = f"the study has no table '{name}'; it has {', '.join(others)}"
             problems.append(InputProblem(SourceLocation("tables"), "", message, suggest_similar_name(name, others)))

@@ -149,6 +149,7 @@ def _update_study(existing: StoredStudy, study: StoredStudy) -> None:
         "created": old.created,  # exported files hold this date, and a repeat must not change them
         "tables": tables,
         "missing_tables": tuple(name for name in new.missing_tables if name not in tables),
+        "skipped_tables": tuple(name for name in new.skipped_tables if name not in tables),
         "generated_files": old.generated_files | new.generated_files,
     }
     write_manifest(study.path, new.model_copy(update=merged))

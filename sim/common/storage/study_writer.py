@@ -12,7 +12,7 @@ from pathlib import Path
 from types import MappingProxyType
 from typing import TYPE_CHECKING
 
-from sim.common.schema.manifest import Manifest, TableFormat
+from sim.common.schema.manifest import Manifest, ManifestTableEntry, TableFormat
 from sim.common.schema.outcomes.reserved_names import find_columns_replaced_by_rule
 from sim.common.storage.layout import (
     MANIFEST_FILE,
@@ -129,11 +129,8 @@ def extend_study(
         replaced_columns = find_columns_replaced_by_rule(manifest.options)
         added = write_study_tables(staging_dir, tables, manifest.format, replaced_columns)
 
-        # Absolute paths let the new tables be read before they are moved.
-        staged = {
-            name: entry.model_copy(update={"file": str(staging_dir / entry.file)}) for name, entry in added.items()
-        }
-        extended = StoredStudy(folder, manifest.model_copy(update={"tables": others | staged}))
+        without_earlier = manifest.model_copy(update={"tables": others})
+        extended = StoredStudy(folder, view_with_tables(without_earlier, added, staging_dir))
         is_repeat = earlier.keys() == added.keys() and do_tables_agree(StoredStudy(folder, manifest), extended)
         yield StudyExtension(extended, staging_dir, is_repeat)
 
@@ -142,6 +139,7 @@ def extend_study(
         entries = {
             "tables": others | added,
             "missing_tables": tuple(name for name in manifest.missing_tables if name not in tables),
+            "skipped_tables": tuple(name for name in manifest.skipped_tables if name not in tables),
             "generated_files": hashes | _hash_non_table_files(staging_dir),
         }
         write_manifest(staging_dir, manifest.model_copy(update=entries))
@@ -150,6 +148,13 @@ def extend_study(
         for file in obsolete_files:
             if (folder / file).is_file():
                 (folder / file).unlink()
+
+
+def view_with_tables(manifest: Manifest, records: Mapping[str, ManifestTableEntry], folder: Path) -> Manifest:
+    """Return a manifest that also has some tables in another folder, which it names by absolute paths."""
+    added = {name: entry.model_copy(update={"file": str(folder / entry.file)}) for name, entry in records.items()}
+    skipped = tuple(name for name in manifest.skipped_tables if name not in added)
+    return manifest.model_copy(update={"tables": manifest.tables | added, "skipped_tables": skipped})
 
 
 def add_tables_to_study(folder: Path, tables: Mapping[str, TableData]) -> None:

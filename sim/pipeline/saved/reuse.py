@@ -12,6 +12,7 @@ from sim.common.storage.studies import StoredStudy, mark_study_as_latest, open_s
 from sim.common.utils.hashing import hash_file_content
 from sim.errors import InputError
 from sim.pipeline.question import Answer, AnswerBasis, QuestionSession
+from sim.pipeline.saved.skipped_tables import add_skipped_tables
 from sim.pipeline.stages.simulate import build_simulation_manifest, count_requested_worlds
 from sim.studies.analysis.loader import load_stored_study_results
 from sim.studies.analysis.results import FOCUS_OPTION, SELECTION_OPTION
@@ -60,9 +61,11 @@ def find_saved_study(session: QuestionSession, request: RunRequest) -> StoredStu
     return None
 
 
-def show_saved_study(session: QuestionSession, study: StoredStudy) -> Answer:
-    """Show the results of a saved study, and return an answer that has nothing to save."""
-    with session.progress_bar(1, "reading the saved study"):
+def show_saved_study(session: QuestionSession, study: StoredStudy, *, is_brief: bool) -> Answer:
+    """Show a saved study, completed unless `is_brief`, and return an answer that has nothing to save."""
+    with session.progress_bar(1, "reading the saved study") as bar:
+        if not is_brief:
+            add_skipped_tables(study, bar.set_stage)
         session.reporter.show_results(load_stored_study_results(study), is_complete=True)
         session.reporter.show_study(study)
     manifest = study.manifest

@@ -11,6 +11,7 @@ import pytest
 from figure_values import read_words
 
 import sim
+from sim.common.storage.studies import open_study
 from sim.extras.reports.brief import build_brief
 from sim.output.compare.details.assumptions import describe_key_assumptions
 from sim.output.compare.details.country_tables import tabulate_final_country_alignment, tabulate_final_country_postures
@@ -71,7 +72,7 @@ def test_assumptions_appear_in_every_output(pact: sim.Comparison) -> None:
 
 
 def test_plot_redraws_the_chart(pact: sim.Comparison, tmp_path: Path) -> None:
-    files = redraw_study_figures(pact.to_folder(tmp_path, figures=False), names=["assumptions"])
+    files = redraw_study_figures(open_study(pact.to_folder(tmp_path, figures=False)), names=["assumptions"])
     assert {path.name for path in files["assumptions"]} == {"assumptions.png", "assumptions.svg"}
 
 
