@@ -209,7 +209,6 @@ def _build_evidence_overview(evidence: Evidence) -> tuple[dict[str, Any], list[B
 
     names_by_category = list_evidence_entry_names(evidence)
     parameters = list(iter_parameters(evidence))
-    grades = [parameter.grade for parameter in parameters]
     provenance_counts = count_provenances(parameter.provenance for parameter in parameters)
     actor_counts = count_provenances(parameter.provenance for parameter in list_country_and_power_evidence(evidence))
     disputed = [parameter.name for parameter in parameters if parameter.disputed]
@@ -221,8 +220,6 @@ def _build_evidence_overview(evidence: Evidence) -> tuple[dict[str, Any], list[B
         "edition": evidence.year,
         "fingerprint": evidence.fingerprint,
         "figures": len(parameters),
-        "graded": {grade: grades.count(grade) for grade in "ABCD"},
-        "assumed": sum(parameter.assumption for parameter in parameters),
         "disputed": disputed,
         "with_alternatives": n_with_alternatives,
         "ranges": {"sampled": n_sampled, "fixed": n_fixed},
