@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import math
 
-from sim.evidence.provenance import DERIVED, grade_from_provenance
+from sim.evidence.provenance import DERIVED
 from sim.evidence.records import DYAD_PARAMETERS, CountryRecord, SourcedParameter, Units
 
 EARTH_RADIUS_KM = 6371.0
@@ -35,7 +35,6 @@ def derive_distance(first: CountryRecord, second: CountryRecord, units: Units) -
         maximum=unit.maximum,
         source=sources,
         provenance=DERIVED,
-        grade=grade_from_provenance(DERIVED, has_source=bool(sources)),
         note="The great circle between the coordinates of the two countries.",
         mechanism=definition.mechanism,
         address=first.latitude.address,

@@ -114,7 +114,7 @@ class AlignmentHistory:
         chronicles: The security ties of each country, by code.
         troops: The hub's personnel in each country, in thousands.
         votes: The distance of UN ideal points to the hub minus that to the challenger; negative is closer to the hub.
-        alignment: The observed alignment index, for consecutive years; None in an older copy of the evidence.
+        alignment: The observed alignment index, for consecutive years; None if the evidence has none.
     """
 
     evidence: Evidence

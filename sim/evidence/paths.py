@@ -9,6 +9,8 @@ from sim.errors import InputError
 EDITIONS_FOLDER = "editions"
 """The subfolder of the evidence that has a folder for each past year."""
 
+PROJECTIONS_FILE = "projections.yaml"
+
 _PACKAGE = Path(__file__).resolve().parent.parent
 
 

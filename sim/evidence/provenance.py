@@ -25,18 +25,6 @@ FIXED_LEGEND = (
 )
 
 
-def provenance_from_grade(grade: str) -> str:
-    """Convert the letter grade used by older evidence files. A value without a grade counts as estimated."""
-    return {"A": PUBLISHED, "B": DERIVED}.get(grade, ESTIMATED)
-
-
-def grade_from_provenance(provenance: str, *, has_source: bool) -> str:
-    """Return the letter grade that corresponds to a provenance, for programs that read grades."""
-    if provenance == ESTIMATED:
-        return "C" if has_source else "D"
-    return "A" if provenance == PUBLISHED else "B"
-
-
 def count_provenances(provenances: Iterable[str]) -> dict[str, int]:
     """Count how often each provenance occurs."""
     values = list(provenances)

@@ -20,10 +20,10 @@ ally:
 {attributes}
 """
 _ATTRIBUTES = """\
-  side: {value: 0.5, low: 0, high: 1, unit: signed_share, assumption: true}
+  side: {value: 0.5, low: 0, high: 1, unit: signed_share, provenance: estimated}
   promise: {value: 0.1, low: 0, high: 0.2, unit: share, source: [walt]}
-  duty: {value: 0.1, low: 0, high: 0.2, unit: share, assumption: true}
-  effort_ask: {value: 2, low: 1, high: 3, unit: percent_of_gdp, assumption: true}"""
+  duty: {value: 0.1, low: 0, high: 0.2, unit: share, provenance: estimated}
+  effort_ask: {value: 2, low: 1, high: 3, unit: percent_of_gdp, provenance: estimated}"""
 
 _COUNTRY = """\
 name: {name}
@@ -33,8 +33,8 @@ treaty: {{value: {treaty}, year: 1951, note: why}}
 latitude: {{value: 35, unit: degrees}}
 longitude: {{value: 139, unit: degrees}}
 parameters:
-  gdp: {{value: 4000, low: 3900, high: 4100, unit: billion_usd, year: 2024, source: [imf], grade: A}}
-  hub_trust: {{value: 0.5, low: 0.4, high: 0.7, unit: probability, year: 2025, source: [imf], grade: B,
+  gdp: {{value: 4000, low: 3900, high: 4100, unit: billion_usd, year: 2024, source: [imf], provenance: published}}
+  hub_trust: {{value: 0.5, low: 0.4, high: 0.7, unit: probability, year: 2025, source: [imf], provenance: derived,
               alternatives: [{{value: 0.6, year: 2024, source: [walt], note: as worded}}], choice: newer}}
 """
 _POWER = """\
@@ -43,8 +43,8 @@ role: {role}
 latitude: {{value: 38, unit: degrees}}
 longitude: {{value: -77, unit: degrees}}
 parameters:
-  gdp: {{value: 20000, low: 19000, high: 21000, unit: billion_usd, year: 2024, source: [imf], grade: A}}
-  {extra}: {{value: 0.5, low: 0.4, high: 0.7, unit: {unit}, year: 2024, source: [imf], grade: C}}
+  gdp: {{value: 20000, low: 19000, high: 21000, unit: billion_usd, year: 2024, source: [imf], provenance: published}}
+  {extra}: {{value: 0.5, low: 0.4, high: 0.7, unit: {unit}, year: 2024, source: [imf], provenance: estimated}}
 """
 _FLASHPOINT = """\
 strait:
@@ -54,14 +54,14 @@ strait:
   longitude: {value: 119, unit: degrees}
   hazard: {value: 0.08, low: 0.05, high: 0.13, unit: per_year, source: [imf]}
   serious_share: {value: 0.3, low: 0.2, high: 0.5, unit: share, source: [imf]}
-  war_share: {value: 0.05, low: 0.01, high: 0.1, unit: share, assumption: true}
+  war_share: {value: 0.05, low: 0.01, high: 0.1, unit: share, provenance: estimated}
   distance_adversary: {value: 200, unit: km, source: [imf]}
   claims:
     JPN: {value: 0.25, unit: share, source: [imf]}
     KOR: {value: 0.75, unit: share, source: [imf]}
   exposure:
-    JPN: {value: 0.5, low: 0.4, high: 0.6, unit: share, assumption: true}
-    KOR: {value: 0.5, low: 0.4, high: 0.6, unit: share, assumption: true}
+    JPN: {value: 0.5, low: 0.4, high: 0.6, unit: share, provenance: estimated}
+    KOR: {value: 0.5, low: 0.4, high: 0.6, unit: share, provenance: estimated}
 """
 
 
@@ -87,7 +87,7 @@ def write_small_evidence(root: Path) -> Path:
         "dyads.yaml": (
             "distance_km:\n  - {pair: [KOR, JPN], value: 1160, unit: km, source: [imf]}\n"
             "mistrust:\n"
-            "  - {pair: [JPN, KOR], value: 0.6, low: 0.4, high: 0.8, unit: share, source: [walt], grade: C}\n"
+            "  - {pair: [JPN, KOR], value: 0.6, low: 0.4, high: 0.8, unit: share, provenance: estimated}\n"
             "tie: []\n"
         ),
         "flashpoints.yaml": _FLASHPOINT,

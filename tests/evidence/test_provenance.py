@@ -46,19 +46,12 @@ def test_derived_values_explain_their_calculation_and_unchecked_ones_are_estimat
 
 
 @pytest.mark.parametrize(
-    ("name", "provenance", "grade"),
-    [
-        ("JPN.gdp", "published", "A"),
-        ("JPN.distance_challenger", "derived", "B"),
-        ("JPN.hub_trust", "estimated", "C"),
-        ("JPN.government_spread", "estimated", "D"),
-    ],
+    ("name", "provenance"),
+    [("JPN.gdp", "published"), ("JPN.distance_challenger", "derived"), ("JPN.hub_trust", "estimated")],
 )
-def test_json_reports_provenance_and_the_older_grade(
-    evidence: Evidence, name: str, provenance: str, grade: str
-) -> None:
+def test_json_reports_provenance(evidence: Evidence, name: str, provenance: str) -> None:
     (record,) = look_up_evidence(evidence, name)
-    assert (record["provenance"], record["grade"]) == (provenance, grade)
+    assert record["provenance"] == provenance
 
 
 @pytest.mark.parametrize(
@@ -69,16 +62,27 @@ def test_json_reports_provenance_and_the_older_grade(
         ("grade: C", "estimated"),
         ("grade: B, assumption: true", "estimated"),
         ("grade: D, assumption: true", "estimated"),
+        ("assumption: true", "estimated"),
+        ("grade: A, draw: triangular", "published"),
     ],
 )
 def test_older_grades_are_converted(
     minimal_seeds: Path, edit_file: Callable[[str, str, str], None], mark: str, provenance: str
 ) -> None:
-    edit_file("countries/JPN.yaml", "grade: A", mark)
+    edit_file("countries/JPN.yaml", "provenance: published", mark)
     problems: list[Any] = []
     evidence = read_evidence(minimal_seeds, problems)
     assert problems == []
     assert evidence.countries["JPN"].parameters["gdp"].provenance == provenance
+
+
+def test_estimate_of_grade_c_needs_no_range(minimal_seeds: Path, edit_file: Callable[[str, str, str], None]) -> None:
+    edit_file("countries/JPN.yaml", "low: 3900, high: 4100", "low: 4000, high: 4000")
+    edit_file("countries/JPN.yaml", "provenance: published", "grade: C")
+    problems: list[Any] = []
+    evidence = read_evidence(minimal_seeds, problems)
+    assert problems == []
+    assert evidence.countries["JPN"].parameters["gdp"].provenance == "estimated"
 
 
 def test_sources_are_shown_with_their_url(evidence: Evidence) -> None:
