@@ -75,7 +75,7 @@ C063:
   because: >-
     US growth half a point lower from 2027 stands for the cuts. The claim reports them; the experiment asks what would
     follow. Countries may arm and cooperate more in response.
-  assumption: output_strength weakens US forces as US output falls below its expected path
+  assumption: US forces weaken in proportion as US output falls below its expected path
   without: status_quo
   with: america_falls_behind
   expect:
