@@ -10,7 +10,7 @@ import yaml
 
 from sim.errors import InputError
 from sim.policy import Policy, builtin
-from sim.policy.base import MAX_CONDITION_LENGTH, get_condition, get_duration
+from sim.policy.base import MAX_CONDITION_LENGTH, get_condition
 from sim.scenario.comparison.input_warnings import describe_scenario_warnings
 from sim.scenario.loader import load_scenario, scenario_from_resolved_dict
 from sim.scenario.reactions import MAX_REACTIONS, Spell, build_reaction_schedule
@@ -328,7 +328,7 @@ def custom_types(isolated_plugins):
 def test_a_custom_types_own_field_keeps_its_meaning():
     scenario = load("{type: summit, when: 3, duration: long}", TARIFF % "duration: 2", sets=["duration=longer"])
     summit = scenario.policies[0]
-    assert (summit.duration, get_duration(summit), get_condition(summit)) == ("longer", None, None)
+    assert (summit.duration, summit.duration, get_condition(summit)) == ("longer", None, None)
     assert summit.span == (2027, np.inf)
 
     (reaction,) = schedule_of(load("{type: summit, when: 3, while: war}")).reactions

@@ -35,8 +35,8 @@ from sim.extras.classroom.deck_schema import (
     GameRoundSchema,
     PlayerGoalSchema,
 )
-from sim.policy.base import get_condition, list_timing_fields
-from sim.policy.builtin import find_policy_class, registry
+from sim.policy.base import TIMING_FIELDS, get_condition
+from sim.policy.builtin import registry
 from sim.scenario.files.search import find_scenario_files
 from sim.scenario.loader import load_inline_scenario
 from sim.scenario.names.country_resolvers import build_evidence_resolver
@@ -494,8 +494,7 @@ def _replace_policy_index_by_deck_path(problem: InputProblem, policies: Mapping[
 
 def _reject_timing_fields(file: YamlMappingValidator, path: KeyPath, policy: YamlNode) -> YamlNode:
     """Report a policy's condition or duration, and return the policy without them."""
-    policy_class = find_policy_class(policy)
-    names = [name for name in list_timing_fields(policy_class) if policy.child(name)] if policy_class else []
+    names = [name for name in TIMING_FIELDS if policy.child(name)]
     for name in names:
         file.report(f"cannot be used, because {ROUNDS_SET_DATES}; remove it", *path, name, at_key=True)
     return policy.without_keys(*names)

@@ -16,7 +16,6 @@ from sim.common.schema.tables import CONQUERED
 from sim.extras.classroom.deck import ROUNDS_SET_DATES, ActionCard, ClassroomGameMaterials, policy_has_countries_field
 from sim.extras.classroom.rollout import ScoredClassroomSimulation, simulate_classroom_game_points
 from sim.extras.web.endpoint import drop_policy_defaults
-from sim.policy.base import get_duration
 from sim.policy.builtin import registry
 from sim.scenario.loader import load_scenario
 from sim.scenario.models import Scenario
@@ -298,7 +297,7 @@ def _load_great_power_policies(scenario: str) -> list[PolicyEntry]:
     reject_conditions(loaded, ROUNDS_SET_DATES)
     policies: list[dict[str, Any]] = loaded.resolved()["policies"]
     for entry, policy in zip(policies, loaded.policies, strict=True):
-        if get_duration(policy):  # rounds consist of whole years
+        if policy.duration:  # rounds consist of whole years
             entry.update(duration=None, end=math.ceil(policy.span[1]) - 1)
     return [policy for policy in policies if policy["type"] != "formal_pact"]
 

@@ -8,7 +8,7 @@ from typing import Any
 
 from sim.common.parsing.scalars import is_percent_unit
 from sim.evidence.records import COUNTRY_GROUPS, SourcedParameter
-from sim.policy.base import Policy, find_policy_index, list_timing_fields
+from sim.policy.base import Policy, find_policy_index
 from sim.policy.builtin import registry
 from sim.scenario.models import Scenario
 from sim.scenario.names.country_resolvers import build_scenario_resolver
@@ -101,7 +101,7 @@ def _find_policy_field_values(
     policy_class: type[Policy] | None = registry().get(policy_type)
     if policy_class is None or field not in policy_class.model_fields:
         return None
-    if field == "duration" and field in list_timing_fields(policy_class):
+    if field == "duration":
         return ValueRange(1, float(scenario.end - scenario.start))
     usual_range = _USUAL_POLICY_RANGES.get((policy_type, field))
     if usual_range and not (widest and index is not None):
