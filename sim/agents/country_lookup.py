@@ -2,24 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
-from functools import partial
 from typing import Any
 
-from sim.agents.ignored_attributes import reject_unset_own_attribute
 from sim.common.parsing.country_resolver import CountryResolver
 
 COUNTRY_LOOKUP = "country"
 """The name of the method. It is no member of the model's class, so that a user's own attribute takes precedence."""
 
 
-def get_country_lookup(model: Any) -> Callable[[str], Any]:
-    """Return the method `country` of a model or view, unless the user's code gives the name its own meaning."""
-    reject_unset_own_attribute(model, COUNTRY_LOOKUP, on_agent=False, source="countries")
-    return partial(_find_country, model)
-
-
-def _find_country(model: Any, name: str) -> Any:
+def find_country(model: Any, name: str) -> Any:
     """Return the agent with a name or code. Raise `InputError` if the model has none."""
     evidence = model.inputs.evidence
     if name not in evidence.countries:

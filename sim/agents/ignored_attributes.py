@@ -10,7 +10,7 @@ from dataclasses import fields
 from typing import Any
 
 from sim.agents.assignments import FLASHPOINT_STATE, STATE_LIMITS, THEATRE_STATE, list_meaningful_words
-from sim.agents.recorded_row import MODEL_COLUMNS, ROW_ATTRIBUTE
+from sim.agents.recorded_row import MODEL_COLUMNS
 from sim.agents.rule_warnings import warn_once_per_rule
 from sim.common.schema.parameter_names import find_parameters_by_search_word, to_stored_parameter_name
 from sim.model.recorder import COUNTRY_COLUMNS
@@ -25,20 +25,6 @@ _POLICY_ADVICE = "add a policy to the scenario; sim.levers() lists the types"
 _PACT_ADVICE = "the pact follows from the scenario; add or change its `formal_pact` policy"
 
 
-def is_own_attribute(model: Any, name: str, *, on_agent: bool) -> bool:
-    """Return whether the user's rule or subclass of the model assigns an attribute on the agents, or on the model."""
-    usages = model._batch._sim_user_code
-    return any(name in (usage.assigned_on_agents if on_agent else usage.assigned_on_model) for usage in usages)
-
-
-def reject_unset_own_attribute(model: Any, name: str, *, on_agent: bool, source: str = "") -> None:
-    """Raise `AttributeError` if the user's code assigns an attribute, so that no column or parameter stands in."""
-    if is_own_attribute(model, name, on_agent=on_agent):
-        source = source or f"{ROW_ATTRIBUTE}['{name}']"
-        advice = f"the model's value is `{source}`"
-        raise AttributeError(f"`{name}` is an attribute of your own, which has no value yet; {advice}")
-
-
 def warn_if_attribute_is_ignored(model: Any, name: str, code: str | None = None) -> None:
     """Warn if a new attribute seems meant to change the simulation.
 
@@ -50,8 +36,10 @@ def warn_if_attribute_is_ignored(model: Any, name: str, code: str | None = None)
     advice = advise_on_ignored_attribute(model._batch, name, code)
     if advice is None:
         return
-    is_read = any(name in usage.read for usage in model._batch._sim_user_code)
-    if is_read and is_own_attribute(model, name, on_agent=code is not None):
+    usages = model._batch._sim_user_code
+    is_read = any(name in usage.read for usage in usages)
+    is_assigned = any(name in (usage.assigned_on_agents if code else usage.assigned_on_model) for usage in usages)
+    if is_read and is_assigned:
         return  # the user's code both assigns and reads it
     owner = "the model" if code is None else "a country"
     warn_once_per_caller(
