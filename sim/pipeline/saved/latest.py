@@ -13,6 +13,7 @@ from sim.common.utils.quoting import format_shell_command
 from sim.errors import InputError
 
 _KINDS_WITH_OUTCOMES = ("compare", "run", "ranking", "sweep")
+_EXPLAINED_KINDS = (*_KINDS_WITH_OUTCOMES, "tipping")
 
 
 class StudyNeed(NamedTuple):
@@ -30,6 +31,7 @@ class StudyNeed(NamedTuple):
 
 
 OUTCOMES = StudyNeed("outcomes", lambda manifest: manifest.kind in _KINDS_WITH_OUTCOMES, _KINDS_WITH_OUTCOMES)
+EFFECTS = StudyNeed("outcomes", lambda manifest: manifest.kind in _EXPLAINED_KINDS, _EXPLAINED_KINDS)
 
 
 def find_named_study(name: Path, results: Path) -> Path:
