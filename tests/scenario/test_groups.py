@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import pytest
+from what_ifs import collect_what_if_ranges
 
 from sim.evidence.loader import Evidence
 from sim.scenario.comparison.input_warnings import describe_scenario_warnings
@@ -27,12 +28,12 @@ def warnings(source, *sets: str) -> list[str]:
 def test_allies_are_the_countries_that_start_as_allies() -> None:
     assert list(load_scenario("status_quo", ["allies.defence_effort=3.5"]).countries) == ALLIES
     changed = load_scenario("status_quo", ["Japan.treaty=none", "Thailand.posture=ally", "Allies.trust_in_us*=0.5"])
-    assert [code for code, _ in changed.what_if_ranges] == ["AUS", "KOR", "PHL", "THA"]
+    assert [code for code, _ in collect_what_if_ranges(changed)] == ["AUS", "KOR", "PHL", "THA"]
 
 
 def test_allies_are_decided_after_all_changes_of_posture() -> None:
     scenario = load_scenario("status_quo", ["allies.trust_in_us*=0.5", "Japan.posture=hedge"])
-    assert [code for code, _ in scenario.what_if_ranges] == ["AUS", "KOR", "PHL"]
+    assert [code for code, _ in collect_what_if_ranges(scenario)] == ["AUS", "KOR", "PHL"]
 
 
 def test_one_claim_changes_without_the_others(evidence: Evidence) -> None:
@@ -84,7 +85,7 @@ def test_group_includes_countries_that_are_added_later(write, evidence: Evidence
     first, second = load_and_harmonise_scenarios(["status_quo", path], sets, evidence)
     assert trust(first) == trust(second)
     assert trust(first)["KHM"] == evidence.countries["KHM"].parameters["hub_trust"].value / 2
-    assert first.what_if_ranges == second.what_if_ranges
+    assert collect_what_if_ranges(first) == collect_what_if_ranges(second)
 
 
 @pytest.mark.parametrize("name", ["A", "B"])

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import pytest
+from what_ifs import collect_what_if_ranges
 
 from sim.evidence.loader import Evidence
 from sim.scenario.effective import EffectiveValues
@@ -13,7 +14,7 @@ def test_relative_change_applies_to_the_range_of_the_evidence(evidence: Evidence
     share = evidence.countries["KOR"].parameters["export_share_challenger"]
     halved = load_scenario("asian_nato", ["KOR.trade_dependence*=0.5"], evidence)
     assert halved.overrides == (("countries.KOR.export_share_challenger", share.value, share.value / 2),)
-    assert halved.what_if_ranges == {
+    assert collect_what_if_ranges(halved) == {
         ("KOR", "export_share_challenger"): (share.low / 2, share.value / 2, share.high / 2)
     }
     assert scenario_from_resolved_dict(halved.resolved(), evidence) == halved
@@ -22,7 +23,7 @@ def test_relative_change_applies_to_the_range_of_the_evidence(evidence: Evidence
 def test_relative_change_applies_to_a_range_from_a_table(write, evidence: Evidence) -> None:
     write("mine.csv", "country,trust_in_us\nJapan,0.2..0.4\n")
     scenario = load_scenario("status_quo", ["countries_file=mine.csv", "Japan.trust_in_us+=0.1"], evidence)
-    assert scenario.what_if_ranges == {("JPN", "hub_trust"): (0.3, 0.4, 0.5)}
+    assert collect_what_if_ranges(scenario) == {("JPN", "hub_trust"): (0.3, 0.4, 0.5)}
 
 
 def test_relative_change_applies_to_the_range_of_a_coefficient(evidence: Evidence) -> None:
