@@ -136,7 +136,8 @@ def serve_folder(folder: Path) -> Iterator[str]:
     if "PACTSIM_RUNTIME" in os.environ:
         shutil.copytree(os.environ["PACTSIM_RUNTIME"], folder / "runtime")
     else:
-        subprocess.run([sys.executable, "-m", "sim.web.explorer.runtime", str(folder / "runtime")], check=True)
+        script = Path(__file__).parents[1] / "support" / "runtime_folder.py"
+        subprocess.run([sys.executable, str(script), str(folder / "runtime")], check=True)
     with ThreadingHTTPServer(("127.0.0.1", 0), partial(QuietFileHandler, directory=str(folder))) as server:
         threading.Thread(target=server.serve_forever, daemon=True).start()
         yield f"http://127.0.0.1:{server.server_port}/"

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from pathlib import Path
 from typing import Annotated
 
@@ -42,6 +43,10 @@ def write_interactive_page(
             "--runtime", metavar="URL", help="Folder from which browsers load Python. [default: Pyodide's CDN]"
         ),
     ] = "",
+    runtime_folder: Annotated[
+        Path | None,
+        typer.Option("--download-runtime", metavar="DIR", help="Only download the files for --runtime to a folder."),
+    ] = None,
     words: Annotated[
         Path | None, typer.Option("--words", metavar="FILE", help="CSV file with your own translations.")
     ] = None,
@@ -61,8 +66,8 @@ def write_interactive_page(
 
     Readers can also edit the scenarios, and the model then runs in their browser.
     Only this needs a download: 14 MB for Python, once. To work without internet
-    access, create a folder with `python -m sim.web.explorer.runtime FOLDER`, put
-    it on your own web server and pass its URL to --runtime.
+    access, create a folder with --download-runtime, put it on your own web server
+    and pass its URL to --runtime.
 
     The page is available in English, Japanese, Korean and Chinese. To add a
     language, add a column to a copy of its translation table and pass the copy
@@ -74,7 +79,12 @@ def write_interactive_page(
     from sim.common.storage.studies import find_study_folder, open_study
     from sim.evidence.loader import load_evidence
     from sim.extras.web.explorer.publish import write_explorer_page
+    from sim.extras.web.explorer.runtime import download_runtime
     from sim.policy.plugins import load_plugins
+
+    if runtime_folder is not None:
+        _print_files(download_runtime(runtime_folder), as_json=json)
+        return EXIT_OK
 
     stored_study = open_study(find_study_folder(study, results or DEFAULT_RESULTS_DIR, "compare"))
     with TerminalProgressBar(1, "reading the study", silent=json) as bar:
@@ -84,10 +94,13 @@ def write_interactive_page(
         files = write_explorer_page(
             stored_study, output, evidence, print_warnings, bar.set_stage, address, runtime, words
         )
+    _print_files(files, as_json=json)
+    return EXIT_OK
 
-    if json:
+
+def _print_files(files: Iterable[Path], *, as_json: bool) -> None:
+    if as_json:
         print_json({"files": [{"path": str(path), "bytes": path.stat().st_size} for path in files]})
     else:
         for path in files:
             print(f"{path} ({path.stat().st_size / 1e3:.0f} kB)")
-    return EXIT_OK

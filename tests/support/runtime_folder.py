@@ -1,14 +1,12 @@
-"""Download the Python runtime that the explorer loads, for networks without internet access and for tests.
+"""Make the folder from which the pages of the tests load Python: `python tests/support/runtime_folder.py FOLDER`.
 
-    python -m sim.web.explorer.runtime FOLDER
-
-This needs `npm` and `pip`. Each file is verified against the checksum that the page expects.
+It has the files of `pactsim explore --download-runtime`, but takes them from `npm` and `pip`, because CI may reach only
+package registries.
 """
 
 from __future__ import annotations
 
 import hashlib
-import json
 import re
 import shutil
 import subprocess
@@ -17,11 +15,9 @@ import tarfile
 import tempfile
 from collections.abc import Iterable
 from pathlib import Path
-from typing import Any
 
 from sim.common.storage.output_files import write_output_file
-
-_RUNTIME_MODULE = Path(__file__).parents[2] / "extras/web/explorer/scripts/runtime-files.js"
+from sim.extras.web.explorer.runtime import read_runtime_constant
 
 _PIP_OPTIONS = (
     "--quiet",
@@ -32,13 +28,6 @@ _PIP_OPTIONS = (
     "--python-version=3.14",
     "--implementation=cp",
 )
-
-
-def read_runtime_constant(name: str) -> Any:
-    """Return the value of `RUNTIME_SOURCES` or `RUNTIME_FILES` in the page's script."""
-    source = _RUNTIME_MODULE.read_text(encoding="utf-8")
-    value, _ = json.JSONDecoder().raw_decode(source.partition(f"export const {name} = ")[2])
-    return value
 
 
 def download_pyodide_and_wheels(folder: Path) -> None:
