@@ -16,7 +16,6 @@ class Counting(sim.Country):
     def step(self):
         check_clock(self.model)
 
-    @sim.stage
     def update_trust(self, signals):
         check_clock(self.model)
         return self.model.steps / 10

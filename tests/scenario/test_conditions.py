@@ -283,30 +283,18 @@ def test_a_policy_that_cannot_act_as_written_gets_a_warning(policies, expected):
 # --- Custom types ---
 
 
-class Summit(Policy):
-    """Has its own fields of the names that every type now has."""
-
-    example: ClassVar[str] = "{type: summit, start: 2027, when: 3, duration: long}"
-    type: Literal["summit"]
-    when: int = 1
-    duration: str = "short"
-
-    def apply(self, levers, grid):
-        levers.coercion *= 1 + self.when * grid.cover(self.span)
-
-
 class Pause(Policy):
-    """Has a property of such a name, and reads its own end."""
+    """Reads its own end."""
 
     example: ClassVar[str] = "{type: pause, start: 2027, end: 2030}"
     type: Literal["pause"]
 
     @property
-    def duration(self):
+    def length(self):
         return (self.end or 2045) - self.start + 1
 
     def apply(self, levers, grid):
-        levers.coercion[grid.starts >= self.start] = self.duration
+        levers.coercion[grid.starts >= self.start] = self.length
 
 
 class Rumour(Policy):
@@ -321,22 +309,11 @@ class Rumour(Policy):
 
 @pytest.fixture
 def custom_types(isolated_plugins):
-    builtin.register_policies({"summit": Summit, "pause": Pause, "rumour": Rumour})
+    builtin.register_policies({"pause": Pause, "rumour": Rumour})
 
 
 @pytest.mark.usefixtures("custom_types")
-def test_a_custom_types_own_field_keeps_its_meaning():
-    scenario = load("{type: summit, when: 3, duration: long}", TARIFF % "duration: 2", sets=["duration=longer"])
-    summit = scenario.policies[0]
-    assert (summit.duration, summit.duration, get_condition(summit)) == ("longer", None, None)
-    assert summit.span == (2027, np.inf)
-
-    (reaction,) = schedule_of(load("{type: summit, when: 3, while: war}")).reactions
-    assert (reaction.keyword, reaction.policy.when) == ("while", 3)
-
-
-@pytest.mark.usefixtures("custom_types")
-def test_a_custom_types_own_property_keeps_its_meaning():
+def test_a_custom_type_reads_the_dates_of_its_run():
     schedule = schedule_of(load("{type: pause, when: war, end: 2033}"))
     assert schedule.apply([(Spell(0, 2030.0, 2034.0), None)]).coercion[3:5].tolist() == [1, 4]
 

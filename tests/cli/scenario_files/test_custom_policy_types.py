@@ -54,6 +54,15 @@ def test_a_file_is_run_only_when_it_is_named(own: Path, run_cli: RunCli) -> None
     assert '"summit"' in run_cli("schema", *OWN).out
 
 
+@pytest.mark.parametrize("line", ["duration: float", "when: int = 1", "def duration(self): ..."])
+def test_a_type_cannot_redefine_a_timing_field(own: Path, run_cli: RunCli, line: str) -> None:
+    (own / "summit.py").write_text(LEVERS.replace("    def apply", f"    {line}\n\n    def apply"), encoding="utf-8")
+    result = run_cli("check", "mine.yaml", *OWN)
+    assert result.code == 2
+    assert "summit.py:" in result.err
+    assert "duration" in result.err or "`when`" in result.err
+
+
 @pytest.mark.end_to_end
 def test_a_study_records_the_file_and_is_repeated_with_it(
     own: Path, run_cli_subprocess: RunCli, run_cli: RunCli
