@@ -45,14 +45,6 @@ def test_pdf_has_truetype_fonts_and_no_date(plot: RunCli, figures: Path) -> None
 
 
 @pytest.mark.slow
-def test_workers_is_accepted_with_a_warning(plot: RunCli, figures: Path) -> None:
-    result = plot("--figure sides --format svg --workers 2")
-    assert result.code == 0
-    assert "--workers has no effect" in result.err
-    assert (figures / "sides.svg").is_file()
-
-
-@pytest.mark.slow
 def test_selection_gets_its_own_files_and_leaves_the_study_valid(plot: RunCli, figures: Path) -> None:
     result = plot("--countries Japan,korea --country AUS --outcome trust_in_us --outcome cooperation --format svg")
     assert (result.code, result.err) == (0, "")

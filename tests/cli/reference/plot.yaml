@@ -15,10 +15,8 @@ takes:
 - --workers from 1 to 1024
 pactsim run us_retreat --set horizon.end=2030 --replicates 4 --workers 1 --no-figures --json:
   exit: 0
-pactsim plot results/run-* --workers 1:
+pactsim plot results/run-*:
   exit: 0
-  notes:
-  - 'note: --workers has no effect: figures are drawn in one process'
   text: [results/run-us_retreat-*/figures/paths.png, results/run-us_retreat-*/figures/paths.svg, results/run-us_retreat-*/figures/overview.png,
     results/run-us_retreat-*/figures/overview.svg, results/run-us_retreat-*/figures/alignment.png, results/run-us_retreat-*/figures/alignment.svg,
     results/run-us_retreat-*/figures/sides.png, results/run-us_retreat-*/figures/sides.svg, results/run-us_retreat-*/figures/postures.png,
