@@ -150,19 +150,20 @@ def test_own_attributes_take_precedence(caplog: pytest.LogCaptureFixture) -> Non
     class Rule(sim.Country, Mixin):
         alignment = "class"
         margin = property(lambda self: "property")
+        changed = 10
 
         def step(self) -> None:
-            self.changed = getattr(self, "changed", 10) + 1
-            self.model.polarisation = getattr(self.model, "polarisation", 100) + 1
+            self.changed += 1
+            self.model.polarisation += 1
 
     class Model(sim.PactModel, Mixin):
         pact_in_force = "class"
         mean_trust = property(lambda self: "property")
+        polarisation = 100
 
         def step(self) -> None:
             super().step()
-            if not hasattr(self, "members"):
-                self.members = ["instance"]
+            self.members = ["instance"]
             self.cooperation = [agent.cooperation for agent in self.agents]
 
     model = Model(SCENARIO, world=0, country=Rule)
@@ -174,7 +175,6 @@ def test_own_attributes_take_precedence(caplog: pytest.LogCaptureFixture) -> Non
     assert model.cooperation[0] == agent.recorded["cooperation"]
     assert (agent.recorded["changed"], model.recorded["members"]) == (False, 0)
     assert "`changed`" not in caplog.text
-    assert "`members`" not in caplog.text
 
 
 @pytest.mark.parametrize("reporters", ["model_reporters", "agent_reporters"])

@@ -7,9 +7,13 @@ from __future__ import annotations
 
 import argparse
 import os
+import sys
 import tempfile
 from collections.abc import Iterable
 from contextlib import chdir
+from pathlib import Path
+
+sys.path.append(str(Path(__file__).parents[1] / "support"))  # as pytest does
 
 from manual import PAGES, ROOT, extract_examples, insert_outputs, read_page, run_examples
 from renewal import (

@@ -17,6 +17,14 @@ def names(given: list[object], sets: list[str], evidence: Evidence) -> list[tupl
     [
         ("status_quo", "countries.PHL.hub_trust=0.2", "PHL_hub_trust_0.2", "Philippines' trust in the US 0.2"),
         ("status_quo", "powers.CHN.growth_per_worker=2", "CHN_growth_per_worker_2", "China's growth per worker 2"),
+        ("status_quo", "Japan.defence_effort=3", "JPN_defence_effort_3", "Japan's defence spending 3"),
+        (
+            "status_quo",
+            "policies.doubt={type: set_parameter, start: 2030, "
+            "parameter: countries.JPN.hub_trust, value: 0.3, years: 5}",
+            "doubt",
+            "Japan's trust in the US 0.3 by 2035 (base-year value)",
+        ),
         ("asian_nato", "policies.pact.quorum=2", "pact_quorum_2", "pact quorum 2"),
         (
             "asian_nato",

@@ -252,6 +252,14 @@ def test_a_group_is_one_change_on_the_screen_and_keeps_the_rows_of_its_members(r
         assert row["difference"] == pytest.approx(sum(parts[path] for path in row["part"].split()))
 
 
+def test_latest_may_be_a_threshold(run_cli):
+    options = ("--set=horizon.end=2028", "--runs=4", "--no-figures", "--workers=1")
+    run_cli("compare", "status_quo", "tariffs_rise", *options)
+    run_cli("tipping", "status_quo", "--vary=tariff=0:80", "--points=2", "--until=MEAN(trust.VNM)<0.3", *options)
+    explanation = json.loads(run_cli("explain", "latest", "Japan", "--json", "--no-figures", "--workers=1").out)
+    assert "status_quo_varied" in explanation["path"]
+
+
 def test_latest_passes_over_an_unfinished_sweep_and_a_plain_explanation(run_cli, tmp_path):
     run_cli("compare", "status_quo", "tariffs_rise", *QUICK)
     run_cli("explain", "latest", "Japan", "--no-figures")

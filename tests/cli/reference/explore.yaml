@@ -4,6 +4,7 @@ takes:
 - '-o, --output FILE [default: explorer.html]'
 - --address URL
 - '--runtime URL [default: Pyodide''s CDN]'
+- --download-runtime DIR
 - --words FILE
 - '--results DIR [default: results]'
 - --levers FILE
