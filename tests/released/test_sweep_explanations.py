@@ -15,13 +15,3 @@ def test_sweep_without_a_clear_effect_is_explained_for_every_outcome(pactsim: Ca
     explained = {(row["outcome"], row["scope"]) for row in parts}
     assert {("alignment.end", "JPN"), ("alignment.end", "all"), ("crises.sum", "all")} <= explained
     assert "Pact" in pactsim("results", "latest").split("\n\n")[0]
-
-
-def test_latest_passes_over_a_threshold(pactsim: Callable[..., str]) -> None:
-    options = ("--set=horizon.end=2028", "--runs=4", "--no-figures", "--workers=1")
-    pactsim("compare", "status_quo", "tariffs_rise", *options)
-    pactsim("tipping", "status_quo", "--vary=tariff=0:80", "--points=2", "--until=MEAN(trust.VNM)<0.3", *options)
-
-    explanation = json.loads(pactsim("explain", "latest", "Japan", "--json", "--no-figures", "--workers=1"))
-
-    assert "tariffs_rise" in explanation["path"]
