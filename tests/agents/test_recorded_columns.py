@@ -26,7 +26,7 @@ SCENARIO = {
     ],
 }
 COLUMNS = {
-    name: [column.name for column in table.columns if column.name not in table.key and not column.legacy]
+    name: [column.name for column in table.columns if column.name not in table.key]
     for name, table in RUN_TABLES.items()
     if name in ("countries", "theatre", "flashpoints")
 }

@@ -157,11 +157,9 @@ def test_an_own_policy_comes_first(name: str, override: str) -> None:
 
 
 @pytest.mark.slow
-def test_in_conditions_outcomes_and_older_studies(tmp_path) -> None:
+def test_in_conditions_outcomes_and_stored_studies(tmp_path) -> None:
     scenario = {"extends": "status_quo", "policies": [{**TARIFF, "when": "trust.ASEAN < 0.9"}]}
     study = sim.run(scenario, replicates=3, until=2029, results=tmp_path)
     rows = study.table("countries").query("year == 2029 and country in @MEMBERS")
     assert study.levels("trust.end.ASEAN")["mean"].item() == pytest.approx(rows["trust"].mean())
-
-    older = study.manifest.model_copy(update={"facts": study.manifest.facts.model_copy(update={"groups": {}})})
-    assert build_study_resolver(older).resolve_list("ASEAN", "--country") == MEMBERS
+    assert build_study_resolver(study.manifest).resolve_list("ASEAN", "--country") == MEMBERS

@@ -148,7 +148,7 @@ class Explanation(Study):
             runs, and the 5th and 95th percentiles (`low`, `high`). Positive values are towards the US.
 
         Raises:
-            InputError: The study was saved by a version that had no drift.
+            InputError: The study did not record the drift.
 
         Example:
             >>> import sim
@@ -161,7 +161,7 @@ class Explanation(Study):
 
         rows = read_drift_causes(self.material, self._find_choice(scenario, country))
         if not rows:
-            raise InputError.at("drift", "this study was saved before version 0.4 and has no drift; explain it again")
+            raise InputError.at("drift", "the study did not record the drift; explain it again")
         frame = pd.DataFrame(list(rows.values())).set_index("cause")[["mean", "low", "high"]]
         frame.insert(0, "meaning", [label_drift_cause(self.material, cause) for cause in rows])
         return frame

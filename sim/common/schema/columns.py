@@ -25,7 +25,6 @@ class ColumnSpec:
         low: Smallest allowed value, or None.
         high: Largest allowed value, or None.
         missing: Whether values may be missing.
-        legacy: Whether only older studies have the column.
     """
 
     name: str
@@ -35,7 +34,6 @@ class ColumnSpec:
     low: float | None = None
     high: float | None = None
     missing: bool = False
-    legacy: bool = False
 
 
 class ExtraColumnInfo(NamedTuple):
@@ -94,9 +92,9 @@ def define_text_column(name: str, meaning: str) -> ColumnSpec:
     return ColumnSpec(name, "text", "", meaning)
 
 
-def define_boolean_column(name: str, meaning: str, *, legacy: bool = False) -> ColumnSpec:
+def define_boolean_column(name: str, meaning: str) -> ColumnSpec:
     """Define a Boolean column."""
-    return ColumnSpec(name, "flag", "", meaning, legacy=legacy)
+    return ColumnSpec(name, "flag", "", meaning)
 
 
 def define_integer_column(name: str, meaning: str, low: float = 0, high: float | None = None) -> ColumnSpec:
@@ -112,10 +110,9 @@ def define_float_column(
     high: float | None = None,
     *,
     missing: bool = True,
-    legacy: bool = False,
 ) -> ColumnSpec:
     """Define a floating-point column that may have missing values. The unit `own` means that it varies by row."""
-    return ColumnSpec(name, "number", unit, meaning, low, high, missing, legacy)
+    return ColumnSpec(name, "number", unit, meaning, low, high, missing)
 
 
 def define_required_float_column(
@@ -124,11 +121,9 @@ def define_required_float_column(
     unit: str = "own",
     low: float | None = None,
     high: float | None = None,
-    *,
-    legacy: bool = False,
 ) -> ColumnSpec:
     """Define a floating-point column that has no missing values."""
-    return define_float_column(name, meaning, unit, low, high, missing=False, legacy=legacy)
+    return define_float_column(name, meaning, unit, low, high, missing=False)
 
 
 def define_fraction_column(name: str, meaning: str, *, missing: bool = False) -> ColumnSpec:

@@ -64,7 +64,7 @@ CUSTOM_TERM = "custom"
 LATER_TERMS: Mapping[str, str] = MappingProxyType(
     {THREAT: "announced threats or offers", TOO_NEW: "less the gain that is too new to count"}
 )
-"""The parts of a gain that affect choices but not welfare, with their meanings. Older studies lack them."""
+"""The parts of a gain that affect choices but not welfare, with their meanings."""
 
 GAIN_TERMS = ("security", "yielding", "trade", "market", "demands", "home", CUSTOM_TERM, "unexplained", *LATER_TERMS)
 """The parts of the gain from a decision. They add up to the gain from which its probability follows."""

@@ -13,7 +13,6 @@ from types import MappingProxyType
 from typing import TYPE_CHECKING
 
 from sim.common.schema.manifest import Manifest, TableFormat
-from sim.common.schema.outcomes.reserved_names import find_columns_replaced_by_rule
 from sim.common.storage.layout import (
     MANIFEST_FILE,
     MAX_NAME_LENGTH,
@@ -76,7 +75,7 @@ def stage_study(
 
     with convert_write_errors(root, "the study"), temporary_folder(root, name) as staging_dir:
         staging_dir.mkdir()
-        records = write_study_tables(staging_dir, tables, table_format, find_columns_replaced_by_rule(manifest.options))
+        records = write_study_tables(staging_dir, tables, table_format)
         entries = {"study": name, "format": table_format, "tables": records, "generated_files": {}}
         write_manifest(staging_dir, manifest.model_copy(update=entries))
         write_text_files(staging_dir, texts)
@@ -126,8 +125,7 @@ def extend_study(
         manifest = read_manifest(folder)
         earlier = {name: record for name, record in manifest.tables.items() if name in answer_names}
         others = {name: record for name, record in manifest.tables.items() if name not in answer_names}
-        replaced_columns = find_columns_replaced_by_rule(manifest.options)
-        added = write_study_tables(staging_dir, tables, manifest.format, replaced_columns)
+        added = write_study_tables(staging_dir, tables, manifest.format)
 
         # Absolute paths let the new tables be read before they are moved.
         staged = {

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 import pyarrow as pa
 import pyarrow.parquet as pq
 
-from sim.common.schema.outcomes.reserved_names import find_columns_replaced_by_rule
+from sim.common.schema.migrations.own_names import find_new_names
 from sim.common.storage.studies import StoredStudy
 from sim.common.storage.tables import verify_table_file
 from sim.common.storage.validation import conform_to_schema
@@ -35,15 +35,15 @@ class StudyTableExportReader:
         self._source: pa.Table | pq.ParquetFile
         record = study.manifest.tables.get(name)
         may_stream = as_recorded or all(study.manifest.facts.defended.values())
-        if may_stream and record is not None and record.rows >= STREAMING_MIN_ROWS and record.file.endswith(".parquet"):
+        is_large = record is not None and record.rows >= STREAMING_MIN_ROWS and record.file.endswith(".parquet")
+        if record is not None and is_large and may_stream and not find_new_names(study.manifest, record):
             self._source = pq.ParquetFile(verify_table_file(study.path, record))
             self.row_count = record.rows
             self.schema = _remove_dictionary_encoding(self._source.schema_arrow)
         else:
             frame = study.recorded_table(name) if as_recorded else study.table(name)
             table = pa.Table.from_pandas(frame, preserve_index=False)
-            replaced_columns = find_columns_replaced_by_rule(study.manifest.options)
-            self._source = conform_to_schema(name, table, replaced_columns, is_stored=True)
+            self._source = conform_to_schema(name, table, is_stored=True)
             self.row_count = self._source.num_rows
             self.schema = _remove_dictionary_encoding(self._source.schema)
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import math
-from collections.abc import Collection, Sequence
+from collections.abc import Sequence
 from dataclasses import replace
 
 import numpy as np
@@ -11,7 +11,7 @@ import pyarrow as pa
 import pyarrow.compute as pc
 
 from sim.common.schema.columns import ColumnSpec, TableSpec
-from sim.common.schema.migrations import ABSENT_VALUES
+from sim.common.schema.migrations.retired import add_retired_columns
 from sim.common.schema.registry import find_table_schema, get_table_schema
 
 
@@ -33,13 +33,10 @@ def arrow_type(column: ColumnSpec, *, whole_years: bool = True) -> pa.DataType:
 
 def make_empty_table(name: str) -> pa.Table:
     """Return a table that has the columns of the named schema and no rows."""
-    columns = [column for column in get_table_schema(name).columns if not column.legacy]
-    return pa.table({column.name: pa.array([], arrow_type(column)) for column in columns})
+    return pa.table({column.name: pa.array([], arrow_type(column)) for column in get_table_schema(name).columns})
 
 
-def conform_to_schema(
-    name: str, table: pa.Table, replaced_columns: Collection[str] = (), *, is_stored: bool = False
-) -> pa.Table:
+def conform_to_schema(name: str, table: pa.Table, *, is_stored: bool = False) -> pa.Table:
     """Return a table with the column order, types and row order of its schema, so equal content gives equal bytes.
 
     A table that has no schema is returned with the same content.
@@ -47,9 +44,8 @@ def conform_to_schema(
     Args:
         name: Name of the table.
         table: Its content.
-        replaced_columns: Built-in columns of `countries` that hold a rule's values, to which no range applies.
-        is_stored: Whether the table was read from a study. An earlier version may have written it, so an absent column
-            outside the key is filled with missing values. A new table must have every column.
+        is_stored: Whether the table was read from a study. It may then have retired columns, and an absent column
+            outside the key is filled with missing values. A new table must have exactly today's columns.
 
     Raises:
         TableSchemaError: If the table does not match its schema.
@@ -57,13 +53,12 @@ def conform_to_schema(
     schema = find_table_schema(name)
     if schema is None:
         return table.combine_chunks()
-    if name == "countries":
-        schema = _allow_any_number(schema, replaced_columns)
+    if is_stored:
+        schema = add_retired_columns(schema, table.column_names)
+        table = _fill_absent_columns(schema, table)
     schema = _add_extra_columns_to_schema(schema, table)
-    schema = _remove_absent_legacy_columns(schema, table)
     if is_stored:
         schema = _allow_missing_values(schema)
-        table = _fill_absent_columns(schema, table)
 
     expected = dict.fromkeys(column.name for column in schema.columns)
     present = set(table.column_names)
@@ -91,18 +86,12 @@ def conform_to_schema(
     return result.combine_chunks()
 
 
-def _remove_absent_legacy_columns(schema: TableSpec, table: pa.Table) -> TableSpec:
-    """Return a schema without the legacy columns that a table lacks."""
-    columns = [column for column in schema.columns if not column.legacy or column.name in table.column_names]
-    return replace(schema, columns=tuple(columns))
-
-
 def _fill_absent_columns(schema: TableSpec, table: pa.Table) -> pa.Table:
-    """Return a table with each column outside the key that it lacks. Its values are missing unless known."""
+    """Return a table with each column outside the key that it lacks. A missing text is empty, as in a CSV file."""
     present = set(table.column_names)
     for column in schema.columns:
         if column.name not in present and column.name not in schema.key:
-            value = pa.scalar(ABSENT_VALUES.get((schema.name, column.name)), arrow_type(column))
+            value = pa.scalar("" if column.kind == "text" else None, arrow_type(column))
             table = table.append_column(column.name, pa.repeat(value, len(table)))
     return table
 
@@ -110,15 +99,6 @@ def _fill_absent_columns(schema: TableSpec, table: pa.Table) -> pa.Table:
 def _allow_missing_values(schema: TableSpec) -> TableSpec:
     """Return a schema in which only the columns of the key must have a value in every row."""
     columns = [column if column.name in schema.key else replace(column, missing=True) for column in schema.columns]
-    return replace(schema, columns=tuple(columns))
-
-
-def _allow_any_number(schema: TableSpec, names: Collection[str]) -> TableSpec:
-    """Return a schema in which the named columns have no bounds and may have missing values."""
-    columns = [
-        replace(column, low=None, high=None, missing=True) if column.name in names else column
-        for column in schema.columns
-    ]
     return replace(schema, columns=tuple(columns))
 
 

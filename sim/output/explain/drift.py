@@ -54,7 +54,7 @@ _OTHER_NOTE = "Other causes are other threats, a custom rule, and coefficients t
 
 
 def read_drift_causes(results: StudyResults, choice: DriftKey) -> dict[str, Row]:
-    """Return a choice's rows of `drift_causes` by cause, with the total last. Empty for an older study."""
+    """Return a choice's rows of `drift_causes` by cause, with the total last. Empty if not recorded."""
     rows = {
         row["cause"]: row
         for row in results.rows("drift_causes")
@@ -71,7 +71,7 @@ def read_drift_indicators(results: StudyResults, choice: DriftKey) -> list[Row]:
 
 
 def read_mean_drift(results: StudyResults, choice: DriftKey) -> dict[str, float]:
-    """Return the mean drift by cause, with the total last. Empty for an older study."""
+    """Return the mean drift by cause, with the total last. Empty if not recorded."""
     return {cause: float(row["mean"]) for cause, row in read_drift_causes(results, choice).items()}
 
 
@@ -119,7 +119,7 @@ def describe_gap_from_usual_alignment(drift: Mapping[str, float]) -> str:
 
 
 def describe_country_drift(results: StudyResults, choice: DriftKey) -> list[str]:
-    """Say how a country's alignment has changed, and why it differs from its usual value. Empty for an older study."""
+    """Say how a country's alignment has changed, and why it differs from its usual value. Empty if not recorded."""
     drift = read_mean_drift(results, choice)
     if not drift:
         return []
@@ -191,7 +191,7 @@ def _build_cause_table(title: str, headers: Sequence[str], body: Sequence[Sequen
 
 
 def build_alignment_drift_table(results: StudyResults, choices: Sequence[DriftKey]) -> list[TextTable]:
-    """Return a table of each country's alignment, drift and main cause. Empty for an older study."""
+    """Return a table of each country's alignment, drift and main cause. Empty if not recorded."""
     if "drift_causes" not in results.tables:
         return []
     body = []
@@ -215,7 +215,7 @@ def build_alignment_drift_table(results: StudyResults, choices: Sequence[DriftKe
 
 
 def build_country_drift_explanation(results: StudyResults, choice: DriftKey) -> list[Block]:
-    """Return the paragraph and tables on one country's drift. Empty for an older study."""
+    """Return the paragraph and tables on one country's drift. Empty if not recorded."""
     drift = read_mean_drift(results, choice)
     if not drift:
         return []

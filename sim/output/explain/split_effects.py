@@ -9,7 +9,6 @@ from itertools import groupby
 from operator import itemgetter
 from typing import NamedTuple
 
-from sim.common.schema.causes import describe_cause
 from sim.common.schema.outcomes import ALL, Outcome
 from sim.common.schema.outcomes.resolver import ScopedOutcome
 from sim.common.schema.risk_causes import is_risk
@@ -104,7 +103,7 @@ def read_split_effects(results: StudyResults) -> list[SplitEffect]:
     for (name, scope), group in groupby(results.rows("effect_parts"), itemgetter("outcome", "scope")):
         selected = resolver.add_scope(ScopedOutcome(resolver.outcomes[name]), scope, SourceLocation("effect_parts"))
         outcome = show_outcome(results, selected).outcome
-        rows = [_fill_missing_words(results, row) for row in group]
+        rows = list(group)
         if "group_parts" in results.tables:
             grouped = [row for row in results.rows("group_parts") if (row["outcome"], row["scope"]) == (name, scope)]
             rows = [rows[0], *grouped, *(row for row in rows if row["split"] == "cause")]
@@ -127,16 +126,6 @@ def read_split_effects(results: StudyResults) -> list[SplitEffect]:
             )
         )
     return effects
-
-
-def _fill_missing_words(results: StudyResults, row: Row) -> Row:
-    """Complete a row of an older study, which has no directions. Only that of trust follows from its part."""
-    if isinstance(row.get("phrase"), str):
-        return row
-    phrase = ""
-    if row["split"] == "cause":
-        phrase = describe_cause(row["part"], row["difference"] * (row["part"] == "trust"), results.manifest.facts)
-    return {**row, "phrase": phrase, "note": ""}
 
 
 def _drop_zeros(parts: Sequence[ShownPart]) -> list[ShownPart]:

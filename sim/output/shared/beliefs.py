@@ -184,15 +184,11 @@ BELIEF_QUESTIONS: Mapping[str, DisputedParameterWording] = translatable(
 )
 """Questions by parameter, in the order in which the page lists them."""
 
-_CURRENT_NAMES = {"law.deterrence_effect": "law.deterrence", "law.provocation_effect": "law.provocation"}
-"""Current names of parameters that older model versions called differently."""
-
 
 def get_disputed_parameter_question(parameter: str) -> DisputedParameterWording:
     """Return the question for a disputed parameter, or a generic one made from its label."""
-    name = _CURRENT_NAMES.get(parameter, parameter)
-    if name in BELIEF_QUESTIONS:
-        return BELIEF_QUESTIONS[name]
+    if parameter in BELIEF_QUESTIONS:
+        return BELIEF_QUESTIONS[parameter]
     steps = translatable(("Low", "Middle", "High"))
     return DisputedParameterWording(f"{COEFFICIENT_LABELS[parameter]}?", steps, _describe_plain_value)
 
@@ -204,7 +200,7 @@ def list_disputed_parameters(
     any_pact = any(scenario_involves_pact(results, scenario) for scenario in results.scenarios)
     beliefs = []
     draws = read_disputed_draws(worlds, replicates)
-    for parameter in sorted(draws, key=_get_belief_question_index):
+    for parameter in sorted(draws, key=list(BELIEF_QUESTIONS).index):
         values = draws[parameter]
         tercile = assign_terciles(values)
         if (tercile < 0).all() or (parameter in PACT_ONLY_PARAMETERS and not any_pact):
@@ -214,13 +210,6 @@ def list_disputed_parameters(
         descriptions = tuple(question.describe_value(mean, results.manifest.facts) for mean in means)
         beliefs.append(DisputedParameterDraws(parameter, question, tercile, descriptions))
     return beliefs
-
-
-def _get_belief_question_index(parameter: str) -> int:
-    """Return the position of a parameter in `BELIEF_QUESTIONS`. Other parameters come last."""
-    name = _CURRENT_NAMES.get(parameter, parameter)
-    names = list(BELIEF_QUESTIONS)
-    return names.index(name) if name in names else len(names)
 
 
 def scenario_involves_pact(results: StudyResults, scenario: str) -> bool:

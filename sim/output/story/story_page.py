@@ -40,11 +40,6 @@ _MINOR_NOUNS = {
 _OTHER_NOUNS = ("other event", "other events")
 _CONSEQUENCES = ("posture", "crisis", "war", "nuclear")
 
-MISSING_EVENTS_NOTE = (
-    "This study has no table of events, because an earlier version made it. The story is read off its yearly tables, "
-    "which lack the reasons for moves, refusals, ratifications, treaties, and responses to crises short of invasion."
-)
-
 
 @dataclass(frozen=True)
 class RunStory:
@@ -70,7 +65,7 @@ class RunStory:
 
     def _tell(self, history: RunHistory) -> list[StoryLine]:
         scenario = self.manifest.scenarios.get(history.scenario)
-        return tell_events(history.events, self.manifest.facts, scenario, is_inferred=history.is_inferred)
+        return tell_events(history.events, self.manifest.facts, scenario)
 
     def _quote(self, history: RunHistory) -> str:
         return f"“{self.manifest.title(history.scenario)}”"
@@ -243,7 +238,6 @@ class RunStory:
             "replicate": self.run.replicate,
             "title": self.title,
             "selection": self.selection,
-            "missing": MISSING_EVENTS_NOTE if self.run.history.is_inferred else "",
             "lines": [serialise(line) | {"differs": self.is_own(line)} for line in self.lines],
             "events": [event._asdict() | {"gains": dict(event.gains)} for event in self.run.history.events],
             "baseline": baseline.scenario if baseline else None,
@@ -290,7 +284,7 @@ class RunStory:
     def _list_notes(self, *, details: bool) -> list[str]:
         notes = [self._describe_different_ends()]
         scenario = self.manifest.scenarios.get(self.run.history.scenario, {})
-        if find_reacting_policies(scenario) and not self.run.history.is_inferred:
+        if find_reacting_policies(scenario):
             notes += list_reaction_notes(scenario, self.run.history.events)
         omitted = Counter(_MINOR_NOUNS.get(line.event, _OTHER_NOUNS) for line in self.lines if line.is_minor)
         if omitted and not details:
@@ -300,9 +294,9 @@ class RunStory:
                 if nouns in omitted
             ]
             notes.append(f"Not listed: {join_words(counts)}.")
-        if "agent" in self.manifest.options and not self.run.history.is_inferred:
+        if "agent" in self.manifest.options:
             notes.append(
                 "Where the custom rule chose as the built-in rule would have, the built-in rule's reason is given."
             )
-        notes.append(MISSING_EVENTS_NOTE if self.run.history.is_inferred else describe_how_to_read_reasons())
+        notes.append(describe_how_to_read_reasons())
         return [*filter(None, notes), "One run is an illustration, not a forecast."]

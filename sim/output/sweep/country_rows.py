@@ -8,7 +8,7 @@ import numpy as np
 
 from sim.common.schema.outcomes.builtin import CONQUERED_AT_END, EXPECTED_CONQUESTS
 from sim.common.utils.messages import capitalize_first
-from sim.output.compare.answer.country_rows import CAPABILITY, TRUST, label_willingness, list_country_rows
+from sim.output.compare.answer.country_rows import CAPABILITY, label_willingness, list_country_rows
 from sim.output.compare.answer.focus import scope_outcome
 from sim.output.compare.answer.standings import MEMBER
 from sim.output.compare.answer.subjects import name_subject
@@ -34,9 +34,6 @@ def read_country_rows(reader: SweepRowReader, code: str) -> list[tuple[SweepRow,
         is_heading = selected.outcome.name == ALIGNMENT
         label = capitalize_first(name_subject(results, selected)) if is_heading else f"  {label}"
         row = reader.read(SweptOutcome.from_scoped(selected), label)
-        if selected.outcome.name == TRUST and np.isnan(row.means).all():  # an older sweep has only the mean
-            mean = SweptOutcome.from_scoped(scope_outcome(results, MEAN_TRUST, code))
-            row = reader.read(mean, results.insert_power_names("  Mean trust in {hub}, 0 to 1"))
         rows.append((row, posture))
     willing = replace(member, outcome=replace(member.outcome, name=WILLING, decimals=0))
     rows.append((reader.read(willing, f"  {label_willingness(find_fixed_year_of_offer(results))}"), ""))
@@ -49,10 +46,10 @@ def _is_held(row: SweepRow) -> bool:
 
 
 def _find_conquest_outcome(reader: SweepRowReader, code: str) -> str:
-    """Return the expected conquests, or the counted ones if the sweep is older or a conquest is certain."""
+    """Return the expected conquests, or the counted ones if a conquest is certain."""
     for outcome in (CONQUERED_AT_END, EXPECTED_CONQUESTS):
         means = reader.read(SweptOutcome.from_scoped(scope_outcome(reader.results, outcome.name, code)), "").means
-        if np.isnan(means).all() or (means >= 1).any():
+        if (means >= 1).any():
             return CONQUERED_AT_END.name
     return EXPECTED_CONQUESTS.name
 

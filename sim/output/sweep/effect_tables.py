@@ -21,7 +21,7 @@ INTERVAL_HEADER = "90% CI"
 
 def format_widest_margin(outcome: SweptOutcome, rows: Sequence[Row]) -> str:
     """Format the largest distance from a mean to an end of its interval; empty if there are no intervals."""
-    margins = [abs(end - row["mean"]) for row in rows for end in _get_interval(row) if not math.isnan(end)]
+    margins = [abs(end - row["mean"]) for row in rows for end in (row["ci_low"], row["ci_high"]) if not math.isnan(end)]
     if not any(margins):
         return ""
     is_percent = outcome.outcome.display == "percent"
@@ -106,8 +106,3 @@ def _build_strongest_effect_row(strongest: SweepDimensionEffect, delimiter: str)
     dimension = Markdown(f"{delimiter}{strongest.path}{delimiter}") if delimiter else strongest.name
     means = ", ".join(f"{strongest.format_mean(end)} at {strongest.levels[end]}" for end in ("from", "to"))
     return [label, dimension, means, strongest.format_difference()]
-
-
-def _get_interval(row: Row) -> tuple[float, float]:
-    """Return the confidence interval in a row of the `summary` table. Older studies have none."""
-    return row.get("ci_low", math.nan), row.get("ci_high", math.nan)

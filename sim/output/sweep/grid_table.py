@@ -72,7 +72,7 @@ def _build_effect_column(summary: SweepSummary, line: Cell) -> _Column:
 
 
 def _drop_unknown_changes(summary: SweepSummary, columns: Sequence[_Column]) -> list[_Column]:
-    """Remove the columns of changes that an older study lacks."""
+    """Remove the columns of changes that have no values."""
     rows = (*summary.countries, *summary.outcomes)
     return [
         column

@@ -28,8 +28,6 @@ def name_pact_deadline(manifest: Manifest, outcome: str) -> str:
 def relabel_outcome(manifest: Manifest, outcome: Outcome) -> Outcome:
     """Return an outcome with its label in a comparison's summary. Others, and the user's own, keep their label."""
     name = outcome.name
-    if any(custom["name"] == name for custom in manifest.facts.outcomes):
-        return outcome
     last_year = name_last_year(manifest)
     if name in SUMMARY_LABELS:
         label = label_summary_outcome(name, last_year, build_power_name_placeholders(manifest.facts))

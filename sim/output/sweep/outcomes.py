@@ -139,10 +139,9 @@ def _list_keys(results: StudyResults, table: str) -> list[tuple[str, str]]:
     return list(zip(keys["outcome"], keys["scope"], strict=True))
 
 
-def is_country_alignment(results: StudyResults, selected: ScopedOutcome) -> bool:
+def is_country_alignment(selected: ScopedOutcome) -> bool:
     """Return whether an outcome is one country's final alignment."""
-    is_alignment = selected.outcome.name == ALIGNMENT and ALIGNMENT not in results.custom_outcomes
-    return is_alignment and selected.scope in selected.members
+    return selected.outcome.name == ALIGNMENT and selected.scope in selected.members
 
 
 def list_selected_outcomes(results: StudyResults) -> list[SweptOutcome]:
@@ -159,7 +158,7 @@ def list_requested_outcomes(results: StudyResults) -> list[SweptOutcome]:
     named = [find_swept_outcome(results, key) for key in results.manifest.options.get("show") or ()]
     selected = list_selected_outcomes(results)
     if not named:
-        return [outcome for outcome in selected if is_country_alignment(results, outcome)]
+        return [outcome for outcome in selected if is_country_alignment(outcome)]
     return list({outcome.key: outcome for outcome in (*selected, *named)}.values())
 
 

@@ -14,7 +14,6 @@ from sim.output.sweep.summary_parts import BASELINE, Cell, SweepFactor, SweepRow
 from sim.studies.analysis.results import Row, StudyResults
 from sim.studies.sweeps.overview import BASELINE_TABLE, CHANGES_TABLE, COUNTRIES_TABLE, SCENARIO_NUMBER
 from sim.studies.sweeps.results.grid_axes import SweepGridAxis, read_sweep_grid
-from sim.studies.sweeps.results.levels import MAX_DISTINCT_LEVELS
 from sim.studies.sweeps.results.unswept import find_unswept_value
 
 if TYPE_CHECKING:
@@ -122,18 +121,9 @@ class SweepRowReader:
         return replace(row, selected=finer, is_additional=True)
 
     def _select_changes(self, selected: SweptOutcome, factor: SweepFactor) -> pd.DataFrame:
-        """Return the paired differences along a factor. An older sweep has only some of them."""
-        if CHANGES_TABLE in self.results.tables:
-            rows = selected.select_frame(self.results, CHANGES_TABLE)
-            return rows[rows["number"] == factor.number]
-        if factor.number == SCENARIO_NUMBER:
-            return selected.select_frame(self.results, "differences")
-        # The effect of the only dimension compares its two ends, unless it has so many values that they are binned.
-        effects = selected.select_frame(self.results, "effects")
-        axis = self._axes[factor.number]
-        if effects.empty or len(self._axes) > 1 or not factor.has_ends or len(axis) > MAX_DISTINCT_LEVELS:
-            return effects[:0]
-        return effects.assign(point=axis.level_indices.index(len(axis) - 1))
+        """Return the paired differences along a factor."""
+        rows = selected.select_frame(self.results, CHANGES_TABLE)
+        return rows[rows["number"] == factor.number]
 
     def _locate(self, rows: pd.DataFrame) -> tuple[NDArray[np.int64], ...]:
         """Return each factor's level in the rows of a table with the columns `scenario` and `point`."""

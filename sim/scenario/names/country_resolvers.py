@@ -8,9 +8,8 @@ from typing import TYPE_CHECKING, Any
 
 from sim.common.parsing.country_groups import INSTITUTION_GROUPS
 from sim.common.parsing.country_resolver import CountryResolver
-from sim.errors import InputError
 from sim.evidence.custom_actors import resolve_country_overrides
-from sim.evidence.loader import Evidence, get_builtin_evidence
+from sim.evidence.loader import Evidence
 from sim.evidence.records import ALL_COUNTRIES, ALLIES
 from sim.scenario.effective import select_allies
 
@@ -74,24 +73,13 @@ def build_study_resolver(manifest: Manifest) -> CountryResolver:
         countries={code: country.name for code, country in facts.countries.items()},
         groups={
             ALL_COUNTRIES: list(facts.countries),
-            **_list_stored_groups(manifest),
+            **manifest.facts.groups,
             ALLIES: list_stored_allies(facts, next(iter(manifest.scenarios.values()), {})),
         },
         powers={power.code: power.name for power in powers.values()},
         roles={role: power.code for role, power in powers.items()},
         unknown="the study has no country",
     )
-
-
-def _list_stored_groups(manifest: Manifest) -> dict[str, list[str]]:
-    """Return the groups of a study that are institutions. An older study takes them from the built-in evidence."""
-    if manifest.facts.groups:
-        return manifest.facts.groups
-    edition = next(iter(manifest.scenarios.values()), {}).get("edition")
-    try:
-        return select_institution_groups(manifest.facts.countries, get_builtin_evidence(), edition)
-    except InputError:  # a study opens without any evidence
-        return {}
 
 
 def list_stored_allies(facts: StudyReferenceData, scenario: Mapping[str, Any]) -> list[str]:

@@ -5,8 +5,8 @@ from __future__ import annotations
 from sim.common.schema.outcomes import ALL
 from sim.studies.analysis.main_outcomes import (
     ALIGNMENT,
+    FIXED_OUTCOMES,
     choose_stored_outcomes,
-    list_fixed_outcomes,
     list_side_outcomes,
 )
 from sim.studies.analysis.results import OutcomeAndScope, StudyResults
@@ -27,7 +27,7 @@ def choose_main_differences(results: StudyResults) -> dict[str, list[OutcomeAndS
     in_details = choose_stored_outcomes(results)
     chosen = {}
     for scenario in results.scenarios[1:]:
-        names = (ALIGNMENT, *list_side_outcomes(results, scenario), *list_fixed_outcomes(results))
+        names = (ALIGNMENT, *list_side_outcomes(results, scenario), *FIXED_OUTCOMES)
         in_summary = [(name, ALL) for name in names if results.level_rows(results.scenarios[0], name)]
         headline = _choose_headline_result(results, scenario)
         leading = [(headline.outcome, headline.scope)] if headline and headline.measure == "difference" else []

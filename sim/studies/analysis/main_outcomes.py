@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from sim.common.schema.outcomes import ALL
+from sim.common.schema.outcomes.builtin import EXPECTED_WARS
 from sim.studies.analysis.caveats import list_imposed_conquests
 from sim.studies.analysis.results import OutcomeAndScope, StudyResults
 from sim.studies.analysis.scenario_facts import (
@@ -19,6 +20,19 @@ MEMBERS = "members.end"
 PACT_CHANCES = ("pact_in_force.ten_years", "pact_in_force.ever")
 TRADE_LOSS = "trade_loss.mean"
 
+COST_OUTCOMES = ("effort.mean", ECONOMIC_LOSS)
+"""The outcomes that a summary has for each country too."""
+
+FIXED_OUTCOMES = (
+    "flashpoint_deterrence.mean",
+    "crises.sum",
+    EXPECTED_WARS,
+    "effort.mean",
+    "nuclear.end",
+    ECONOMIC_LOSS,
+)
+"""The outcomes of the region that every summary has."""
+
 SIDES = ("hub_countries.end", "challenger_countries.end")
 
 
@@ -27,17 +41,6 @@ def list_side_outcomes(results: StudyResults, scenario: str) -> tuple[str, ...]:
     if results.is_comparison and has_pact(results, results.scenarios[0]) and has_pact(results, scenario):
         return (*SIDES, MEMBERS)
     return SIDES
-
-
-def list_fixed_outcomes(results: StudyResults) -> list[str]:
-    """List the outcomes of the region that every summary has. An older study has the nearest that it measured."""
-    spending, loss = list_cost_outcomes(results)
-    return ["flashpoint_deterrence.mean", "crises.sum", results.war_outcome, spending, "nuclear.end", loss]
-
-
-def list_cost_outcomes(results: StudyResults) -> tuple[str, str]:
-    """List the outcomes that a summary has for each country too: its defence spending and its economic loss."""
-    return "effort.mean", ECONOMIC_LOSS if results.level_rows(results.scenarios[0], ECONOMIC_LOSS) else TRADE_LOSS
 
 
 def choose_stored_outcomes(results: StudyResults) -> list[OutcomeAndScope]:
@@ -62,9 +65,7 @@ def choose_stored_outcomes(results: StudyResults) -> list[OutcomeAndScope]:
 
     own = results.custom_outcomes
     chosen = [(name, ALL) for name in own if all(results.level_rows(scenario, name) for scenario in scenarios)]
-    return chosen + [
-        (name, scope) for name, scope in builtin if name not in own and results.level_rows(scenarios[0], name)
-    ]
+    return chosen + [(name, scope) for name, scope in builtin if results.level_rows(scenarios[0], name)]
 
 
 def find_first_pact_chance(results: StudyResults) -> tuple[str, str] | None:

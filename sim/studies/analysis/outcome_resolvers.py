@@ -37,7 +37,7 @@ def build_study_outcome_resolver(manifest: Manifest) -> OutcomeResolver:
     """Return the resolver for the outcomes of a study. That of a sweep accepts only what the sweep measured."""
     facts = manifest.facts
     years = find_common_year_range(manifest)
-    catalogue = build_outcome_catalogue([posture.name for posture in facts.postures], facts, years, law=manifest.law)
+    catalogue = build_outcome_catalogue([posture.name for posture in facts.postures], facts, years)
     flashpoints = {key: facts.flashpoints[key].name for key in sorted(facts.flashpoints)}
     countries = build_study_resolver(manifest)
     labels = OutcomeLabelReader(catalogue, facts, countries, years)

@@ -108,16 +108,11 @@ def test_a_missing_run_is_explained(study: sim.Comparison, arguments: dict[str, 
 
 
 @pytest.mark.slow
-def test_without_events_the_yearly_tables_give_the_same_moves_without_reasons(study: sim.Comparison) -> None:
+def test_study_without_events_has_no_story(study: sim.Comparison) -> None:
     tables = {name: entry for name, entry in study.manifest.tables.items() if name != "events"}
     older = StoredStudy(study.store.path, study.manifest.model_copy(update={"tables": tables}))
-    recorded, inferred = (select_run(store, run=3).history for store in (study.store, older))
-    kinds = ("posture", "crisis", "war", "sanction", "government", "pact_start")
-    assert {event[:6] for event in inferred.events if event.event in kinds} == {
-        event[:6] for event in recorded.events if event.event in kinds
-    }
-    assert not any(event.cause or event.gains for event in inferred.events)
-    assert "no table of events" in str(sim.Study(older).story(3))
+    with pytest.raises(InputError, match="did not record the events of single runs"):
+        sim.Study(older).story(3)
 
 
 @pytest.mark.slow

@@ -65,28 +65,6 @@ def test_years_are_integers_only_if_all_are_whole(years, kind) -> None:
     assert table["year"].to_pylist() == years
 
 
-def test_tables_of_older_studies_are_accepted(small) -> None:
-    content = small.to_arrow_tables(small.make_frames())
-    older = conform_to_schema("countries", content["countries"].drop_columns("margin"), is_stored=True)
-    assert older["margin"].null_count == older.num_rows > 0
-    assert older.drop_columns("margin").equals(
-        conform_to_schema("countries", content["countries"]).drop_columns("margin")
-    )
-    flashpoints = content["flashpoints"]
-    helped = flashpoints.append_column("helped", pa.array([True] * len(flashpoints)))
-    assert (
-        conform_to_schema("flashpoints", helped)
-        .drop_columns("helped")
-        .equals(conform_to_schema("flashpoints", flashpoints))
-    )
-
-
-def test_older_study_has_no_loss_from_demand(small) -> None:
-    countries = small.to_arrow_tables(small.make_frames())["countries"]
-    older = conform_to_schema("countries", countries.drop_columns("demand_loss"), is_stored=True)
-    assert older["demand_loss"].to_pylist() == [0.0] * len(countries)
-
-
 @pytest.mark.parametrize("column", ["alignment", "margin", "trust", "accepts_ties"])
 def test_new_table_needs_every_column_and_value(small, column: str) -> None:
     countries = small.to_arrow_tables(small.make_frames())["countries"]
@@ -101,12 +79,6 @@ def test_stored_table_needs_only_its_key() -> None:
     assert conform_to_schema("draws", make_draws_table().drop_columns("value"), is_stored=True)["value"].null_count == 2
     with pytest.raises(TableSchemaError, match="column 'parameter' is missing"):
         conform_to_schema("draws", make_draws_table().drop_columns("parameter"), is_stored=True)
-
-
-def test_column_that_a_rule_records_may_have_gaps(small) -> None:
-    countries = small.to_arrow_tables(small.make_frames())["countries"]
-    recorded = countries.drop_columns("alignment").append_column("alignment", pa.array([np.nan] * len(countries)))
-    assert np.isnan(conform_to_schema("countries", recorded, {"alignment"})["alignment"].to_numpy()).all()
 
 
 def test_empty_table_conforms() -> None:

@@ -92,9 +92,7 @@ def make_runs(has_pact: int, falls: int, total: int = 50) -> AlignmentRuns:
     is_conquered[:, :, 2] = True  # a later conquest does not count
     pacts = np.arange(total) < has_pact
     years = np.array([2030, 2031, 2032])
-    return AlignmentRuns(
-        "alignment", np.arange(total), years, ("AAA",), np.zeros(is_conquered.shape), is_conquered, pacts
-    )
+    return AlignmentRuns(np.arange(total), years, ("AAA",), np.zeros(is_conquered.shape), is_conquered, pacts)
 
 
 @pytest.mark.slow

@@ -5,7 +5,7 @@ from __future__ import annotations
 import shutil
 from collections.abc import Callable
 from pathlib import Path
-from typing import Any, ClassVar
+from typing import ClassVar
 
 import numpy as np
 import pandas as pd
@@ -96,32 +96,19 @@ def test_every_column_has_a_full_label_and_a_unit(compared: sim.Comparison, tmp_
         assert [*file.variable_labels().values()] == [*attrs["labels"].values()]
 
 
-def without_parameter_table(study: sim.Study, **entries: Any) -> StoredStudy:
+def without_parameter_table(study: sim.Study) -> StoredStudy:
     """Return a study without its `numbers` table, as an earlier version would have stored it."""
     made = study.store.manifest
     tables = {name: record for name, record in made.tables.items() if name != "numbers"}
-    return StoredStudy(study.store.path, made.model_copy(update={"tables": tables, **entries}))
+    return StoredStudy(study.store.path, made.model_copy(update={"tables": tables}))
 
 
 @pytest.mark.slow
-def test_older_study_is_completed_from_seed_and_evidence(compared: sim.Comparison) -> None:
-    with_tidy, warnings = add_tidy_table(without_parameter_table(compared))
-    assert warnings == []
-    pd.testing.assert_frame_equal(
-        with_tidy.table("tidy"), add_tidy_table(compared.store)[0].table("tidy"), check_like=True
-    )
-
-
-@pytest.mark.slow
-def test_unrecoverable_values_of_an_older_study_are_missing(compared: sim.Comparison) -> None:
-    with_tidy, warnings = add_tidy_table(without_parameter_table(compared, seeds_fingerprint="0" * 64))
-    rows = with_tidy.table("tidy").set_index("scenario")
-    assert rows.loc["status_quo", "countries.JPN.hub_trust"].isna().all()
-    assert rows.loc["changed", "countries.JPN.hub_trust"].eq(0.3).all()
-    assert rows["parameters.deterrence"].notna().all()
-    (warning,) = warnings
-    assert "tidy lacks values of" in warning
-    assert "the evidence or the model has changed since" in warning
+def test_study_without_its_parameter_table_keeps_what_it_stored(compared: sim.Comparison) -> None:
+    table = add_tidy_table(without_parameter_table(compared))[0].table("tidy")
+    assert "countries.JPN.hub_trust" not in table
+    stored = ["parameters.deterrence", "crises.sum"]
+    pd.testing.assert_frame_equal(table[stored], add_tidy_table(compared.store)[0].table("tidy")[stored])
 
 
 @pytest.mark.slow
@@ -152,7 +139,7 @@ def test_changed_random_generator_does_not_alter_stored_draws(
     kept = rows["replicate"] < 4
     assert rows[kept]["parameters.deterrence"].to_list() == before[kept]["parameters.deterrence"].to_list()
     assert rows[~kept]["countries.KOR.hub_trust"].isna().all()
-    assert "the evidence or the model has changed since" in warning
+    assert "cannot be drawn again" in warning
 
 
 @pytest.mark.slow

@@ -32,8 +32,6 @@ VERDICT_STYLES = {
     "undecided": VerdictStyle(GRID_COLOUR, "Undecided"),
 }
 
-_AUTHOR_LABELS = {"jimbo-ratner": "Jimbo, Ratner", "economist": "The Economist", "doc004": "Unsigned essay"}
-"""For studies that record no speakers, the labels of the documents whose capitalised ID is not suitable."""
 
 _MAX_EXAMPLES = 3
 """Number of claims that are written out under each verdict."""
@@ -101,9 +99,7 @@ def _format_verdict_count_title(claims: Sequence[Row]) -> str:
 
 
 def _label_speaker(row: Row) -> str:
-    """Return who holds a claim. Studies from older versions record only its document."""
-    if not isinstance(row["speaker"], str):
-        return _AUTHOR_LABELS.get(row["document"], row["document"].capitalize())
+    """Return who holds a claim."""
     return f"{row['speaker']} (reported)" if row["reported"] else row["speaker"]
 
 
@@ -125,8 +121,7 @@ def _draw_verdict_section(
 
     for position, row in enumerate(claims[:_MAX_EXAMPLES]):
         author = _label_speaker(row)
-        # Studies from older versions have no questions.
-        text = row["question"] if isinstance(row["question"], str) else row["claim"]
+        text = row["question"] or row["claim"]
         y = top + _HEADING_HEIGHT + _BOX_SIZE + (position + 0.6) * _LINE_HEIGHT
         add_text_annotation(axes, truncate_text(text, _MAX_LINE_LENGTH - len(author)), (0, y))
         add_text_annotation(axes, author, (width, y), size=8.5, ha="right", color=MUTED_COLOUR)

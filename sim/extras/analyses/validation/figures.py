@@ -10,7 +10,6 @@ from matplotlib.figure import Figure
 
 from sim.common.utils.formatting import (
     PERCENT,
-    format_count,
     format_signed,
     format_validation_statistic,
     format_with_thousands_separator,
@@ -152,21 +151,12 @@ _COEFFICIENT_RANGES = {
 }
 """The columns that are drawn for a coefficient."""
 
-_MAX_COEFFICIENTS = 6
-
 
 def draw_posterior_interval_chart(results: StudyResults) -> dict[str, Figure]:
     """Draw the posterior interval of each estimated coefficient beside its range in the evidence."""
-    rows = results.rows("coefficients")
-    rows_by_name = {row["coefficient"]: row for row in rows}
+    rows_by_name = {row["coefficient"]: row for row in results.rows("coefficients")}
     shown = [rows_by_name[name] for name in _COEFFICIENT_LABELS if name in rows_by_name]
     title = "Coefficients of posture change, estimated from 1951 to 1990"
-    if not shown:
-        # Studies of earlier model versions estimated many other coefficients. Show the best constrained.
-        constrained = [row for row in rows if row["told"]]
-        constrained.sort(key=lambda row: float(row["width"]))
-        shown = [row for row in constrained if row["meaning"]][:_MAX_COEFFICIENTS]
-        title = f"The record narrows down {len(constrained)} of {format_count(len(rows), 'coefficient')}"
     if not shown:
         return {}
 
@@ -180,7 +170,7 @@ def draw_posterior_interval_chart(results: StudyResults) -> dict[str, Figure]:
 
 def _build_coefficient_panel(row: Row) -> RowPanel:
     """Put the ranges of one coefficient on one scale."""
-    name, unit = _COEFFICIENT_LABELS.get(row["coefficient"], (row["meaning"], row["unit"].replace("_", " ")))
+    name, unit = _COEFFICIENT_LABELS[row["coefficient"]]
     entries = []
     for series, (low, centre, high) in _COEFFICIENT_RANGES.items():
         text = f"{_format_estimate(row[centre])} ({_format_estimate(row[low])} to {_format_estimate(row[high])})"

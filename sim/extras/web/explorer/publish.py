@@ -10,7 +10,6 @@ from urllib.parse import quote, urljoin, urlsplit
 import numpy as np
 from numpy.typing import NDArray
 
-from sim.common.schema.outcomes.reserved_names import find_columns_replaced_by_rule
 from sim.common.storage.output_files import check_output_file, write_output_file
 from sim.common.storage.studies import StoredStudy
 from sim.common.utils.local_paths import strip_local_paths_from_command
@@ -139,13 +138,11 @@ def write_explorer_page(
     choices = rerun_to_record_final_choices(study, evidence, world_ids, warn, progress)
     views = list_world_subsets_by_belief(beliefs, len(subsets.replicates))
     panels = {table: worlds.panel(table) for table in SERIES_TABLES if study.has_table(table)}
-    custom_columns = find_columns_replaced_by_rule(study.manifest.options)
     summaries = [build_summary(results, name) for name in results.scenarios[1:]]
     data |= {
         "worlds": len(world_ids),
         "series": build_yearly_series(
             panels,
-            include_alignment="alignment" not in custom_columns,
             attacked=sorted({war.attacked for summary in summaries for war in summary.wars}),
         ),
         "marks": [None, *(find_headline_mark(results, summary) for summary in summaries)],

@@ -38,7 +38,7 @@ def state_all_join(results: StudyResults, summary: ScenarioSummary) -> str:
     gains, losses = [], []
     for row in filter(None, [*map(summary.find_row, _REGION), *summary.conquests]):
         change = find_clear_change(row, IF_IMPOSED)
-        if change is None or not row.is_builtin:
+        if change is None:
             continue
         before, after = row.format_level(change.before), row.format_level(change.after)
         if before == after:
@@ -64,7 +64,7 @@ def state_all_join(results: StudyResults, summary: ScenarioSummary) -> str:
 def state_reversal_of_crises(results: StudyResults, summary: ScenarioSummary) -> str:
     """Say under which assumption the study's runs reverse the effect on crises. Empty if they show none."""
     row = summary.find_row(_CRISES)
-    if row is None or not row.is_builtin:
+    if row is None:
         return ""
     reversal = find_exception(results, summary.scenario, IF_IMPOSED, row)
     if reversal is None:

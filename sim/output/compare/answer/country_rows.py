@@ -102,7 +102,7 @@ def read_country_cells(results: StudyResults, scenario: str, selected: ScopedOut
 def format_trust(results: StudyResults, scenario: str, code: str) -> str:
     """Format a country's final trust in a run. A comparison gives the effect on it, or the peak of one that passes."""
     level = results.level_rows(scenario, TRUST, "country").get(code)
-    if level is None or TRUST in results.custom_outcomes:
+    if level is None:
         return MISSING_VALUE
     selected = scope_outcome(results, TRUST, code)
     if not results.is_comparison:

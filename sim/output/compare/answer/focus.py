@@ -141,9 +141,8 @@ def read_row(results: StudyResults, scenario: str, selected: ScopedOutcome) -> R
 def find_changed_country(results: StudyResults, scenario: str) -> str | None:
     """Return the one country to which all of a sweep's dimensions, or all differences from the baseline, belong."""
     owners = list_changed_countries(results.manifest, scenario)
-    is_measured = ALIGNMENT not in results.custom_outcomes and ALIGNMENT in results.outcomes
     scenarios = results.manifest.scenarios.values()
-    if len(owners) == 1 and is_measured and all(owners[0] in resolved["include"] for resolved in scenarios):
+    if len(owners) == 1 and all(owners[0] in resolved["include"] for resolved in scenarios):
         return owners[0]
     return None
 

@@ -7,7 +7,6 @@ from collections.abc import Mapping
 from sim.common.utils.formatting import SMALLEST_MOVE, format_fixed_decimals
 from sim.common.utils.messages import Message, join_list, join_semicolons, translatable
 from sim.output.compare.answer.parts import Change
-from sim.output.compare.answer.rows import has_alignment
 from sim.output.shared.phrases import format_country_name, get_great_power_names
 from sim.studies.analysis.results import StudyResults
 
@@ -62,7 +61,7 @@ def describe_moves(results: StudyResults, moves: Mapping[str, Change], *, max_na
         named = [format_country_name(results, code) for code in group if code in ranked[:max_named]]
         if not named:
             continue
-        named[0] = _add_levels(results, named[0], moves[group[0]])
+        named[0] = _add_levels(named[0], moves[group[0]])
         words = {"direction": Message(_DIRECTIONS[sign], **get_great_power_names(results)), "count": str(len(group))}
         if len(group) > max(max_named, len(results.manifest.facts.countries) / 2):
             clause = Message("most countries are {direction}, led by {country}", country=named[0], **words)
@@ -76,11 +75,9 @@ def describe_moves(results: StudyResults, moves: Mapping[str, Change], *, max_na
     return join_semicolons(clauses)
 
 
-def _add_levels(results: StudyResults, country: str, move: Change) -> str:
+def _add_levels(country: str, move: Change) -> str:
     return Message(
-        "{country} (alignment {after}, instead of {before})"
-        if results.manifest.kind == "sweep" or has_alignment(results, results.scenarios[0])
-        else "{country} (side {after}, instead of {before})",
+        "{country} (alignment {after}, instead of {before})",
         country=country,
         after=format_fixed_decimals(move.after),
         before=format_fixed_decimals(move.before),

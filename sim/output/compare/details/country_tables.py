@@ -67,10 +67,10 @@ def format_trust_cell(results: StudyResults, scenarios: Sequence[str], code: str
 
 
 def _format_country_means(results: StudyResults, scenarios: Sequence[str], outcome: str, code: str) -> str:
-    """Format a country's mean of a built-in outcome, which an older study may lack or define differently."""
+    """Format a country's mean of a built-in outcome. A dash if the study lacks it."""
     rows = [results.level_rows(scenario, outcome, "country").get(code) for scenario in scenarios]
     values = [format_fixed_decimals(row["mean"]) for row in rows if row is not None]
-    if not values or outcome in results.custom_outcomes:
+    if not values:
         return MISSING_VALUE
     return format_change(values[0], values[-1])
 
@@ -78,7 +78,6 @@ def _format_country_means(results: StudyResults, scenarios: Sequence[str], outco
 def sort_countries_by_alignment(results: StudyResults, scenario: str) -> list[str]:
     """Return the country codes, starting with the country that ends closest to the hub."""
     rows = results.level_rows(scenario, "alignment.end", "country")
-    rows = rows or results.level_rows(scenario, "side.end", "country")  # older studies do not record alignment
     return sorted(results.countries, key=lambda code: -round(rows[code]["mean"], 9) if code in rows else 0)
 
 
@@ -117,8 +116,7 @@ def tabulate_final_country_postures(results: StudyResults, scenario: str) -> Tex
 def tabulate_final_country_alignment(results: StudyResults, scenario: str, *codes: str) -> TextTable:
     """Tabulate the final alignment and trust of the given countries, or of all, and how firm their postures are."""
     scenarios = list_shown_scenarios(results, scenario)
-    is_custom = "alignment.end" in results.custom_outcomes
-    changes = {} if is_custom else results.effect_rows("alignment.end", scenario, "country")
+    changes = results.effect_rows("alignment.end", scenario, "country")
     differences = {code: OutcomeDifference(results.outcomes["alignment.end"], row) for code, row in changes.items()}
     margins = results.level_rows(scenario, "margin.end", "country")
 

@@ -44,7 +44,6 @@ OUTCOME_GROUPS: dict[str, tuple[str, ...]] = {
         "hazard.mean",
         "crises_minor.sum",
         "crises_serious.sum",
-        "wars.sum",
         "expected_wars.sum",
         "attack_risk.mean",
         "conquest_risk.mean",
@@ -167,14 +166,10 @@ def is_formatted_number_zero(text: str) -> bool:
 
 def group_headline_differences(results: StudyResults, scenario: str) -> dict[str, list[OutcomeDifference]]:
     """Return a scenario's differences in the headline outcomes and the user's own outcomes, by group."""
-    custom_outcomes = results.custom_outcomes
     differences: dict[str, list[OutcomeDifference]] = {}
-    builtin = {
-        group: [name for name in names if name not in custom_outcomes and not results.is_superseded(name)]
-        for group, names in OUTCOME_GROUPS.items()
-    }
-    builtin["Sides"] = [name for name in builtin["Sides"] if not results.manifest.miscounts_allies(name)]
-    for group, names in {**builtin, "Your own": custom_outcomes}.items():
+    builtin = dict(OUTCOME_GROUPS)
+    builtin["Sides"] = tuple(name for name in builtin["Sides"] if not results.manifest.miscounts_allies(name))
+    for group, names in {**builtin, "Your own": results.custom_outcomes}.items():
         differences[group] = []
         for name in names:
             if rows := results.effect_rows(name, scenario):
@@ -259,13 +254,14 @@ def tabulate_outcome_mean_and_spread(results: StudyResults, scenario: str) -> Te
 
 def build_flashpoint_table(results: StudyResults, scenario: str) -> TextTable:
     """Tabulate deterrence, crises and wars at each flashpoint, under the baseline and a scenario."""
-    outcomes = [results.outcomes[name] for name in ("flashpoint_deterrence.mean", "crises.sum", results.war_outcome)]
+    totals = [name for name in ("crises.sum", "expected_wars.sum") if results.level_rows(scenario, name)]
+    outcomes = [results.outcomes[name] for name in ("flashpoint_deterrence.mean", *totals)]
     headers = ["Flashpoint"]
     for outcome in outcomes:
         headers += [outcome.label, "Difference [90% CI]"]
 
     rows = []
-    for flashpoint in results.effect_rows(outcomes[1].name, scenario, "flashpoint"):
+    for flashpoint in results.effect_rows("crises.sum", scenario, "flashpoint"):
         cells = [results.manifest.flashpoint(flashpoint)]
         for outcome in outcomes:
             if row := results.effect_rows(outcome.name, scenario, "flashpoint").get(flashpoint):

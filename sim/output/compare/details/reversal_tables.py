@@ -7,6 +7,7 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from sim.common.schema.outcomes import Outcome
+from sim.common.schema.outcomes.builtin import COUNTED_WARS
 from sim.common.schema.tables import ALL_RUNS, ANALYSIS_TABLES, IF_IMPOSED, SIGN_ERROR_RATE, WHERE_FORMED
 from sim.common.utils.formatting import (
     format_count,
@@ -74,7 +75,7 @@ def build_conclusions_frame(results: StudyResults, scenario: str) -> pd.DataFram
 
 def _is_shown(results: StudyResults, row: Row) -> bool:
     outcome = row["outcome"]
-    is_hidden = results.is_superseded(outcome) or results.manifest.miscounts_allies(outcome)
+    is_hidden = outcome == COUNTED_WARS or results.manifest.miscounts_allies(outcome)
     return not is_hidden and results.has_meaning(outcome, row["scenario"], row["scope"])
 
 

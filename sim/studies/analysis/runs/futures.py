@@ -14,7 +14,6 @@ from numpy.typing import NDArray
 
 from sim.common.schema.manifest import Manifest
 from sim.common.schema.outcomes import Array
-from sim.common.schema.outcomes.reserved_names import find_columns_replaced_by_rule
 from sim.common.schema.stored_policies import is_conditional, list_blockades, read_first_active_year
 from sim.common.schema.tables import BLOCKADED_WITH_HELP, SCRIPTED_WAR_SHARE
 from sim.common.utils.statistics import MIN_RUNS_FOR_SHARE
@@ -44,18 +43,16 @@ class AlignmentRuns:
     """The runs of one scenario, or of a baseline and a scenario, that were kept and that finished in both.
 
     Attributes:
-        column: `alignment`, or `side` if the study has not recorded the model's alignment.
         replicates: World numbers, shape (runs,).
         years: The simulated years.
         countries: Country codes.
-        values: The column, shape (scenarios, runs, years, countries).
+        values: The alignment, shape (scenarios, runs, years, countries).
         is_conquered: Whether a country has fallen, in the same shape.
         has_pact: Whether the last scenario's pact is in force in the last year, shape (runs,). False throughout if the
             baseline has a pact too, because a split would then show lost pacts as every member's own move.
         blockade: The last scenario's first scripted blockade, if it has one.
     """
 
-    column: str
     replicates: NDArray[Any]
     years: NDArray[Any]
     countries: tuple[str, ...]
@@ -108,17 +105,14 @@ def read_alignment_runs(
         return None
     countries = read_panel("countries")
     theatre = read_panel("theatre")
-    # Older studies did not record alignment, and a custom rule or outcome may have taken its name.
-    is_replaced = "alignment" in find_columns_replaced_by_rule(manifest.options)
-    is_replaced |= any(outcome["name"] == "alignment.end" for outcome in manifest.facts.outcomes)
-    column = "alignment" if countries.has_values("alignment") and not is_replaced else "side"
+    if not countries.has_values("alignment"):
+        return None
     in_force = theatre.to_array("pact_in_force")[:, :, -1, 0] > 0
     runs = AlignmentRuns(
-        column=column,
         replicates=countries.replicates,
         years=countries.years,
         countries=countries.units,
-        values=countries.to_array(column),
+        values=countries.to_array("alignment"),
         is_conquered=countries.to_array("fallen") > 0,
         has_pact=in_force[-1] & ~in_force[:-1].any(),
         blockade=_find_scripted_blockade(manifest, countries, theatre),
@@ -132,7 +126,7 @@ def _find_scripted_blockade(
     """Find the last scenario's first blockade by the rule for scripted wars. One on a condition does not count."""
     scenario = manifest.scenarios[manifest.names[-1]]
     dated = [policy for policy in list_blockades(scenario) if not is_conditional(policy)]
-    if not dated or "blockade" in find_columns_replaced_by_rule(manifest.options):
+    if not dated:
         return None
     blockade = countries.to_array("blockade")[-1]  # shape (runs, years, countries)
     blockaded_share = (blockade > 0).sum(axis=0) / countries.present[-1].sum()

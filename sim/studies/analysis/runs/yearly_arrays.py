@@ -82,7 +82,7 @@ class YearlyStudyTableArrays:
         return len(self.scenarios), len(self.replicates), len(self.years), len(self.units)
 
     def has_values(self, column: str) -> bool:
-        """Return whether a column has any values. Studies from older versions leave newer columns empty."""
+        """Return whether a column has any values."""
         return self.arrays.has_values(column)
 
     def to_array(self, column: str) -> Array:

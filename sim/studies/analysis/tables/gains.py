@@ -8,7 +8,6 @@ import pandas as pd
 from sim.common.schema.outcomes import Array
 from sim.common.schema.outcomes.builtin import BUILTIN_OUTCOMES, HUB_OUTCOMES
 from sim.common.schema.outcomes.measurement import measure_outcome, sum_in_index_order
-from sim.common.schema.outcomes.reserved_names import find_columns_replaced_by_rule
 from sim.common.schema.tables import ALL_RUNS, TOTAL, UTILITY_COLUMNS, WHERE_FORMED
 from sim.common.utils.statistics import paired_difference
 from sim.studies.analysis.runs.stored_worlds import StoredWorldTrajectories
@@ -39,10 +38,8 @@ def build_gains_table(worlds: StoredWorldTrajectories) -> pd.DataFrame:
 
 
 def _has_utility_terms(worlds: StoredWorldTrajectories) -> bool:
-    """Return whether the study has the terms. Older studies lack them, and a rule's own values may replace them."""
+    """Return whether the study has the terms."""
     columns = UTILITY_COLUMNS.values()
-    if not find_columns_replaced_by_rule(worlds.study.manifest.options).isdisjoint(columns):
-        return False
     return worlds.study.has_table("theatre") and all(map(worlds.panel("countries").has_values, columns))
 
 

@@ -199,5 +199,5 @@ def _warn_of_missing_values(inputs: pd.DataFrame, parameters: pd.DataFrame) -> l
     names = ", ".join(missing[:MAX_LISTED_COLUMNS])
     if len(missing) > MAX_LISTED_COLUMNS:
         names += f" and {len(missing) - MAX_LISTED_COLUMNS} others"
-    reason = "an earlier version stored the study without them, and the evidence or the model has changed since"
+    reason = "they are not stored, and cannot be drawn again"
     return [f"{TIDY_TABLE} lacks values of {names}: {reason}"]

@@ -32,7 +32,7 @@ class ScriptedWarStatistics:
         """Find the scripted wars in the `countries` and `theatre` panels. A war on a condition does not count."""
         self._panel = countries
         self._wars: list[_ScriptedWarIndices] = []
-        if not countries.has_values("war"):  # Older versions did not record wars.
+        if not countries.has_values("war"):
             return
         self._role = countries.to_array("war")
         self._fallen = countries.to_array("fallen")

@@ -98,9 +98,8 @@ def test_no_figure_without_a_scorecard(small: ModuleType, tmp_path: Path) -> Non
     )
 
 
-@pytest.mark.parametrize(("coefficient", "name"), [("law.heed", "How much costs count"), ("law.old", "An older one")])
-def test_calibration_figure_writes_each_range(small: ModuleType, tmp_path: Path, coefficient: str, name: str) -> None:
-    row: dict[str, Any] = {"coefficient": coefficient, "unit": "ratio", "meaning": "an older one", "disputed": False}
+def test_calibration_figure_writes_each_range(small: ModuleType, tmp_path: Path) -> None:
+    row: dict[str, Any] = {"coefficient": "law.heed", "unit": "ratio", "meaning": "heed", "disputed": False}
     row |= {"low": 4.0, "value": 8.0, "high": 12.0, "shift": -1.0, "width": 0.4, "told": True}
     row |= {"prior_low": 1.0, "prior_median": 10.0, "prior_high": 19.0}
     row |= {"posterior_low": 1.23, "posterior_median": 3.56, "posterior_high": 8.41}
@@ -108,7 +107,7 @@ def test_calibration_figure_writes_each_range(small: ModuleType, tmp_path: Path,
     with use_figure_style():
         (figure,) = draw_figure_by_name("posterior", load_and_analyse_study(study.path)).values()
     heights = {text.get_text(): text.get_position()[1] for text in figure.axes[0].texts}
-    assert name in heights
+    assert "How much costs count" in heights
     assert heights["values tried"] == heights["10 (1 to 19)"]
     assert heights["from history"] == heights["3.6 (1.2 to 8.4)"]
     assert heights["in the model"] == heights["8 (4 to 12)"]

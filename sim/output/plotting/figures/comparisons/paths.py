@@ -15,14 +15,13 @@ from sim.common.schema.tables import CONQUERED
 from sim.common.utils.formatting import MINUS, SMALLEST_MOVE, format_fixed_decimals, format_year, truncate_text
 from sim.output.compare.answer.build import warn_of_few_runs
 from sim.output.compare.answer.moves import MIN_RELIABLE_RUNS, describe_moves
-from sim.output.compare.answer.rows import has_alignment
 from sim.output.plotting.charts import EDGE_COORDS, FigureLayout, add_text_annotation, format_year_axis, spread_labels
 from sim.output.plotting.colours import POSTURE_COLOURS
 from sim.output.plotting.differences import choose_direction_colour, format_signed_tick
 from sim.output.plotting.figures.comparisons.paths_content import PathsPanel, iter_paths_panels
 from sim.output.plotting.figures.comparisons.yearly import choose_most_changed_scopes, read_yearly_paths
 from sim.output.plotting.figures.overviews.overview_subtitle import describe_simulation, wrap_subtitle
-from sim.output.plotting.quantities import ALIGNMENT, SIDE
+from sim.output.plotting.quantities import ALIGNMENT
 from sim.output.plotting.style import (
     BAND_COLOUR,
     GAIN_COLOUR,
@@ -62,12 +61,11 @@ def plot_country_paths(results: StudyResults, *, countries: Sequence[str] = ()) 
     """Draw a labelled line for each country, or for those with the given codes. Only clear effects have colour."""
     if explain_missing_paths(results):
         return {}
-    quantity = ALIGNMENT if has_alignment(results, results.scenarios[0]) else SIDE
-    paths = read_yearly_paths(results, quantity)
+    paths = read_yearly_paths(results, ALIGNMENT)
     codes = [code for code in countries or choose_most_changed_scopes(paths) if code in paths]
     if not codes:
         return {}
-    panels = list(iter_paths_panels(results, quantity))
+    panels = list(iter_paths_panels(results, ALIGNMENT))
     notes = _write_notes(results, panels, codes)
     if not countries and len(codes) < len(paths):
         notes += f" The {len(codes)} of {len(paths)} countries that move most are shown."
@@ -96,7 +94,7 @@ def plot_country_paths(results: StudyResults, *, countries: Sequence[str] = ()) 
         _draw_frame(axes, results.years, panel.starts)
         _draw_lines(axes, results, panel, codes, (limits[1] - limits[0]) / n_slots, () if index else moved)
         if index % n_columns == 0:
-            _label_scale(axes, results, quantity.label)
+            _label_scale(axes, results, ALIGNMENT.label)
     layout.arrange_subplots()
     return {"paths": layout.figure}
 

@@ -18,7 +18,7 @@ from sim.output.plotting.forms.chart import Chart
 from sim.output.plotting.forms.rows import PERCENT_SCALE, Entry, RowPanel, build_share_entry, draw_rows
 from sim.output.shared.changes import is_before_after
 from sim.output.shared.figure_titles import name_series
-from sim.output.shared.pacts import read_hub_share, read_terms
+from sim.output.shared.pacts import read_hub_share
 from sim.studies.analysis.results import Row, StudyResults
 
 
@@ -49,7 +49,7 @@ def _draw_votes(results: StudyResults, votes: Mapping[str, Sequence[Row]]) -> Fi
         n_runs = int(votes[scenario][0]["worlds"])
         for vote in votes[scenario]:
             name = results.manifest.country(vote["country"])
-            parts = {results.term_label(term): read_terms(vote)[term] for term in terms}
+            parts = {results.term_label(term): vote[term] for term in terms}
             shares.append(build_share_entry(name, vote["signs"], n_runs, series))
             utilities.append(Entry(name, vote["worth"], format_signed(vote["worth"]), series=series, parts=parts))
         share = read_hub_share(results, scenario, "hub_consents")

@@ -198,7 +198,7 @@ def _draw_overview(results: StudyResults, summary: ScenarioSummary, marks: Marks
     # Alignment takes the remaining width.
     left = 0.2 + max(estimate_text_width(label, 9.5) for label, _ in rows)
     caption = results.insert_power_names(f"{MINUS}1: {{challenger}}, or conquered. +1: {{hub}}")
-    heading = f"{summary.alignment.quantity} in {summary.last_year}"
+    heading = f"Alignment in {summary.last_year}"
     if summary.baseline:
         caption += f"\n\N{WHITE CIRCLE} baseline {_ARROW} scenario"
         frame.text(right, rule_top + 0.28, "Effect", size=10.5, weight="bold", ha="right")

@@ -1,4 +1,4 @@
-"""Versions of the storage format, and migrations that let the current program read older studies.
+"""Upgrade a stored study in memory when it is opened. No other package knows what earlier releases stored.
 
 A manifest, or the plan of an unfinished sweep, records its format version:
 
@@ -9,9 +9,9 @@ If a change to stored data would make the current program misread it, increase `
 `MIGRATIONS`, and add a set of small studies to the tests of released formats. A new key with a default needs no new
 version, because unknown keys are preserved and ignored.
 
-Columns are not versioned. A table can be older than its manifest, because answers can be added to a finished study.
-Instead, a column that a stored table lacks is read as missing values, unless it is in `ABSENT_VALUES`.
-`legacy` marks one that only older studies have.
+Tables are not versioned. A table can be older than its manifest, because answers can be added to a finished study.
+Instead, a column that a stored table lacks is read as missing values. `retired` describes the tables and columns that
+are no longer written, and `own_names` renames a user's column or outcome whose name has since become built in.
 """
 
 from __future__ import annotations
@@ -20,16 +20,20 @@ import json
 from collections.abc import Callable, Mapping
 from pathlib import Path
 from types import MappingProxyType
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from sim.errors import InputError, InputProblem, SourceLocation
 from sim.version import program_version
 
+if TYPE_CHECKING:
+    from sim.common.schema.manifest import Manifest
+
 FORMAT_VERSION = 2
 FORMAT_VERSION_KEY = "format_version"
 
-ABSENT_VALUES = {("countries", "demand_loss"): 0.0}
-"""What a column would hold in the studies that lack it, by table and column."""
+
+_LAST_MODEL_COUNTING_CONQUERED = 5
+"""Up to this version of the model, every outcome counted conquered countries."""
 
 _RETIRED_FIELDS = {"formal_pact": ("exit_price", "notice"), "burden_demand": ("penalty",)}
 
@@ -91,3 +95,12 @@ def migrate_to_current_format(content: JsonObject, path: Path) -> JsonObject:
     for old_version in range(version, FORMAT_VERSION):
         content = MIGRATIONS[old_version](content)
     return {**content, FORMAT_VERSION_KEY: FORMAT_VERSION}
+
+
+def upgrade_manifest(manifest: Manifest) -> Manifest:
+    """Return a stored manifest with today's names, and with the facts that follow from the version of its model."""
+    from sim.common.schema.migrations.own_names import rename_in_manifest
+
+    manifest = rename_in_manifest(manifest)
+    facts = manifest.facts.model_copy(update={"counts_conquered": manifest.law <= _LAST_MODEL_COUNTING_CONQUERED})
+    return manifest.model_copy(update={"facts": facts})
