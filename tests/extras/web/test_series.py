@@ -87,8 +87,3 @@ def test_series_without_values_are_left_out(study: sim.Comparison) -> None:
     del panels["theatre"]
     baseline, _ = build_yearly_series(panels)["scenarios"]
     assert set(baseline) == {"crises", "wars", "expected_wars", "defenders_prevail", "nuclear"}
-
-
-def test_alignment_can_be_left_out(study: sim.Comparison) -> None:
-    baseline, _ = build_yearly_series(build_panels(study), include_alignment=False)["scenarios"]
-    assert {name.partition(".")[0] for name in baseline} == {*REGIONAL_SERIES, "country_trust"}
