@@ -60,6 +60,10 @@ def test_common_number_formats_are_parsed(tmp_path: Path, rows: str, numbers: li
     assert list(read(tmp_path, f"actor;strength\n{rows}\n")[0].values()) == pytest.approx(numbers)
 
 
+def test_replacement_character_is_valid_text(tmp_path: Path) -> None:
+    assert read(tmp_path, "actor,strength\nT\ufffdrkiye,1\n") == ({"T\ufffdrkiye": 1}, [])
+
+
 def test_a_title_above_the_header_is_left_out_with_a_note(tmp_path: Path) -> None:
     numbers, notes = read(tmp_path, f"Ministry of Defence,\nUpdated,2024\n\n{PLAIN}")
     assert numbers == {"Japan": 12.5, "China": 1234.0}
@@ -74,9 +78,12 @@ def test_a_title_above_the_header_is_left_out_with_a_note(tmp_path: Path) -> Non
         ("actor,strength\nA,25 %\nB,3\n", "f.csv:2:3", ("percent",)),
         ("actor,strength\nA,1.5.2\nB,3\n", "f.csv:2:3", ("1.5.2",)),
         ("actor,strength,Strength\nA,1,2\n", "f.csv:1:1", ("strength", "duplicate column")),
-        ("actor,strength\nT\u00fcrkiye,1\n".encode("cp1252"), "f.csv:2:1", ("CSV UTF-8",)),
+        ("actor,strength\nT\u00fcrkiye,1\n".encode("cp1252"), "f.csv:2:2", ("not valid UTF-8", "CSV UTF-8")),
         ("actor,strength\n\ub300\ud55c\ubbfc\uad6d,1\n".encode("cp949"), "f.csv:2:1", ("CSV UTF-8",)),
-        ("\uad6d\uac00,strength\nJapan,1\n".encode("cp949"), "f.csv:1:1", ("actor", "CSV UTF-8")),
+        ("\uad6d\uac00,strength\nJapan,1\n".encode("cp949"), "f.csv:1:1", ("CSV UTF-8",)),
+        ("actor,strength,note\rA,1,caf\u00e9\r".encode("mac_roman"), "f.csv:2:8", ("CSV UTF-8",)),
+        (b"\xef\xbb\xbfactor,strength\n\xc3\xa9\xff,1\n", "f.csv:2:2", ("not valid UTF-8",)),
+        ("actor\tstrength\nA\t1".encode("utf-16")[:-1], "f.csv:2:3", ("not valid UTF-16",)),
         (b"PK\x03\x04...", "f.csv", ("archive",)),
         (b"\xd0\xcf\x11\xe0...", "f.csv", ("workbook", "CSV UTF-8")),
         ("actor,strength\nA,12_5\n", "f.csv:2:3", ("12_5",)),

@@ -7,7 +7,7 @@ import re
 from pathlib import Path
 from typing import Any
 
-from sim.common.parsing.files import display_path, read_bytes
+from sim.common.parsing.files import decode_text, display_path, read_bytes
 from sim.common.parsing.table_formats import MAX_TABLE_BYTES
 from sim.common.parsing.table_layout import TableRow
 from sim.errors import InputError, InputProblem, SourceLocation
@@ -45,13 +45,14 @@ def _parse_graph_file(path: Path) -> Any:
     content = read_bytes(path, file, MAX_TABLE_BYTES)
     try:
         if suffix == ".gml":
-            gml = _declare_gml_multigraph(_escape_non_ascii(content))
-            return nx.read_gml(io.BytesIO(gml), label=None)
+            # GML is ASCII with character references, and networkx reads nothing else. Many programs write UTF-8.
+            gml = decode_text(content, file).encode("ascii", errors="xmlcharrefreplace")
+            return nx.read_gml(io.BytesIO(_declare_gml_multigraph(gml)), label=None)
         if suffix == ".graphml":
             return nx.read_graphml(io.BytesIO(content))
         if suffix == ".gexf":
             return nx.read_gexf(io.BytesIO(content))
-        return nx.parse_pajek(content.decode("utf-8-sig"))
+        return nx.parse_pajek(decode_text(content, file))
     except (nx.NetworkXException, SyntaxError, ValueError, LookupError, TypeError) as error:
         message = f"cannot be read as {GRAPH_FORMATS[suffix]}: {error}"
         raise InputError([InputProblem(SourceLocation(file), "", message)]) from None
@@ -70,15 +71,3 @@ def _declare_gml_multigraph(content: bytes) -> bytes:
     if re.search(rb"\bmultigraph\b", content):
         return content
     return re.sub(rb"\bgraph\s*\[", b"graph [\n multigraph 1", content, count=1)
-
-
-def _escape_non_ascii(content: bytes) -> bytes:
-    """Convert GML to ASCII with character references, which is all that networkx reads.
-
-    Most programs write UTF-8. The GML specification prescribes ISO 8859-1, which is the fallback.
-    """
-    try:
-        text = content.decode("utf-8-sig")
-    except UnicodeDecodeError:
-        text = content.decode("latin-1")
-    return text.encode("ascii", errors="xmlcharrefreplace")

@@ -287,7 +287,16 @@ def test_reads_gexf_pajek_and_repeated_gml_edges(write_file: WriteFile, name: st
     assert (names, signs.tolist()) == (("China", "Japan"), [[0, -1], [-1, 0]])
 
 
-@pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "latin-1"])
+@pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16"])
 def test_gml_with_non_ascii_labels(write_file: WriteFile, encoding: str) -> None:
     gml = 'graph [ node [ id 0 label "Türkiye" ] node [ id 1 label "Japan" ] edge [ source 0 target 1 sign 1 ] ]'
     assert NetworkFileLoader().read_ties(write_file(gml.encode(encoding), "net.gml"))[0] == ("Japan", "Türkiye")
+
+
+@pytest.mark.parametrize(
+    ("name", "text", "place"),
+    [("net.gml", 'graph [\nnode [ id 0 label "日本" ] ]', "2:20"), ("net.net", '*Vertices 1\n1 "日本"\n', "2:4")],
+)
+def test_graph_file_in_a_code_page_is_refused(write_file: WriteFile, name: str, text: str, place: str) -> None:
+    with pytest.raises(InputError, match=f"{name}:{place}: is not valid UTF-8 text; save it as UTF-8"):
+        NetworkFileLoader().read_ties(write_file(text.encode("cp932"), name))
