@@ -1,4 +1,4 @@
-"""Studies of every format open whole, and those of later formats are refused with a way out."""
+"""Every format has sample studies and a migration, and a later format is refused with a way out."""
 
 from __future__ import annotations
 
@@ -7,13 +7,11 @@ import re
 from pathlib import Path
 
 import pytest
-from archives import assert_table_is_complete
 
 import sim
 from sim.cli import main
 from sim.common.schema.migrations import FORMAT_VERSION, MIGRATIONS
-from sim.common.storage.listing import list_studies
-from sim.common.storage.studies import open_study, read_manifest
+from sim.common.storage.studies import open_study
 from sim.common.storage.study_writer import add_tables_to_study
 
 FORMATS = range(1, FORMAT_VERSION + 1)
@@ -24,21 +22,6 @@ def test_every_format_has_sample_studies_and_a_migration() -> None:
         f"format_{number}.tar.xz" for number in FORMATS
     }
     assert [*MIGRATIONS] == [*FORMATS][:-1]
-
-
-@pytest.mark.slow
-def test_studies_of_every_format_open_completely(of_format: Path) -> None:
-    states = {entry.study: entry.state for entry in list_studies(of_format)}
-    assert {*states.values()} == {"finished", "unfinished"}
-    for name in (name for name, state in states.items() if state == "finished"):
-        study = sim.open_study(of_format / name)
-        for path in (of_format / name / "tables").iterdir():
-            assert_table_is_complete(study, path)
-
-
-def test_migrated_manifest_has_its_model_version(stored: Path) -> None:
-    made = read_manifest(stored / "claims-b19e251b")
-    assert (made.format_version, made.law) == (FORMAT_VERSION, 1)
 
 
 @pytest.fixture

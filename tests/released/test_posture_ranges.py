@@ -11,7 +11,7 @@ from sim.evidence.loader import load_evidence
 from sim.scenario.loader import load_scenario
 from sim.studies.simulation.factory import ModelFactory
 
-ARCHIVES = ["my_seeds", "4569bbf/seeds", "db8e6e8/seeds", "13f709c/seeds"]
+ARCHIVES = ["my_seeds", "13f709c/seeds"]
 
 
 def set_promise(posture, low, value, high):

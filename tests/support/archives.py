@@ -1,4 +1,4 @@
-"""Archives of stored studies."""
+"""Archives of what releases stored."""
 
 from __future__ import annotations
 
@@ -6,6 +6,7 @@ import tarfile
 from pathlib import Path
 
 import pandas as pd
+from pyarrow import csv, parquet
 
 import sim
 
@@ -17,11 +18,24 @@ def extract_archive(archive: Path, folder: Path) -> None:
         tar.extractall(folder, **options)
 
 
+def read_folder(folder: Path) -> dict[Path, bytes]:
+    """Return the content of every file below a folder."""
+    return {path: path.read_bytes() for path in folder.rglob("*") if path.is_file()}
+
+
+def read_stored_table(file: Path) -> pd.DataFrame:
+    """Read a table with pyarrow alone."""
+    if file.suffix == ".parquet":
+        return parquet.read_table(file).to_pandas()
+    table = csv.read_csv(file, parse_options=csv.ParseOptions(newlines_in_values=True)).to_pandas()
+    return table.replace(r"^'(?=[-+=@])", "", regex=True)  # the apostrophe tells spreadsheets that it is text
+
+
 def assert_table_is_complete(study: sim.Study, file: Path) -> None:
-    """Check that a study gives every value of one of its stored tables. CSV does not tell missing from empty."""
-    stored = pd.read_csv(file) if file.suffix == ".csv" else pd.read_parquet(file)
+    """Check that a study gives every row and value of one of its stored tables."""
+    stored = read_stored_table(file)
     opened = study.table(file.stem)[list(stored.columns)]
-    if file.suffix == ".csv":
-        stored = stored.replace(r"^'(?=[-+=@])", "", regex=True)  # the apostrophe tells spreadsheets that it is text
+    is_csv = file.suffix == ".csv"
+    if is_csv:  # it does not tell missing from empty
         opened, stored = (frame.astype(object).where(frame.notna(), "") for frame in (opened, stored))
-    pd.testing.assert_frame_equal(opened, stored, check_dtype=False)
+    pd.testing.assert_frame_equal(opened, stored, check_dtype=False, check_exact=not is_csv, obj=file.name)
