@@ -47,6 +47,6 @@ def test_copy_is_checked_and_compared(copy, pactsim):
 @pytest.mark.release
 @pytest.mark.parametrize("archive", [OLDEST])
 def test_copy_is_recalibrated(copy, pactsim):
-    small = ("--draws", "64", "--replicates", "10", "--workers", "1", "--no-figures")
+    small = ("--draws", "64", "--replicates", "10", "--no-figures")
     pactsim("calibrate", "--evidence", "my_seeds", *small)
     pactsim("run", "status_quo", "--evidence", "my_seeds", "--runs", "2", "--no-figures")

@@ -42,7 +42,8 @@ def test_every_documented_name_exists_or_is_announced(pactsim, monkeypatch):
 
     missing = find_missing_names([*documented, *invented], pactsim)
 
-    assert drop_announced(missing, CHANGELOG.read_text(encoding="utf-8"), heading.split()[-1]) == invented
+    unannounced = drop_announced(missing, CHANGELOG.read_text(encoding="utf-8"), heading.split()[-1])
+    assert unannounced == invented, f"restore these, or announce them in the changelog: {unannounced[: -len(invented)]}"
 
 
 def test_only_a_newer_entry_announces_a_removal():

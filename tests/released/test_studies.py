@@ -136,7 +136,7 @@ def test_study_is_exported(folder, pactsim):
 @pytest.mark.slow
 @pytest.mark.parametrize("name", release_except(STUDIES, OLDEST))
 def test_study_is_plotted(folder, pactsim):
-    pactsim("plot", folder.name, "--format", "svg", "--workers", "1", "-o", "drawn")
+    pactsim("plot", folder.name, "--format", "svg", "-o", "drawn")
     assert list(Path("drawn").glob("*.svg"))
 
 

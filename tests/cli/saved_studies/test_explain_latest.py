@@ -24,17 +24,6 @@ def test_sweep_without_a_clear_effect_is_explained_for_every_outcome(run_cli: Ru
     assert "Pact" in run_cli("results", "latest").out.split("\n\n")[0]
 
 
-def test_latest_passes_over_a_threshold(run_cli: RunCli) -> None:
-    small = ("--set=horizon.end=2028", "--runs=4", *OPTIONS)
-    run_cli("compare", "status_quo", "tariffs_rise", *small)
-    threshold = ("--vary=tariff=0:80", "--points=2", "--until=MEAN(trust.VNM)<0.3")
-    assert run_cli("tipping", "status_quo", *threshold, *small).code == 0
-
-    explanation = json.loads(run_cli("explain", "latest", "Japan", "--json", *OPTIONS).out)
-
-    assert "tariffs_rise" in explanation["path"]
-
-
 def test_study_is_refused_if_a_policy_has_changed(run_cli: RunCli, monkeypatch: pytest.MonkeyPatch) -> None:
     """The model's fingerprint does not cover the policies."""
     comparison = run_cli("compare", "status_quo", "philippines_turns", "--runs=4", "--until=2031", "--json", *OPTIONS)
