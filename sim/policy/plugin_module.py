@@ -6,6 +6,7 @@ import ast
 import re
 import sys
 import traceback
+from importlib.util import decode_source
 from pathlib import Path
 from types import ModuleType
 
@@ -79,7 +80,7 @@ def run_plugin_source(path: Path, source: bytes, module_name: str) -> PluginModu
     module = PluginModule(module_name)
     module.__file__ = str(path.resolve())
     module.plugin_path = str(path)
-    module.plugin_lines = source.decode("utf-8", "replace").splitlines()
+    module.plugin_lines = decode_source(source).splitlines()
     module.plugin_tree = tree
     sys.modules[module_name] = module  # pydantic looks up the names in annotations there
     try:

@@ -6,10 +6,10 @@ from pathlib import Path
 from types import SimpleNamespace
 
 import drawn_study
+from study_folders import load_and_analyse_study
 
 from sim.evidence.loader import load_evidence
 from sim.extras.reports.report import ReportChapter, render_html_report
-from sim.studies.analysis.loader import load_and_analyse_study
 
 POLICY = {"type": "formal_pact", "id": "pact", "start": 2027, "invited": ["AUS", "JPN"], "quorum": 2}
 SCENARIOS = {

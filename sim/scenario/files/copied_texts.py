@@ -76,7 +76,7 @@ def drop_outdated_description(scenario: Scenario, overrides: Iterable[ScenarioOv
 @cache
 def _read_built_in_files() -> dict[Path, str]:
     files = [file for folder in list_built_in_scenario_folders() for file in sorted(folder.glob("[!.]*.yaml"))]
-    return {file: _normalise(file.read_text(encoding="utf-8", errors="replace")) for file in files}
+    return {file: _normalise(file.read_text(encoding="utf-8")) for file in files}
 
 
 def _normalise(value: Any) -> str:

@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 import pytest
+from study_folders import load_and_analyse_study
 
 import sim
 from sim.output.compare.answer.context import build_context
 from sim.output.plotting.renderer import draw_figure_by_name
 from sim.pipeline.stages.simulate import build_simulation_manifest
 from sim.scenario.comparison.study import load_and_harmonise_scenarios
-from sim.studies.analysis.loader import load_and_analyse_study
 from sim.studies.analysis.results import StudyResults
 from sim.studies.simulation.request import RunRequest
 

@@ -2,18 +2,15 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
-
 import numpy as np
 import pytest
 from legible import RenderedFigure
+from study_folders import load_and_analyse_study
 
 import sim
 from sim.output.plotting.options import FigureOptions
 from sim.output.plotting.renderer import draw_figure_by_name
 from sim.output.plotting.style import use_figure_style
-from sim.pipeline.stages.figure_selection import add_missing_figure_tables
-from sim.studies.analysis.loader import load_and_analyse_study
 
 pytestmark = pytest.mark.slow
 
@@ -36,18 +33,6 @@ def assert_is_legible(figure) -> None:
 
 def test_years_of_three_wide_panels_stay_apart(study) -> None:
     assert_is_legible(study.figure("alignment", countries=["Japan", "Australia", "Philippines"]))
-
-
-def test_study_saved_without_differences_gets_them_back(study) -> None:
-    paths = study.table("paths").drop(columns=["difference", "ci_low", "ci_high"])
-    older = add_missing_figure_tables(
-        study.store, replace(study.material, tables={**study.material.tables, "paths": paths})
-    )
-    restored, stored = (
-        results.path_frame("us_retreat", "countries.alignment").sort_values(["scope", "year"])["difference"]
-        for results in (older, study.material)
-    )
-    np.testing.assert_allclose(restored, stored, atol=1e-6)
 
 
 def test_single_scenario_shows_its_levels(worlds, tmp_path) -> None:

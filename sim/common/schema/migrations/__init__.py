@@ -31,9 +31,11 @@ if TYPE_CHECKING:
 FORMAT_VERSION = 2
 FORMAT_VERSION_KEY = "format_version"
 
-
 _LAST_MODEL_COUNTING_CONQUERED = 5
 """Up to this version of the model, every outcome counted conquered countries."""
+
+_FIRST_MODEL_WITH_KNOWN_DRAWS = 10
+"""From this version of the model, a seed gives the draws that it gives today."""
 
 _RETIRED_FIELDS = {"formal_pact": ("exit_price", "notice"), "burden_demand": ("penalty",)}
 
@@ -102,5 +104,9 @@ def upgrade_manifest(manifest: Manifest) -> Manifest:
     from sim.common.schema.migrations.own_names import rename_in_manifest
 
     manifest = rename_in_manifest(manifest)
-    facts = manifest.facts.model_copy(update={"counts_conquered": manifest.law <= _LAST_MODEL_COUNTING_CONQUERED})
-    return manifest.model_copy(update={"facts": facts})
+    law = manifest.options.get("model_version", manifest.law)  # an explanation could use the rules of an earlier model
+    known = {
+        "counts_conquered": manifest.law <= _LAST_MODEL_COUNTING_CONQUERED,
+        "has_known_draws": law >= _FIRST_MODEL_WITH_KNOWN_DRAWS,
+    }
+    return manifest.model_copy(update={"law": law, "facts": manifest.facts.model_copy(update=known)})

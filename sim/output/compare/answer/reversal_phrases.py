@@ -109,7 +109,7 @@ class Conclusion:
             return Message("no assumption is sampled")
         if not row["parameter"]:
             return Message("too few runs to tell if it holds")
-        parameter = self.name_assumption(row["parameter"])
+        parameter = format_assumption_name(row["parameter"])
         if self.verdict == "undecided":
             return Message(_CONDITIONS["doubt", row["side"]], parameter=parameter)
         case = "split" if self._is_split else "exception"
@@ -141,25 +141,6 @@ class Conclusion:
         if self.verdict != "reverses":
             return Message("{direction} ({condition})", **parts)
         return Message("{direction} {condition}" if self._is_split else "{direction}, {condition}", **parts)
-
-    def is_changed(self, path: str) -> bool:
-        """Return whether a parameter has different values on the two sides of the comparison."""
-        if self.row["basis"] == IF_IMPOSED:  # both sides are the same scenario
-            return False
-        before, after = (
-            _find_range(self.results, scenario, path) for scenario in (self.results.scenarios[0], self.row["scenario"])
-        )
-        return bool(before and after and before != after)
-
-    def name_assumption(self, path: str) -> str:
-        """Name a parameter. A study of version 0.5.0 may name a changed one, so say whose sampled value is meant."""
-        name = format_assumption_name(path)
-        if not self.is_changed(path):
-            return name
-        low, _, high = _find_range(self.results, self.row["scenario"], path)
-        return Message(
-            "{parameter} after the change" if low < high else "{parameter} before the change", parameter=name
-        )
 
     @property
     def _is_split(self) -> bool:

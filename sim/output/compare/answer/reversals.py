@@ -34,8 +34,6 @@ def build_reversals(
             continue
         if rounds_to_zero(outcome, row["difference"]):  # there is nothing to reverse
             continue
-        if Conclusion(results, row).is_changed(row["parameter"]):  # an older study may name the change itself
-            continue
         if not is_ended_by_conquest(results.manifest, outcome, scenario, row["sign"]):
             by_end.setdefault((row["parameter"], row["side"]), []).append(row)
     if not by_end:

@@ -15,6 +15,7 @@ from sim.common.utils.formatting import (
     join_words,
 )
 from sim.common.utils.text_table import RowStyle, TextTable
+from sim.output.compare.answer.assumptions import format_assumption_name
 from sim.output.compare.answer.reversal_phrases import Conclusion, find_effect_rows
 from sim.output.compare.answer.rows import rounds_to_zero
 from sim.output.compare.answer.shown_outcomes import show_stored_outcome
@@ -96,7 +97,7 @@ def _format_row(results: StudyResults, row: Row) -> tuple[str, ...]:
     if not row["sign"]:
         text = _NO_EFFECT
     elif conclusion.verdict == "reverses":
-        others = [conclusion.name_assumption(path) for path in row["other_parameters"].split()]
+        others = [format_assumption_name(path) for path in row["other_parameters"].split()]
         text = conclusion.phrase + (f"; also reversed by {join_words(others)}" if others else "")
     else:
         text = "sign holds" if conclusion.verdict == "holds" else conclusion.condition

@@ -9,12 +9,12 @@ import pandas as pd
 import pytest
 from legible import RenderedFigure
 from matplotlib.colors import to_hex
+from study_folders import load_and_analyse_study
 
 import sim
 from sim.extras.analyses.claims.figures import VERDICT_STYLES
 from sim.output.plotting.renderer import draw_figure_by_name
 from sim.output.plotting.style import use_figure_style
-from sim.studies.analysis.loader import load_and_analyse_study
 
 
 @pytest.mark.slow

@@ -7,12 +7,12 @@ from pathlib import Path
 
 import numpy as np
 import pytest
+from study_folders import load_and_analyse_study
 
 import sim
 from sim.extras.analyses.networks.ring_chart import compute_network_node_radii, place_actors_on_arc
 from sim.output.plotting.renderer import draw_figure_by_name
 from sim.output.plotting.style import use_figure_style
-from sim.studies.analysis.loader import load_and_analyse_study
 
 
 @pytest.mark.parametrize("kind", ["landscape", "balance", "stability"])

@@ -12,12 +12,12 @@ import pytest
 from figure_values import read_words
 from legible import RenderedFigure
 from matplotlib.figure import Figure
+from study_folders import load_and_analyse_study
 
 from sim.common.schema.registry import default_figure_names
 from sim.common.utils.formatting import MINUS, PERCENT
 from sim.output.plotting.renderer import draw_figure_by_name, render_figure_to_folder
 from sim.output.plotting.style import GAIN_COLOUR, LOSS_COLOUR, MUTED_COLOUR, use_figure_style
-from sim.studies.analysis.loader import load_and_analyse_study
 
 MISSING = math.nan
 
