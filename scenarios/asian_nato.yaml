@@ -3,8 +3,7 @@ policies:
   - type: formal_pact         # the US offers a defence pact; `pactsim levers formal_pact` lists its fields
     id: pact                  # its name, as in --set pact.quorum=2
     start: 2027               # the first year of the offer
-    invited: [AUS, JPN, PHL]  # the countries that may found it
-    quorum: 3                 # it forms once this many sign
+    invited: [AUS, JPN, PHL]  # the founders; all must sign, unless you add a `quorum`
     minimum: 2                # it lapses with fewer members
     preparedness: 0.6         # joint planning and command, from 0 (none) to 1 (fully integrated)
 

@@ -16,4 +16,4 @@ description: >-
   not with each other. pacific_pact_1951 offers it instead of the treaties.
 extends: history_1951
 policies:
-  - {id: pact, type: formal_pact, start: 1951, invited: [AUS, JPN, NZL, PHL], quorum: 4, minimum: 2, preparedness: 0.2}
+  - {id: pact, type: formal_pact, start: 1951, invited: [AUS, JPN, NZL, PHL], minimum: 2, preparedness: 0.2}

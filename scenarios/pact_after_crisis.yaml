@@ -16,6 +16,5 @@ policies:
     type: formal_pact
     when: serious_crisis.south_china_sea
     invited: [AUS, JPN, PHL]
-    quorum: 3
     minimum: 2
     preparedness: 0.6

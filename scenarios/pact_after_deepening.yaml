@@ -15,4 +15,4 @@ description: >-
   Jimbo warns against haste. Compare with asian_nato, which offers it at once.
 extends: deepen_the_network
 policies:
-  - {id: pact, type: formal_pact, start: 2033, invited: [AUS, JPN, PHL], quorum: 3, minimum: 2, preparedness: 0.6}
+  - {id: pact, type: formal_pact, start: 2033, invited: [AUS, JPN, PHL], minimum: 2, preparedness: 0.6}

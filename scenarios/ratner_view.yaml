@@ -19,4 +19,4 @@ parameters:
   pact_probing: 0
   pact_alienation: 0
 policies:
-  - {id: pact, type: formal_pact, start: 2027, invited: [AUS, JPN, PHL], quorum: 3, minimum: 2, preparedness: 0.6, in_force: true}
+  - {id: pact, type: formal_pact, start: 2027, invited: [AUS, JPN, PHL], minimum: 2, preparedness: 0.6, in_force: true}

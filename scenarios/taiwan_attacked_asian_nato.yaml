@@ -14,4 +14,4 @@ description: >-
   member. The members plan jointly, but owe it no more than any ally of the United States does.
 extends: taiwan_attacked
 policies:
-  - {id: pact, type: formal_pact, start: 2027, invited: [AUS, JPN, PHL], quorum: 3, minimum: 2, preparedness: 0.6, in_force: true}
+  - {id: pact, type: formal_pact, start: 2027, invited: [AUS, JPN, PHL], minimum: 2, preparedness: 0.6, in_force: true}

@@ -12,4 +12,4 @@ description: >-
   The same attack, with Taiwan as a member of the pact, which all invited countries join in 2027.
 extends: taiwan_attacked_asian_nato
 policies:
-  - {id: pact, invited: [AUS, JPN, PHL, TWN], quorum: 4}
+  - {id: pact, invited: [AUS, JPN, PHL, TWN]}

@@ -12,7 +12,7 @@ C033:
   with:
     extends: status_quo
     policies:
-      - {id: pact, type: formal_pact, start: 2027, invited: [AUS, JPN, PHL], quorum: 3, minimum: 2, preparedness: 0.6, in_force: true}
+      - {id: pact, type: formal_pact, start: 2027, invited: [AUS, JPN, PHL], minimum: 2, preparedness: 0.6, in_force: true}
   expect:
     - {outcome: hazard.mean, change: higher}
     - {outcome: trade_loss.mean, change: higher}
@@ -126,11 +126,11 @@ C048:
   without:
     extends: status_quo
     policies:
-      - {id: pact, type: formal_pact, start: 2027, invited: [AUS, JPN, PHL], quorum: 3, minimum: 2, preparedness: 0, in_force: true}
+      - {id: pact, type: formal_pact, start: 2027, invited: [AUS, JPN, PHL], minimum: 2, preparedness: 0, in_force: true}
   with:
     extends: status_quo
     policies:
-      - {id: pact, type: formal_pact, start: 2027, invited: [AUS, JPN, PHL], quorum: 3, minimum: 2, preparedness: 0.9, in_force: true}
+      - {id: pact, type: formal_pact, start: 2027, invited: [AUS, JPN, PHL], minimum: 2, preparedness: 0.9, in_force: true}
   expect:
     - {outcome: flashpoint_deterrence.end, change: higher}
 C049:

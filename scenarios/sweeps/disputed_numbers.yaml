@@ -12,7 +12,7 @@ base:
     name: pact_in_force
     title: The pact in force
     policies:
-      - {id: pact, type: formal_pact, start: 2027, invited: [AUS, JPN, PHL], quorum: 3, minimum: 2, preparedness: 0.6, in_force: true}
+      - {id: pact, type: formal_pact, start: 2027, invited: [AUS, JPN, PHL], minimum: 2, preparedness: 0.6, in_force: true}
 uncertainties:
   parameters.heed: evidence
   parameters.yield_price: evidence

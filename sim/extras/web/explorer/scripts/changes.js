@@ -129,24 +129,14 @@ function getFieldValue(policy, name) {
 }
 
 /**
- * Return whether every invited country must sign a pact.
- * @param {Policy} policy
- */
-function isUnanimous(policy) {
-  return getFieldValue(policy, "quorum") === policy.invited?.length;
-}
-
-/**
  * List the fields that differ between two versions of a policy.
  * @param {Policy} before
  * @param {Policy} after
  */
 function listChangedFields(before, after) {
-  return Object.keys({ ...before, ...after }).filter((name) => {
-    // A quorum of "all" follows the invitations, and is stated and undone with them.
-    if (name === "id" || (name === "quorum" && isUnanimous(before) && isUnanimous(after))) return false;
-    return !isSameValue(getFieldValue(before, name), getFieldValue(after, name));
-  });
+  return Object.keys({ ...before, ...after }).filter(
+    (name) => name !== "id" && !isSameValue(getFieldValue(before, name), getFieldValue(after, name)),
+  );
 }
 
 /**
@@ -174,10 +164,9 @@ function describeEditedField(original, policy, name) {
  * @param {string} name
  */
 function restoreField(policy, original, name) {
-  const requiresAll = isUnanimous(name === "quorum" ? original : policy);
   setNestedValue(policy, [name], original[name]);
   if (!policy.quorum || !policy.invited) return;
-  if (requiresAll || policy.quorum > policy.invited.length) policy.quorum = policy.invited.length;
+  if (policy.quorum > policy.invited.length) policy.quorum = policy.invited.length;
   if (policy.minimum > policy.quorum) policy.minimum = policy.quorum;
 }
 
