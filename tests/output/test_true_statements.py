@@ -44,11 +44,10 @@ def test_forces_are_not_stated_if_demographics_and_something_else_differ():
     assert "forces are" not in read(sim.compare("status_quo", armed, sets=older, **SMALL))
 
 
-def test_further_invitee_shows_both_quorums_everywhere(caplog):
+def test_further_invitee_shows_both_quorums_everywhere():
     study = sim.compare("asian_nato", sets=["pact.invited+=KOR"], quick=True, **SMALL)
-    assert "needs 3 of 4, instead of all 3; to require all, add --set pact.quorum=4" in caplog.text
     for text in (read(study), read_figure(study, "paths"), read(sim.explain(study, outcome="pact", workers=1))):
-        assert text.count("3 of 4") == text.count("quorum: 3 of 3") == 1
+        assert text.count("4 of 4") == text.count("quorum: 3 of 3") == 1
 
 
 @pytest.mark.parametrize("other", ["pact.quorum=4", "pact.quorum=3", "pact.in_force=true", "pact.invited-=AUS"])

@@ -10,7 +10,7 @@ from policy_cases import POLICY_CASES
 
 import sim
 from sim.cli import main
-from sim.common.utils.notes import NoteKind, is_note_about
+from sim.common.utils.notes import NoteKind
 from sim.policy.base import get_overlap_rule, parse_policy_example
 from sim.policy.builtin import BUILTIN_TYPES, Embargo
 from sim.scenario.comparison.input_warnings import describe_scenario_warnings
@@ -140,22 +140,25 @@ def test_one_policy_with_the_total_acts_like_two(policy_class):
 SENTENCES = [
     (
         [level("embargo", 0.3, 2027), level("embargo", 0.1, 2029, end=2030)],
-        "In 2027 China blocks 30% of its imports from Japan; in 2029 China blocks 10% of its imports from Japan; "
-        "in 2031 China blocks 30% of its imports from Japan.",
+        "In 2027 China blocks 30% of its imports from Japan while it sides with the United States; "
+        "in 2029 China blocks 10% of its imports from Japan while it sides with the United States; "
+        "in 2031 China blocks 30% of its imports from Japan while it sides with the United States.",
     ),
     (
         [level("embargo", 0.3, 2027, end=2030), level("embargo", 0.1, 2029, end=2031)],
-        "In 2027 China blocks 30% of its imports from Japan; in 2029 China blocks 10% of its imports from Japan; "
+        "In 2027 China blocks 30% of its imports from Japan while it sides with the United States; "
+        "in 2029 China blocks 10% of its imports from Japan while it sides with the United States; "
         "in 2032 China lifts its embargo on Japan.",
     ),
     (
         [level("embargo", 0.3, 2027), level("embargo", 0.1, 2027)],
-        "In 2027 China blocks 37% of its imports from Japan.",
+        "In 2027 China blocks 37% of its imports from Japan while it sides with the United States.",
     ),
     (
         [level("embargo", 0.1, 2027, None), level("embargo", 0.3, 2027)],
-        "In 2027 China blocks 10% of its imports from the region (10% to 37% in all), "
-        "and China blocks 37% of its imports from Japan.",
+        "In 2027 China blocks 10% of its imports from the region while they side with the United States "
+        "(10% to 37% in all), "
+        "and China blocks 37% of its imports from Japan while it sides with the United States.",
     ),
     (
         # Neither total is the policy's own: 1 - 0.9 * 0.7 for Japan, and 1 - 0.9 * 0.5 for India.
@@ -164,8 +167,10 @@ SENTENCES = [
             level("embargo", 0.3, 2027),
             level("embargo", 0.5, 2027, ["IND"]),
         ],
-        "In 2027 China blocks 10% of its imports from India and Japan (37% to 55% in all), "
-        "China blocks 37% of its imports from Japan, and China blocks 55% of its imports from India.",
+        "In 2027 China blocks 10% of its imports from India and Japan while they side with the United States "
+        "(37% to 55% in all), "
+        "China blocks 37% of its imports from Japan while it sides with the United States, "
+        "and China blocks 55% of its imports from India while it sides with the United States.",
     ),
     (
         [factor(2, 2027, end=2031), factor(1.5, 2030)],
@@ -180,8 +185,9 @@ SENTENCES = [
     ),
     (
         [level("embargo", 0.3, 2027), level("embargo", 0.1, 2027, when="trust < 0.9")],
-        "In 2027 China blocks 30% of its imports from Japan. "
-        "When “trust < 0.9” holds for Japan, China blocks 10% of its imports from Japan (37% in all).",
+        "In 2027 China blocks 30% of its imports from Japan while it sides with the United States. "
+        "When “trust < 0.9” holds for Japan, "
+        "China blocks 10% of its imports from Japan while it sides with the United States (37% in all).",
     ),
 ]
 
@@ -202,7 +208,7 @@ def test_sentence_gives_the_level_that_is_simulated(policies, sentence):
     ],
 )
 def test_note_gives_the_total_and_names_end(policies, total):
-    (note,) = (note for note in list_notes(load(*policies)) if is_note_about(note, NoteKind.POLICIES_COMBINE))
+    (note,) = (note for note in list_notes(load(*policies)) if getattr(note, "kind", None) == NoteKind.POLICIES_COMBINE)
     assert total in note
     assert "'end'" in note
 

@@ -44,8 +44,6 @@ def policies(*entries: str) -> str:
         (policies("{type: minilateral, end: 2032, members: [JPN, AUS], depth: 0.5, duty: true}"), "only the offer"),
         (policies("{type: treaty_offer, end: 2032, countries: [TWN]}"), "a treaty that is signed by then continues"),
         (policies("{type: hub_exit, start: 2028, end: 2032}"), "does not restore the treaties"),
-        (policies(f"{{{PACT}}}", "{type: treaty_offer, countries: [JPN], ended: true}"), "can still defend Japan"),
-        (policies("{type: embargo, countries: [AUS, IDN], share: 0.5}"), "not at first to Indonesia"),
         (policies("{type: government, start: 2030-12-20, countries: [KOR], orientation: 1}"), "the start of 2030;"),
         (policies(EXIT, f"{{{PACT}}}"), "has left the region by 2030, so a pact with it cannot exist"),
         (policies("{type: commitment, start: 2028, change: -1}", f"{{{PACT}, in_force: true}}"), "led: false"),
@@ -63,7 +61,6 @@ def policies(*entries: str) -> str:
         (policies(EXIT, "{type: burden_demand, start: 2030, target: 5}"), "has left the region by 2030"),
         (policies("{type: treaty_offer, countries: [JPN, IND]}"), "there is a treaty with Japan already"),
         (policies("{type: decision, country: IND, posture: ally}"), "'ally' needs a treaty, and India has none"),
-        ("countries: {JPN: {median_age: 35}, KOR: {median_age: 35}}", "the workforce of Japan and South Korea"),
         ("countries: {allies: {trust_in_us: 0.9}, JPN: {trust_in_us: 0.2}}", "trust_in_us does not apply to Japan:"),
         ("countries: {KOR: {like: JPN}}", "replaces the built-in South Korea"),
     ],
@@ -87,10 +84,7 @@ def test_one_note_says_what_a_setting_does_instead(text: str, expected: str) -> 
         policies(CONQUEST, "{type: war, start: 2030, flashpoints: [korea]}"),
         policies("{type: burden_demand, start: 2030-01-01, end: 2031-12-31, target: 5}"),
         policies("{type: burden_demand, start: 2030, end: 2031, target: 5}") + "\nstep: 0.333333",
-        policies("{type: set_parameter, start: 2026, parameter: India.gdp, value: 5000}"),
-        "countries: {JPN: {median_age: 35, working_age_change: 5}}",
         "countries: {allies: {trust_in_us: 0.9}, JPN: {trust_in_us: 0.9}}",
-        "countries: {PAK: {like: IDN, near: IND, median_age: 21}}",
     ],
 )
 def test_a_setting_that_acts_as_written_has_no_note(text: str) -> None:
@@ -113,34 +107,15 @@ def test_a_policy_counts_by_its_days_or_says_that_it_holds_for_whole_steps(name:
     assert all(map(np.array_equal, weeks, years)) == ("from the start of 2030 to the end of 2031" in warnings)
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize(
-    ("parameter", "column", "value", "scale"),
-    [
-        ("gdp", "gdp", 5000, 1),
-        ("median_age", "median_age", 45, 1),
-        ("trust_in_us", "trust", 0.9, 1),
-        ("defence_effort", "effort", 6, 1),
-    ],
-)
-def test_a_dated_value_that_the_tables_do_not_show_has_a_note(parameter, column, value, scale, caplog) -> None:
-    policy = {"type": "set_parameter", "start": 2030, "parameter": f"India.{parameter}", "value": value}
-    study = sim.run({"extends": "status_quo", "policies": [policy]}, replicates=1, until=2030, workers=1)
-    assert "replaces the value of the base year 2026, not that of 2030" in caplog.text
-    (simulated,) = study.table("countries").query("country == 'IND' and year == 2030")[column]
-    assert value not in (pytest.approx(simulated, rel=1e-3), pytest.approx(simulated * scale, rel=1e-3))
-
-
 def test_the_group_of_allies_is_refused_as_a_posture_with_both_postures_suggested() -> None:
     with pytest.raises(InputError, match=r"\{ally: 100%, pact: 100%\}"):
         load(policies("{type: tariff, rate: 40, exempt: {allies: 1}}"))
 
 
 @pytest.mark.slow
-def test_gradual_trade_dependence_has_a_note_with_the_share_that_results(caplog) -> None:
+def test_gradual_trade_dependence_reaches_its_share_in_a_typical_run() -> None:
     policy = {"type": "set_parameter", "start": 2027, "years": 3, "parameter": "AUS.trade_dependence", "value": 17.3}
     study = sim.run({"extends": "status_quo", "policies": [policy]}, replicates=100, until=2030, workers=1)
-    assert "gives a share of about 17.3% of exports in 2030 in a typical run" in caplog.text
     shares = study.table("countries").query("country == 'AUS' and year == 2030")["export_share"]
     assert shares.median() == pytest.approx(17.3, abs=1)
 

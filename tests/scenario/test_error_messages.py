@@ -244,10 +244,3 @@ def test_a_power_is_no_country_that_chooses(evidence: Evidence) -> None:
     for name in ("CHN", "china"):
         with pytest.raises(InputError, match=r"China is a power .*AUS, IDN"):
             build_scenario_resolver(scenario).resolve_country(name, "COUNTRY")
-
-
-def test_a_coefficient_outside_its_range_is_remarked_on(evidence: Evidence) -> None:
-    scenario = load_scenario("status_quo", ["parameters.deterrence=-1", "parameters.provocation=1"], evidence)
-    (note,) = describe_scenario_warnings([scenario], evidence)
-    assert "parameters.deterrence is -1" in note
-    assert "between 0 and 5" in note

@@ -88,23 +88,23 @@ def test_evidence_suggests_no_unrelated_or_retired_name(name: str, evidence: Evi
     ("sets", "quorum", "minimum"),
     [
         (["pact.invited-=Japan"], 2, 2),
-        (["pact.invited-=[Japan, Australia]"], None, 1),
+        (["pact.invited+=Korea"], 4, 2),
+        (["pact.invited=[AUS, JPN]"], 2, 2),
+        (["pact.quorum-=1"], 2, 2),
+        (["pact.invited-=[Japan, Australia]"], 1, 1),
         (["pact.invited-=Japan", "pact.invited+=India"], 3, 2),
     ],
 )
-def test_a_pact_that_needed_all_invitees_needs_all_who_remain(
-    sets: list[str], quorum: int | None, minimum: int
-) -> None:
+def test_a_pact_that_needed_all_invitees_needs_all_who_remain(sets: list[str], quorum: int, minimum: int) -> None:
     scenario = sim.load_scenario("asian_nato", sets)
     pact = scenario.policies[0]
-    assert (pact.quorum, pact.minimum) == (quorum, minimum)
-    assert ("policies.pact.quorum" in [override.path for override in scenario.overrides]) == (quorum != 3)
+    assert (pact.needed, pact.minimum) == (quorum, minimum)
 
 
 @pytest.mark.parametrize(
     ("sets", "advice"),
     [
-        (["pact.invited=[AUS, JPN]"], "--set pact.quorum=2"),
+        (["pact.quorum=3", "pact.invited=[AUS, JPN]"], "--set pact.quorum=2"),
         (["pact.quorum=3", "pact.invited-=Japan"], "--set pact.quorum=2"),
         (["pact.minimum=4"], "--set pact.minimum=3"),
         (["pact.obligation=consult"], "the fields of formal_pact are .*quorum.*did you mean 'duty'"),

@@ -59,7 +59,9 @@ def test_files_with_different_steps_are_refused_with_the_cure(evidence):
 @pytest.mark.slow
 def test_comparison_states_its_step_once(scenario, sets, line):
     study = sim.compare("status_quo", scenario, sets=sets, replicates=2)
-    assert [change for change in list_all_changes(study.manifest) if "Step" in change] == [f"Changed: {line}"]
+    assert [change for change in list_all_changes(study.manifest) if "Step" in change] == [
+        f"Changed: {line} (in both scenarios)"
+    ]
 
 
 def test_page_gives_the_baseline_the_step_of_the_scenario():

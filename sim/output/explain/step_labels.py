@@ -22,7 +22,7 @@ from sim.common.utils.messages import (
 )
 from sim.output.shared.changes import describe_values
 from sim.output.shared.terminal_layout import shorten_to_width
-from sim.policy.builtin import find_stored_policy_class
+from sim.policy.builtin import FormalPact, find_stored_policy_class
 from sim.scenario.comparison.edits import GroupChange, ScenarioEdit, get_centre, read_value
 from sim.scenario.comparison.group_changes import find_shared_change
 from sim.scenario.comparison.linked_edits import find_exchanged_tariffs, find_resized_pact
@@ -233,6 +233,10 @@ class StepLabeller:
         before, after = old_fields.get(field), new_fields.get(field)
         if field == "start":
             before, after = _format_period(old_fields), _format_period(new_fields)
+        if field == "quorum" and isinstance(edit.policy, FormalPact):  # without one, a pact needs all invitees
+            old = next(policy.needed for policy in self.baseline.policies if isinstance(policy, FormalPact))
+            after = edit.policy.needed
+            before = None if old == after else old
         owner = self.scenario if edit.policy in self.scenario.policies else self.baseline
         return self._state(f"policies.{owner.policies.index(edit.policy)}.{field}", before, after, owner.resolved())
 

@@ -25,8 +25,7 @@ class MergeStep(NamedTuple):
 def describe_lost_entries(steps: Sequence[MergeStep]) -> Iterator[str]:
     """Yield a warning for each entry that a file loses to another branch, and for each condition that is dropped.
 
-    A file may change what it inherits. There is no warning if a later file decides the entry again. The last file gets
-    a warning of its own for the fields that it resets.
+    A file may change what it inherits. There is no warning if a later file decides the entry again.
     """
     if len(steps) < 3:
         return

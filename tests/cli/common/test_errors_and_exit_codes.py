@@ -143,7 +143,7 @@ def test_override_applies_to_all_scenarios_or_to_one(evidence: Evidence) -> None
         "countries.JPN.hub_trust=0.4",
         "B:countries.KOR.hub_trust=0.3",
         "asian_nato:policies.pact.quorum=2",
-        "A:seed=5",
+        "seed=5",
     ]
     first, second = load_and_harmonise_scenarios(["status_quo", "asian_nato"], sets, evidence, replicates=9)
     assert first.countries == {"JPN": {"hub_trust": 0.4}}

@@ -154,13 +154,12 @@ def test_ctrl_c_during_the_split_keeps_the_choices(run_cli, monkeypatch, tmp_pat
     assert len(list(tmp_path.glob("results/explain-*/tables/terms.*"))) == 1
 
 
-def test_against_notes_only_the_number_of_runs_that_is_not_used(run_cli, tmp_path):
+def test_against_refuses_files_with_different_runs_until_it_is_given_a_number(run_cli, tmp_path):
     (tmp_path / "base.yaml").write_text("extends: status_quo\nreplicates: 3\nseed: 5", encoding="utf-8")
     (tmp_path / "mine.yaml").write_text("extends: tariffs_rise\nreplicates: 7", encoding="utf-8")
-    result = run_cli("explain", "mine.yaml", "Japan", "--against", "base.yaml", "--until", "2027", "--no-figures")
-    assert "3 paired runs" in read_screen(result)
-    assert result.err.count("has no effect") == 1
-    assert "replicates = 7 has no effect" in result.err
+    command = ("explain", "mine.yaml", "Japan", "--against", "base.yaml", "--until", "2027", "--no-figures")
+    assert "--runs 7 or --runs 3" in run_cli(*command).err
+    assert "3 paired runs" in read_screen(run_cli(*command, "--runs", "3"))
 
 
 def test_the_hint_explains_a_changed_chance(run_cli):

@@ -36,7 +36,7 @@ def warnings_of(text: str) -> list[str]:
         ("policies: [{type: institution, start: 2028, institution: aukus, depth: 2}]", "institution", "fewer than two"),
         ("horizon: {start: 1990, end: 2030}", "horizon.start", "edition: 1990"),
         ("horizon: {start: 2028}", "horizon.start", "values of 2026"),
-        ("countries: {JPN: {mistrust: {BRN: 0.5}}}", "mistrust", "BRN is not in the scenario"),
+        ("drop: [BRN]\ncountries: {JPN: {mistrust: {BRN: 0.5}}}", "BRN", "is not included"),
         ("countries: {JPN: {posture: ally, treaty: none}}", "Japan's posture", "needs a treaty"),
         ("parameters: {tariff_trust: 0.3}", "tariff_trust", "no tariff"),
     ],
@@ -73,14 +73,6 @@ def test_override_that_acts_in_one_of_the_compared_scenarios_is_not_reported(evi
     assert len(warnings("status_quo", "us_retreat")) == 2
 
 
-@pytest.mark.parametrize(("name", "value"), [("draws", "central"), ("seed", 5), ("replicates", 7)])
-def test_study_wide_setting_of_a_later_scenario_is_reported(evidence, name, value):
-    first, second = load_and_harmonise_scenarios(["status_quo", "us_retreat"], [f"B:{name}={value}"], evidence)
-    (warning,) = describe_scenario_warnings((first, second), evidence)
-    assert f"{name} = {value} has no effect" in warning
-    assert getattr(second, name) == getattr(first, name)
-
-
 @pytest.fixture
 def sweep(tmp_path, evidence):
     def read(*sets, **content):
@@ -107,7 +99,9 @@ def test_sweep_refuses_one_entry_under_two_paths(sweep, paths):
 
 
 def test_sweep_reports_the_overrides_that_it_replaces(sweep):
-    read = sweep("policies.0.preparedness=0.3", "replicates=7", levers={"policies.pact.preparedness": [0, 1]})
+    read = sweep(
+        "policies.0.preparedness=0.3", "replicates=7", replicates=9, levers={"policies.pact.preparedness": [0, 1]}
+    )
     assert [note.split()[1] for note in read.notes] == ["replicates=7", "policies.0.preparedness"]
 
 
@@ -116,7 +110,7 @@ def test_sweep_reports_a_dimension_only_if_no_point_gives_it_an_effect(sweep):
     (note,) = sweep(uncertainties=elasticity).notes
     assert "tariff_elasticity has no effect" in note
     assert not sweep(uncertainties=elasticity, levers={"policies.tariff.change": [0, 20]}).notes
-    (note,) = sweep(levers={"countries.BRN.hub_trust": [0.2, 0.8]}).notes
+    (note,) = sweep("drop+=BRN", levers={"countries.BRN.hub_trust": [0.2, 0.8]}).notes
     assert "BRN is not included" in note
 
 

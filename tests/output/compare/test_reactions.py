@@ -52,7 +52,8 @@ def tell(*policies: str) -> list[str]:
     [
         (
             "{type: embargo, share: 0.3, when: member, duration: 3}",
-            "When “member” holds for any country, China blocks 30% of its imports from that country, for 3 years.",
+            "When “member” holds for any country, China blocks 30% of its imports from that country "
+            "while it sides with the US, for 3 years.",
         ),
         (
             "{type: tariff, change: 25, countries: [JPN, KOR], while: alignment < 0.6, start: 2030, end: 2035}",

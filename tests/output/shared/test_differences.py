@@ -114,6 +114,6 @@ def test_released_keys_of_the_manifest_keep_their_content(evidence):
     request = RunRequest("compare", load_and_harmonise_scenarios(sources, ["B:pact.invited+=KOR"], evidence))
     manifest = build_simulation_manifest(request, evidence, 1)
     assert [record.path for record in manifest.overrides["b"]] == ["policies.pact.invited"]
-    assert [(record.before, record.after) for record in manifest.differences["b"]] == [(0.48, 0.4), (0.48, 0.3)]
-    assert manifest.changes["b"][-1].after == {"needed": 3, "invited": 4}
+    assert [(record.before, record.after) for record in manifest.differences["b"]] == [(0.48, 0.4), (3, 4), (0.48, 0.3)]
+    assert manifest.changes["b"][-1].after == {"needed": 4, "invited": 4}
     assert "a set_parameter policy takes over in 2030" in describe_changes(StudyResults(manifest, {}))[0]

@@ -4,17 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
-from pathlib import Path
 from typing import Any
 
 from sim.common.parsing.scalars import coerce_scalar
 from sim.common.schema.parameter_names import to_display_path
-from sim.common.utils.formatting import format_count
 from sim.errors import InputError
 from sim.evidence.canonical_names import canonicalize_setting_path
-from sim.scenario.files.search import is_built_in_scenario_file
-from sim.scenario.loader import ScenarioSource, override_resolved_scenario, read_unvalidated_scenario
-from sim.scenario.models import Scenario, ScenarioFileSchema
+from sim.scenario.loader import override_resolved_scenario
+from sim.scenario.models import Scenario
 from sim.scenario.names.setting_paths import setting_overwrites_earlier
 from sim.scenario.overrides.records import exclude_varied_countries
 from sim.studies.sweeps.design import SweepDesignPoints, SweepDimension, is_missing_cell
@@ -49,29 +46,6 @@ def iter_discarded_override_warnings(
                 others = f" and {len(paths) - 1} more" if len(paths) > 1 else ""
                 varied = to_display_path(dimension.path)
                 yield f"{setting}{others} has no effect at the points where the sweep varies {varied}"
-
-
-def iter_unused_run_count_warnings(
-    bases: Sequence[Scenario], sources: Sequence[ScenarioSource], replicates: int
-) -> Iterator[str]:
-    """Yield a warning for each scenario whose author asks for another number of runs than a sweep makes by default."""
-    for base, source in zip(bases, sources, strict=True):
-        count = _find_own_run_count(source)
-        is_overridden = any(override.path == "replicates" for override in base.overrides)
-        if count not in (None, replicates) and not is_overridden:
-            reason = f"the sweep makes {format_count(replicates, 'run')} per point; change that with --runs {count}"
-            yield f"{base.name}: runs = {count} has no effect: {reason}"
-
-
-def _find_own_run_count(source: ScenarioSource) -> object:
-    """Return the number of runs that a scenario states; None if it states none, or if a built-in file does."""
-    tree = read_unvalidated_scenario(source).tree
-    entry = tree.child("replicates") if tree else None
-    if entry is None:
-        return None
-    if isinstance(source, Mapping) and entry.value == ScenarioFileSchema.model_fields["replicates"].default:
-        return None  # a scenario that was loaded earlier states every default
-    return None if is_built_in_scenario_file(Path(entry.value_location.file)) else entry.value
 
 
 def remove_discarded_overrides(
