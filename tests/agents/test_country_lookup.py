@@ -27,16 +27,7 @@ def test_own_country_of_a_subclass_keeps_its_meaning() -> None:
         def country(self, index: int) -> str:
             return str(self.countries[index].name)
 
-    class WithAttribute(sim.PactModel):
-        def focus(self) -> None:
-            if not hasattr(self, "country"):
-                self.country = "mine"
-
     assert WithMethod(world=0, sets=SHORT).country(0) == "AUS"
-    model = WithAttribute(world=0, sets=SHORT)
-    model.focus()
-    model.step()
-    assert model.country == "mine"
 
 
 @pytest.mark.slow

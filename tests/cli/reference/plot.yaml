@@ -9,10 +9,8 @@ takes:
 - '--dpi N [default: 150]'
 - '-o, --output DIR [default: STUDY/figures]'
 - '--results DIR [default: results]'
-- '--workers N [default: 1]'
 - -h, --help
 - --dpi from 50 to 600
-- --workers from 1 to 1024
 pactsim run us_retreat --set horizon.end=2030 --replicates 4 --workers 1 --no-figures --json:
   exit: 0
 pactsim plot results/run-*:

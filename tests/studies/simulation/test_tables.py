@@ -5,10 +5,9 @@ from __future__ import annotations
 from pathlib import Path
 
 import numpy as np
-import pandas as pd
 import pytest
 
-from sim.common.storage.tables import read_study_table, write_study_tables
+from sim.common.storage.tables import write_study_tables
 from sim.scenario.loader import load_scenario
 from sim.studies.simulation import tables
 from sim.studies.simulation.batches import simulate_world_batch
@@ -29,6 +28,6 @@ def test_files_do_not_depend_on_the_size_of_chunks(
     chunked = tables.prepare_yearly_tables(factory, batch)
     assert len(list(chunked["countries"].iter_chunks())) == 2 * 3
     for name, entry in write_study_tables(tmp_path / "chunks", chunked, table_format).items():
-        expected = read_study_table(tmp_path / "whole", name, whole[name])
-        pd.testing.assert_frame_equal(read_study_table(tmp_path / "chunks", name, entry), expected, check_exact=True)
+        files = [tmp_path / folder / entry.file for folder in ("chunks", "whole")]
+        assert files[0].read_bytes() == files[1].read_bytes()
         assert entry == whole[name]

@@ -20,22 +20,13 @@ import json
 from collections.abc import Callable, Mapping
 from pathlib import Path
 from types import MappingProxyType
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from sim.errors import InputError, InputProblem, SourceLocation
 from sim.version import program_version
 
-if TYPE_CHECKING:
-    from sim.common.schema.manifest import Manifest
-
 FORMAT_VERSION = 2
 FORMAT_VERSION_KEY = "format_version"
-
-_LAST_MODEL_COUNTING_CONQUERED = 5
-"""Up to this version of the model, every outcome counted conquered countries."""
-
-_FIRST_MODEL_WITH_KNOWN_DRAWS = 10
-"""From this version of the model, a seed gives the draws that it gives today."""
 
 _RETIRED_FIELDS = {"formal_pact": ("exit_price", "notice"), "burden_demand": ("penalty",)}
 
@@ -97,16 +88,3 @@ def migrate_to_current_format(content: JsonObject, path: Path) -> JsonObject:
     for old_version in range(version, FORMAT_VERSION):
         content = MIGRATIONS[old_version](content)
     return {**content, FORMAT_VERSION_KEY: FORMAT_VERSION}
-
-
-def upgrade_manifest(manifest: Manifest) -> Manifest:
-    """Return a stored manifest with today's names, and with the facts that follow from the version of its model."""
-    from sim.common.schema.migrations.own_names import rename_in_manifest
-
-    manifest = rename_in_manifest(manifest)
-    law = manifest.options.get("model_version", manifest.law)  # an explanation could use the rules of an earlier model
-    known = {
-        "counts_conquered": manifest.law <= _LAST_MODEL_COUNTING_CONQUERED,
-        "has_known_draws": law >= _FIRST_MODEL_WITH_KNOWN_DRAWS,
-    }
-    return manifest.model_copy(update={"law": law, "facts": manifest.facts.model_copy(update=known)})

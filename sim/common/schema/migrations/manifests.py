@@ -1,0 +1,23 @@
+"""Upgrade a manifest that has been converted to the current format and validated."""
+
+from __future__ import annotations
+
+from sim.common.schema.manifest import Manifest
+from sim.common.schema.migrations.own_names import rename_in_manifest
+
+_LAST_MODEL_COUNTING_CONQUERED = 5
+"""Up to this version of the model, every outcome counted conquered countries."""
+
+_FIRST_MODEL_WITH_KNOWN_DRAWS = 10
+"""From this version of the model, a seed gives the draws that it gives today."""
+
+
+def upgrade_manifest(manifest: Manifest) -> Manifest:
+    """Return a stored manifest with today's names, and with the facts that follow from the version of its model."""
+    manifest = rename_in_manifest(manifest)
+    law = manifest.options.get("model_version", manifest.law)  # an explanation could use the rules of an earlier model
+    known = {
+        "counts_conquered": manifest.law <= _LAST_MODEL_COUNTING_CONQUERED,
+        "has_known_draws": law >= _FIRST_MODEL_WITH_KNOWN_DRAWS,
+    }
+    return manifest.model_copy(update={"law": law, "facts": manifest.facts.model_copy(update=known)})
