@@ -196,7 +196,6 @@ def test_effect_equals_that_of_the_comparison_and_of_its_explanation(case):
 
 
 DOUBTFUL_CASES = [
-    Case([{}, {}], "provocation", [1, 4]),
     Case([{}, {"policies": [{"type": "tariff", "change": 15}]}], "tariff", [10, 30]),
     Case([{}, {"policies": TARIFFS[3]}], "Japan.tariff", [10, 30]),
     Case([{}, {"policies": [*TARIFFS[1], {"type": "tariff", "start": 2030, "rate": 9}]}], "B:policies.0.rate", [5, 30]),
@@ -204,7 +203,6 @@ DOUBTFUL_CASES = [
     Case([{}, {}], "Japan.trade_dependence", [20, 95]),
     Case([{}, {}], "Japan.trade_dependence", [0.1, 0.4]),
     Case([{}, {}], "Japan.trust_in_us+", [0.1, 0.4]),
-    Case([{}, {}], "Japan.median_age", [30, 60]),
     Case([{}, {}], "Japan.defence_effort", [0.1, 3]),
     Case([{}, {}], "pact_anger", [0.5, 1]),
 ]

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from dataclasses import replace
 
 import numpy as np
@@ -114,3 +115,10 @@ def test_shift_of_postures_in_one_run_is_not_stated():
     text = read(sim.explain(study, "Vietnam", workers=1))
     assert "Vietnam's alignment in 2045 is 0.02 higher" in text
     assert "US partner in" not in text
+
+
+@pytest.mark.slow
+def test_further_invitee_lowers_the_chance_of_a_pact_that_needs_all():
+    study = sim.compare("asian_nato", sets=["pact.invited+=KOR"], replicates=200, until=2035, quick=True, workers=1)
+    after, before = re.search(r"forms by 2035 in (\d+)% of runs, \D+(\d+)%", " ".join(read(study).split())).groups()
+    assert int(after) < int(before)

@@ -92,3 +92,8 @@ def test_a_named_country_gets_the_values_of_its_group() -> None:
 def test_the_page_adds_a_named_country() -> None:
     answer = sim.answer({"scenario": naming(policies=INVITES_PNG, horizon=2028), "worlds": 2})
     assert "PNG" in answer["countries"]
+
+
+def test_the_file_of_a_page_keeps_a_named_country_out() -> None:
+    answer = sim.answer({"scenario": naming(policies=INVITES_PNG, drop=["PNG"], horizon=2028), "worlds": 2})
+    assert load_scenario(answer["file"]).include == load_scenario("status_quo").include
