@@ -20,6 +20,14 @@ KeyPath = tuple[str | int, ...]
 """The keys and list indices that lead to an entry of a YAML document."""
 
 
+def display_path(path: Path) -> str:
+    """Return a path for use in messages: relative if it is below the current folder, otherwise unchanged."""
+    try:
+        return str(path.absolute().relative_to(Path.cwd()))
+    except (ValueError, FileNotFoundError):  # it is elsewhere, or the current folder has been removed
+        return str(path)
+
+
 @dataclass(frozen=True, slots=True, order=True)
 class SourceLocation:
     """A position in an input file, or a command-line option.
@@ -131,7 +139,8 @@ class InputError(PactsimError):
             sentence: The error message.
             close: A valid name to suggest.
         """
-        return cls([InputProblem(SourceLocation(str(place)), "", sentence, close)])
+        name = display_path(place) if isinstance(place, Path) else str(place)
+        return cls([InputProblem(SourceLocation(name), "", sentence, close)])
 
     def __reduce__(self) -> tuple[type[InputError], tuple[tuple[InputProblem, ...]]]:
         # Worker processes pickle the error; the default would pass the message to the constructor.

@@ -10,6 +10,7 @@ from importlib.util import decode_source
 from pathlib import Path
 from types import ModuleType
 
+from sim.common.parsing.files import display_path
 from sim.errors import InputError, InputProblem, SourceLocation, suggest_similar_name
 from sim.policy.levers import LEVER_SHAPES, Levers
 
@@ -70,21 +71,21 @@ def run_plugin_source(path: Path, source: bytes, module_name: str) -> PluginModu
         InputError: The source is not valid Python, or it raises an exception.
     """
     try:
-        tree = ast.parse(source, str(path))
+        tree = ast.parse(source, display_path(path))
     except (SyntaxError, ValueError) as error:  # ValueError: the source contains a null byte
         line = getattr(error, "lineno", None) or 1
         column = getattr(error, "offset", None) or 1
         message = f"is not valid Python: {getattr(error, 'msg', error)}"
-        raise InputError([InputProblem(SourceLocation(str(path), line, column), "", message)]) from None
+        raise InputError([InputProblem(SourceLocation(display_path(path), line, column), "", message)]) from None
 
     module = PluginModule(module_name)
     module.__file__ = str(path.resolve())
-    module.plugin_path = str(path)
+    module.plugin_path = display_path(path)
     module.plugin_lines = decode_source(source).splitlines()
     module.plugin_tree = tree
     sys.modules[module_name] = module  # pydantic looks up the names in annotations there
     try:
-        exec(compile(tree, str(path), "exec"), vars(module))
+        exec(compile(tree, display_path(path), "exec"), vars(module))
     except (Exception, SystemExit) as error:
         del sys.modules[module_name]
         raise module.to_input_error(error) from None

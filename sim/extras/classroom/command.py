@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Annotated, Any
 import typer
 
 from sim.cli.terminal import print_warnings
+from sim.common.parsing.files import display_path, to_absolute_path
 from sim.errors import EXIT_OK, InputError
 from sim.extras.web.dashboard_command import NoBrowserOption, PortOption
 from sim.pipeline.options import make_cli_value_option
@@ -101,7 +102,7 @@ def _check_save_file_path(file: Path) -> Path:
     if path.suffix not in YAML_SUFFIXES:
         raise InputError.at(path, f"a game file must end in {' or '.join(YAML_SUFFIXES)}")
     if not path.parent.is_dir():
-        raise InputError.at(path, f"folder '{path.parent}' does not exist")
+        raise InputError.at(path, f"folder '{display_path(path.parent)}' does not exist")
     return path
 
 
@@ -117,7 +118,7 @@ def _normalise_scenario_option(scenario: str | None, save_file: Path) -> str | N
     from sim.scenario.files.search import looks_like_file_path
 
     if scenario and looks_like_file_path(scenario):
-        return _path_relative_to_save_file(Path(scenario), save_file)
+        return _path_relative_to_save_file(to_absolute_path(scenario), save_file)
     return scenario
 
 
@@ -140,8 +141,8 @@ def _load_or_create_game(path: Path, settings: Mapping[str, Any]) -> RestoredCla
     saved = load_saved_game(path)
     for name, value in settings.items():
         if getattr(saved.game, name) != value:
-            message = f"the game in {path} was started with a different value; omit this option or use another file"
-            raise InputError.at(f"--{name}", message)
+            problem = f"the game in {display_path(path)} was started with a different value"
+            raise InputError.at(f"--{name}", f"{problem}; omit this option or use another file")
     return saved
 
 
@@ -151,7 +152,7 @@ def _write_printable_cards(file: Path, saved: RestoredClassroomGame) -> None:
     from sim.extras.classroom.pages import render_printable_role_cards
 
     write_output_file(file, render_printable_role_cards(saved.deck, saved.snapshots[0].hands).encode())
-    print(f"Wrote {file}. Open it in a browser and print it.")
+    print(f"Wrote {display_path(file)}. Open it in a browser and print it.")
 
 
 def _serve_game(session: ClassroomGameSession, host: str | None, port: int | None, *, open_browser: bool) -> None:
@@ -177,7 +178,7 @@ def _serve_game(session: ClassroomGameSession, host: str | None, port: int | Non
     if not network_addresses:
         print_warnings(["this computer is not on a network, so no phone can join; connect it and start again"])
     audience = "Anyone on this network can connect" if listens_everywhere else "Only the addresses above are served"
-    print(f"{audience}. Press Ctrl-C to stop; the game is saved in {session.path}.", flush=True)
+    print(f"{audience}. Press Ctrl-C to stop; the game is saved in {display_path(session.path)}.", flush=True)
 
     if open_browser:
         open_in_browser(teacher_url)

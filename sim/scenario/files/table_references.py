@@ -7,11 +7,13 @@ A scenario file names a table with the key `countries_file`, or holds its rows u
 from __future__ import annotations
 
 import json
+import os
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from pathlib import Path
 from typing import NamedTuple
 
+from sim.common.parsing.files import display_path
 from sim.common.parsing.yaml_tree import YamlNode, yaml_node_from_data
 from sim.errors import InputError, SourceLocation
 
@@ -43,7 +45,7 @@ def prepend_country_table(table: Path | Sequence[Sequence[str]] | None, sets: Se
     """Return the overrides that stand for `--countries` and `--set` together."""
     if table is None:
         return list(sets or ())
-    value = json.dumps(str(table) if isinstance(table, Path) else table, ensure_ascii=False)
+    value = json.dumps(display_path(table) if isinstance(table, Path) else table, ensure_ascii=False)
     return [f"{COUNTRIES_FILE}={value}", *(sets or ())]
 
 
@@ -59,7 +61,7 @@ def link_country_files(merged: YamlNode, layers: Mapping[Path, YamlNode]) -> Yam
             if source is None:
                 continue
             if isinstance(source.value, str) and source.value:
-                source = replace(source, value=str(file.parent / source.value))
+                source = replace(source, value=str(file.parent / os.path.expanduser(source.value)))  # noqa: PTH111
             later_sections = [later.child("countries") for later in list(layers.values())[position:]]
             key_node = yaml_node_from_data(key, source.key_location)
             entries.append(source.with_items([key_node, source, *filter(None, later_sections)]))

@@ -8,6 +8,7 @@ from itertools import pairwise
 from pathlib import Path
 from typing import NamedTuple
 
+from sim.common.parsing.files import to_absolute_path
 from sim.common.parsing.validation import YamlMappingValidator, read_yaml_mapping
 from sim.common.schema.parameter_names import to_display_parameter_name
 from sim.common.utils.formatting import join_words
@@ -49,7 +50,7 @@ def read_lever_file(name: str, baseline: Scenario | None = None) -> LeverSearchS
     Raises:
         InputError: If the file does not exist or is invalid.
     """
-    path = Path(name)
+    path = to_absolute_path(name)
     if not looks_like_file_path(name):
         known_files = find_lever_files()
         if name not in known_files:

@@ -8,6 +8,7 @@ from typing import Annotated
 
 import typer
 
+from sim.common.parsing.files import to_absolute_path
 from sim.errors import InputError, InputProblem, SourceLocation
 from sim.pipeline.options import MAX_WORLDS
 
@@ -72,7 +73,7 @@ def check_network_source_options(
     Returns:
         The files by name; empty if the network comes from a scenario.
     """
-    paths = {name: Path(path) for name, path in files.items() if path is not None}  # `sim.ask` may pass strings
+    paths = {name: to_absolute_path(path) for name, path in files.items() if path is not None}
     if scenario is None:
         if len(paths) < len(files):
             required = " and ".join(name.upper() for name in files)
