@@ -41,13 +41,16 @@ class ScenarioCatalogueEntry:
     description: str = ""
 
 
-def list_scenarios(comparable_with: Mapping[str, Any] | None = None) -> tuple[ScenarioCatalogueEntry, ...]:
+def list_scenarios(
+    comparable_with: Mapping[str, Any] | None = None, files: Mapping[str, Path] | None = None
+) -> tuple[ScenarioCatalogueEntry, ...]:
     """List the scenarios that can be run by name, including files that cannot be read.
 
     Args:
         comparable_with: A resolved scenario. If given, only scenarios that appear comparable with it are listed.
+        files: The files to list instead, by name.
     """
-    entries = [_read_catalogue_entry(name, path) for name, path in find_scenario_files().items()]
+    entries = [_read_catalogue_entry(name, path) for name, path in (files or find_scenario_files()).items()]
     if comparable_with is not None:
         entries = [entry for entry in entries if _is_comparable_scenario(entry.path, comparable_with)]
     return tuple(entries)

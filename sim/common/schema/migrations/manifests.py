@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from sim.common.schema.manifest import Manifest
+from sim.common.schema.manifest import OWN_EVIDENCE, Manifest
 from sim.common.schema.migrations.own_names import rename_in_manifest
 
 _LAST_MODEL_COUNTING_CONQUERED = 5
@@ -20,4 +20,8 @@ def upgrade_manifest(manifest: Manifest) -> Manifest:
         "counts_conquered": manifest.law <= _LAST_MODEL_COUNTING_CONQUERED,
         "has_known_draws": law >= _FIRST_MODEL_WITH_KNOWN_DRAWS,
     }
-    return manifest.model_copy(update={"law": law, "facts": manifest.facts.model_copy(update=known)})
+    modes = {  # they once named the folder of the user's evidence
+        mode: [OWN_EVIDENCE if path.startswith("the evidence in ") else path for path in paths]
+        for mode, paths in manifest.modes.items()
+    }
+    return manifest.model_copy(update={"law": law, "modes": modes, "facts": manifest.facts.model_copy(update=known)})
