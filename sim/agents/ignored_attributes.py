@@ -1,7 +1,4 @@
-"""Warn when a user assigns an attribute that is named after a part of the model, but that the model does not read.
-
-The value is stored all the same, because a program may use the name for an attribute of its own.
-"""
+"""Refuse an attribute that is named after a part of the model, but that the model does not read."""
 
 from __future__ import annotations
 
@@ -11,7 +8,7 @@ from typing import Any
 
 from sim.agents.assignments import FLASHPOINT_STATE, STATE_LIMITS, THEATRE_STATE, list_meaningful_words
 from sim.agents.recorded_row import MODEL_COLUMNS
-from sim.agents.rule_warnings import warn_once_per_rule
+from sim.agents.stages import UNCALLED_METHODS
 from sim.common.schema.parameter_names import find_parameters_by_search_word, to_stored_parameter_name
 from sim.model.recorder import COUNTRY_COLUMNS
 from sim.policy.builtin import registry
@@ -25,8 +22,8 @@ _POLICY_ADVICE = "add a policy to the scenario; sim.levers() lists the types"
 _PACT_ADVICE = "the pact follows from the scenario; add or change its `formal_pact` policy"
 
 
-def warn_if_attribute_is_ignored(model: Any, name: str, code: str | None = None) -> None:
-    """Warn if a new attribute seems meant to change the simulation.
+def refuse_ignored_attribute(model: Any, name: str, code: str | None = None) -> None:
+    """Raise `AttributeError` if a new attribute seems meant to change the simulation.
 
     Args:
         model: the model or view.
@@ -42,20 +39,28 @@ def warn_if_attribute_is_ignored(model: Any, name: str, code: str | None = None)
     if is_read and is_assigned:
         return  # the user's code both assigns and reads it
     owner = "the model" if code is None else "a country"
-    warn_once_per_caller(
-        model,
+    raise AttributeError(
         f"assigning `{name}` on {owner} has no effect on the simulation: {advice}. "
-        "For an attribute of your own, declare it in a subclass",
+        "For an attribute of your own, declare it in a subclass"
     )
 
 
-def warn_once_per_caller(model: Any, message: str, topic: str = "") -> None:
-    """Warn once for the rule or the subclass of the model whose code may be running, or else once for each model."""
-    batch = model._batch
-    if model.rule_context.is_active:
-        warn_once_per_rule(batch.rule, message, topic)
-    else:
-        warn_once_per_rule(batch if type(batch).__module__.startswith("sim.") else type(batch), message, topic)
+def refuse_ignored_members(rule: type, names_read: Collection[str], parameter_names: Collection[str]) -> None:
+    """Raise `TypeError` if a rule defines a method or a parameter's value that neither it nor the model uses.
+
+    Args:
+        rule: a subclass of `Country`.
+        names_read: the names that the user's classes read. A member that they use has a purpose of its own.
+        parameter_names: the stored names of the countries' parameters.
+    """
+    for name in sorted(set(dir(rule)).difference(names_read)):
+        member = getattr(rule, name, None)
+        if name in UNCALLED_METHODS and callable(member):
+            advice = "to change that rule, edit sim/model/country.py"
+            raise TypeError(f"the model does not call {rule.__name__}.{name}; {advice}")
+        if isinstance(member, int | float) and to_stored_parameter_name(name) in parameter_names:
+            advice = f"to change the parameter, remove it and assign `self.{name}` in __init__() or step()"
+            raise TypeError(f"{rule.__name__}.{name} is a class attribute, which the model does not read; {advice}")
 
 
 def advise_on_ignored_attribute(batch: Any, name: str, code: str | None) -> str | None:

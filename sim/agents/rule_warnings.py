@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from typing import Any
 from weakref import WeakKeyDictionary
 
 from sim.errors import log_warning
@@ -19,3 +20,12 @@ def warn_once_per_rule(rule: object, message: str, topic: str = "") -> None:
     if key not in shown:
         shown.add(key)
         log_warning(message)
+
+
+def warn_once_per_caller(model: Any, message: str, topic: str = "") -> None:
+    """Warn once for the rule or the subclass of the model whose code may be running, or else once for each model."""
+    batch = model._batch
+    if model.rule_context.is_active:
+        warn_once_per_rule(batch.rule, message, topic)
+    else:
+        warn_once_per_rule(batch if type(batch).__module__.startswith("sim.") else type(batch), message, topic)

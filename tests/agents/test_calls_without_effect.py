@@ -10,6 +10,7 @@ import pytest
 
 import sim
 from sim.common.schema.tables import RUN_TABLES
+from sim.errors import RunFailed
 
 SHORT = {"horizon.end": 2029}
 
@@ -40,43 +41,75 @@ def finish(model: sim.PactModel) -> pd.DataFrame:
         ("model", "seed", "seed="),
     ],
 )
-def test_assignment_says_what_to_use(owner: str, name: str, advice: str, caplog: pytest.LogCaptureFixture) -> None:
+def test_assignment_is_refused_with_what_to_use(owner: str, name: str, advice: str) -> None:
     model = make_model()
     target = model if owner == "model" else model.countries[3]
-    setattr(target, name, 60)
-    assert getattr(target, name) == 60
-    (message,) = caplog.messages
-    assert f"`{name}`" in message
-    assert "has no effect" in message
-    assert advice in message
-    pd.testing.assert_frame_equal(finish(model), finish(make_model()))
+    with pytest.raises(AttributeError, match=f"`{name}` .* has no effect") as raised:
+        setattr(target, name, 60)
+    assert advice in str(raised.value)
 
 
-def test_no_policy_or_column_is_assigned_in_silence(caplog: pytest.LogCaptureFixture) -> None:
+def test_no_policy_or_column_can_be_assigned_in_vain() -> None:
     tables = [RUN_TABLES[name] for name in ("countries", "theatre", "flashpoints")]
     columns = {column.name for table in tables for column in table.columns if column.name not in table.key}
     model = make_model(country=type("Plain", (sim.Country,), {}))
     effective = {"posture", "trust", "effort", "government", "fallen", "median_age"}
     for target, skipped in ((model.countries[3], effective), (model, set())):
         for name in sorted({*columns, *sim.levers().index} - skipped - {"helped"}):
-            caplog.clear()
-            try:
+            with pytest.raises(AttributeError):
                 setattr(target, name, 1)
-            except AttributeError:
-                continue
-            assert f"`{name}`" in caplog.text
+
+
+class Taxing(sim.Country):
+    def step(self) -> None:
+        self.tariff = 60
+
+
+class Heeding(sim.Country):
+    def step(self) -> None:
+        self.model.heed = 2
+
+
+class Aligning(sim.Country):
+    def step(self) -> None:
+        self.alignment += 0.1
+
+
+class Misspelling(sim.Country):
+    def step(self) -> None:
+        self.trust_in_usa = 0.1
+
+
+class Doubting(sim.Country):
+    trust_in_us = 0.1
+
+
+class Cooperating(sim.Country):
+    def cooperate(self) -> float:
+        return 1.0
 
 
 @pytest.mark.slow
-def test_rule_that_assigns_a_tariff_is_told_once(caplog: pytest.LogCaptureFixture) -> None:
-    class Taxing(sim.Country):
-        def step(self) -> None:
-            self.tariff = 60
-            self.model.heed = 2
+@pytest.mark.parametrize(
+    ("rule", "message"),
+    [
+        (Taxing, "`tariff` on a country has no effect"),
+        (Heeding, "`heed` on the model has no effect"),
+        (Aligning, "`alignment` is computed by the model"),
+        (Misspelling, "did you mean `trust_in_us`"),
+        (Doubting, "Doubting.trust_in_us is a class attribute"),
+        (Cooperating, "does not call Cooperating.cooperate"),
+    ],
+)
+def test_rule_whose_change_would_be_ignored_gives_no_study(rule: type[sim.Country], message: str) -> None:
+    with pytest.raises((RunFailed, TypeError), match=message):
+        sim.compare("status_quo", country=rule, replicates=2, sets=SHORT)
 
-    sim.run("status_quo", country=Taxing, replicates=2, sets=SHORT)
-    assert caplog.text.count("`tariff` on a country has no effect") == 1
-    assert caplog.text.count("`heed` on the model has no effect") == 1
+
+def test_subclass_may_store_the_seed_that_it_was_given() -> None:
+    model = make_model(seed=4)
+    model.seed = 4
+    assert model.seed == 4
 
 
 def test_own_attributes_get_no_warning(caplog: pytest.LogCaptureFixture) -> None:

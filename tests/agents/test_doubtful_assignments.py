@@ -1,4 +1,4 @@
-"""An assignment to an agent gets the remarks of `--set` on names and units, as warnings."""
+"""An assignment to an agent gets the remarks of `--set` on names and units."""
 
 from __future__ import annotations
 
@@ -14,8 +14,6 @@ def make_model() -> sim.PactModel:
 @pytest.mark.parametrize(
     ("name", "value", "advice"),
     [
-        ("defence_spending", 3, "`defence_effort`"),
-        ("us_credibility", 0.3, "`trust_in_us`"),
         ("trade_dependence", 0.3, "JPN.trade_dependence is 0.3%; write 30 for 30%"),
         ("effort", 0.03, "write 3 for 3%"),
     ],
@@ -28,6 +26,14 @@ def test_doubtful_value_is_stored_with_a_warning(
     assert getattr(japan, name) == value
     (message,) = caplog.messages
     assert advice in message
+
+
+@pytest.mark.parametrize(
+    ("name", "advice"), [("defence_spending", "defence_effort"), ("us_credibility", "trust_in_us")]
+)
+def test_other_name_of_a_parameter_is_refused(name: str, advice: str) -> None:
+    with pytest.raises(AttributeError, match=f"`{advice}`"):
+        setattr(make_model().country("Japan"), name, 0.3)
 
 
 def test_harmless_assignments_get_no_warning(caplog: pytest.LogCaptureFixture) -> None:

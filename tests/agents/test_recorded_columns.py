@@ -160,6 +160,7 @@ def test_own_attributes_take_precedence(caplog: pytest.LogCaptureFixture) -> Non
         pact_in_force = "class"
         mean_trust = property(lambda self: "property")
         polarisation = 100
+        members = ()
 
         def step(self) -> None:
             super().step()
