@@ -6,6 +6,7 @@ import os
 from collections.abc import Sequence
 from pathlib import Path
 
+from sim.common.parsing.files import display_path
 from sim.common.utils.quoting import format_shell_command
 from sim.errors import InputError
 from sim.pipeline.outcome_selection import COUNTRY_OPTION, OutcomeSelection
@@ -36,6 +37,6 @@ def reject_country_as_table(table: Path | None, evidence_folder: Path | None) ->
     from sim.scenario.names.country_resolvers import build_evidence_resolver
 
     resolver = build_evidence_resolver(load_evidence(evidence_folder))
-    if any(map(resolver.find_members, resolver.split_list(str(table)))):
-        option = format_shell_command([COUNTRY_OPTION, str(table)])
+    if any(map(resolver.find_members, resolver.split_list(display_path(table)))):
+        option = format_shell_command([COUNTRY_OPTION, display_path(table)])
         raise InputError.at("--countries", f"takes a file of parameters; to print a country's outcomes, use {option}")

@@ -137,7 +137,9 @@ def test_study_is_exported(folder, pactsim):
 @pytest.mark.parametrize("name", release_except(STUDIES, OLDEST))
 def test_study_is_plotted(folder, pactsim):
     pactsim("plot", folder.name, "--format", "svg", "-o", "drawn")
-    has_figure = not folder.name.startswith("calibrate-e184fe57")  # it estimated none of the coefficients that are drawn
+    has_figure = not folder.name.startswith(
+        "calibrate-e184fe57"
+    )  # it estimated none of the coefficients that are drawn
     assert bool(list(Path("drawn").glob("*.svg"))) == has_figure
 
 

@@ -11,6 +11,7 @@ import typer
 
 from sim.cli.evidence_record import EvidenceRecord, print_evidence_record
 from sim.cli.terminal import print_json, print_page, print_warnings, stdout_console
+from sim.common.parsing.files import display_path
 from sim.common.schema.parameter_names import to_display_parameter_name
 from sim.common.utils.page import Block
 from sim.common.utils.text_table import TextTable
@@ -137,7 +138,6 @@ def _print_json_or_text(data: Mapping[str, Any], blocks: list[Block], *, as_json
 
 def _copy_evidence_folder(seeds: Path | None, target: Path) -> tuple[dict[str, Any], str]:
     """Copy the evidence folder, and return the JSON output and a confirmation."""
-    from sim.common.parsing.files import display_path
     from sim.common.storage.data_notice import write_data_notice
     from sim.common.storage.output_files import describe_os_error
     from sim.common.storage.staging import list_files, temporary_folder
@@ -147,10 +147,10 @@ def _copy_evidence_folder(seeds: Path | None, target: Path) -> tuple[dict[str, A
     source = find_evidence_folder(seeds)
     if target.exists():
         raise InputError.at(target, "already exists; choose a new folder")
-    if not target.absolute().parent.is_dir():
-        raise InputError.at(target, f"folder '{target.parent}' does not exist")
+    if not target.parent.is_dir():
+        raise InputError.at(target, f"folder '{display_path(target.parent)}' does not exist")
     try:
-        with temporary_folder(target.absolute().parent, "evidence") as staging_dir:
+        with temporary_folder(target.parent, "evidence") as staging_dir:
             for file in list_files(source):
                 (staging_dir / file).parent.mkdir(parents=True, exist_ok=True)
                 shutil.copyfile(source / file, staging_dir / file)
@@ -160,13 +160,12 @@ def _copy_evidence_folder(seeds: Path | None, target: Path) -> tuple[dict[str, A
         raise InputError.at(target, f"cannot be written: {describe_os_error(error)}") from None
     shown_path = display_path(target)
     message = f"Created {shown_path}. Edit it, then run: pactsim --evidence {shown_path} run status_quo"
-    return {"ok": True, "folder": str(target)}, message
+    return {"ok": True, "folder": shown_path}, message
 
 
 def _validate_evidence_editions(seeds: Path | None) -> tuple[dict[str, Any], str]:
     """Validate all editions, and return the JSON output and a confirmation. Raise `InputError` with every problem."""
     from sim.cli.evidence_checks import validate_evidence_folder
-    from sim.common.parsing.files import display_path
     from sim.evidence.citations import iter_parameters
     from sim.evidence.history_loader import validate_history_files
     from sim.evidence.loader import load_evidence
@@ -202,7 +201,6 @@ def _validate_evidence_editions(seeds: Path | None) -> tuple[dict[str, Any], str
 
 def _build_evidence_overview(evidence: Evidence) -> tuple[dict[str, Any], list[Block]]:
     """Summarise the size and provenance of the evidence and list its names, as JSON data and as text."""
-    from sim.common.parsing.files import display_path
     from sim.evidence.citations import iter_parameters, list_country_and_power_evidence
     from sim.evidence.posture_levels import varies_between_runs
     from sim.output.inputs.evidence_lookup import list_evidence_entry_names

@@ -10,8 +10,8 @@ from typing import TYPE_CHECKING, Annotated
 
 import typer
 
-from sim.cli.output_folder import make_output_folder_option
 from sim.cli.terminal import TerminalProgressBar, print_json, print_warnings
+from sim.common.parsing.files import display_path
 from sim.errors import EXIT_OK
 from sim.pipeline.options import (
     DEFAULT_RESULTS_DIR,
@@ -23,6 +23,7 @@ from sim.pipeline.options import (
 )
 
 if TYPE_CHECKING:
+    from sim.common.storage.export import ExportFormat
     from sim.common.storage.studies import StoredStudy
 
 EXAMPLES = {
@@ -57,9 +58,13 @@ class ExportFormatChoice(StrEnum):
 def export_study_tables(
     study: StudyArgument = DEFAULT_STUDY,
     export_format: Annotated[
-        ExportFormatChoice, typer.Option("--format", metavar="FORMAT", help="csv, parquet, stata or excel.")
-    ] = ExportFormatChoice.csv,
-    folder: Annotated[Path | None, make_output_folder_option("Output folder. [default: ./STUDY-FORMAT]")] = None,
+        ExportFormatChoice | None,
+        typer.Option("--format", metavar="FORMAT", help="csv, parquet, stata or excel. [default: csv]"),
+    ] = None,
+    output: Annotated[
+        Path | None,
+        typer.Option("--output", "-o", metavar="PATH", help="Folder, or .xlsx workbook. [default: ./STUDY-FORMAT]"),
+    ] = None,
     tables: Annotated[
         list[str] | None, typer.Option("--table", metavar="NAME", help="Table to export (repeatable). [default: all]")
     ] = None,
@@ -88,20 +93,21 @@ def export_study_tables(
     For an interrupted sweep, the finished runs are exported. The same study always
     produces identical files.
     """
-    from sim.common.parsing.files import display_path
-    from sim.common.storage.export import has_main_tables
-    from sim.common.storage.output_files import check_output_folder
-    from sim.pipeline.saved.export import can_export_tables, export_tables
-    from sim.pipeline.saved.latest import StudyNeed, choose_study
+    from sim.common.storage.export import has_main_tables, is_workbook
+    from sim.pipeline.saved.export import can_export_tables, choose_export_format, export_tables
+    from sim.pipeline.saved.latest import find_named_study
     from sim.pipeline.saved.skipped_tables import add_skipped_tables
     from sim.policy.plugins import load_plugins
     from sim.studies.analysis.tables.tidy import TIDY_TABLE, add_tidy_table
 
     table_names = tables or []
-    need = StudyNeed("such table", partial(can_export_tables, names=table_names)) if table_names else None
+    results_dir = results or DEFAULT_RESULTS_DIR
     stored_study = _open_possibly_unfinished_study(
-        choose_study(study, results or DEFAULT_RESULTS_DIR, need, print_warnings)
+        find_named_study(study, results_dir, partial(can_export_tables, names=table_names))
     )
+    given_format: ExportFormat | None = export_format.value if export_format else None
+    target = output or Path(f"{stored_study.manifest.study}-{given_format or 'csv'}").absolute()
+    file_format = choose_export_format(target, given_format)
     with TerminalProgressBar(1, "reading the study", silent=json) as bar:
         add_skipped_tables(stored_study, bar.set_stage, table_names or None)
     if TIDY_TABLE in table_names:
@@ -109,18 +115,18 @@ def export_study_tables(
         stored_study, warnings = add_tidy_table(stored_study)
         print_warnings(warnings)
 
-    target = folder or Path(f"{stored_study.manifest.study}-{export_format.value}")
-    check_output_folder(target, "tables")
     if has_main_tables(stored_study) and not table_names and not json:
         print_warnings(["exporting all tables; for the main results only, use --table main --format excel"])
     with TerminalProgressBar(1, "reading the study", silent=json) as bar:
-        files = export_tables(stored_study, target, export_format.value, table_names, bar.set_stage)
+        files = export_tables(stored_study, target, file_format, table_names, bar.set_stage)
 
     if json:
-        print_json({"folder": str(target), "files": [path.name for path in files]})
+        print_json({"folder": display_path(files[0].parent), "files": [path.name for path in files]})
     else:
         for path in files:
             print(display_path(path))
+        if is_workbook(target):
+            return EXIT_OK
         if not table_names:
             print_warnings(_describe_first_tables(stored_study.table_names))
         elif TIDY_TABLE in table_names:
@@ -136,7 +142,6 @@ def _describe_first_tables(table_names: Collection[str]) -> list[str]:
 
 def _open_possibly_unfinished_study(folder: Path) -> StoredStudy:
     """Open a finished study, or the finished part of an interrupted sweep."""
-    from sim.common.parsing.files import display_path
     from sim.common.storage.studies import is_unfinished_sweep, open_study
 
     if not is_unfinished_sweep(folder):

@@ -8,8 +8,8 @@ from typing import TYPE_CHECKING, Annotated
 
 import typer
 
-from sim.cli.output_folder import make_output_folder_option
 from sim.cli.terminal import print_json, print_study_page, print_unwrapped_lines, print_warnings
+from sim.common.parsing.files import display_path
 from sim.errors import EXIT_OK, InputError
 from sim.pipeline.options import DEFAULT_RESULTS_DIR, DEFAULT_STUDY, ResultsOption, StudyArgument, make_cli_value_option
 
@@ -38,7 +38,10 @@ def tell_story_of_run(
     ] = None,
     details: Annotated[bool, typer.Option("--details", help="Also list the minor events.")] = False,
     no_figures: Annotated[bool, typer.Option("--no-figures", help="Do not draw the figure.")] = False,
-    output: Annotated[Path | None, make_output_folder_option("Folder for the figure. [default: STUDY/figures]")] = None,
+    output: Annotated[
+        Path | None,
+        typer.Option("--output", "-o", metavar="DIR", help="Folder for the figure. [default: STUDY/figures]"),
+    ] = None,
     results: ResultsOption = None,
     json: Annotated[bool, typer.Option("--json", help="Print the story and its events as JSON.")] = False,
 ) -> int:
@@ -52,11 +55,13 @@ def tell_story_of_run(
     "alignment.Japan < 0.5 and CHANGE(crises) > 0". Write a share as 0.004 or 0.4%.
     """
     from sim.cli.footer import format_story_footer
+    from sim.common.storage.output_files import refuse_file_name
     from sim.common.storage.studies import open_study
     from sim.output.story.story_page import RunStory
     from sim.output.terminal import render_story
     from sim.studies.analysis.runs.selection import select_run
 
+    refuse_file_name(output)
     stored = open_study(_find_or_create_study(study, results or DEFAULT_RESULTS_DIR, as_json=json))
     selected = select_run(stored, run, where, scenario)
     print_warnings(selected.notes)
@@ -67,37 +72,37 @@ def tell_story_of_run(
         print_warnings(["--output has no effect with --no-figures"])
     figure = None if no_figures else _save_figure(story, output or stored.path / "figures")
     if json:
-        print_json({"path": str(stored.path), "figure": figure and str(figure), **story.to_dict()})
+        print_json({"path": display_path(stored.path), "figure": figure and display_path(figure), **story.to_dict()})
     else:
         print_unwrapped_lines(format_story_footer(story, stored.path, figure, details=details))
     return EXIT_OK
 
 
-def _find_or_create_study(study: Path, results_dir: Path, *, as_json: bool) -> Path:
-    """Return the folder of the study. `latest` is the latest run or comparison, which is created if there is none."""
-    from sim.common.storage.studies import find_study_folder
+def _find_or_create_study(study: str, results_dir: Path, *, as_json: bool) -> Path:
+    """Return the folder of the study. For `latest`, a comparison is created if there is no run or comparison."""
+    from sim.common.storage.layout import is_study_folder
+    from sim.common.storage.studies import find_study_folder, list_latest_study_folders
     from sim.common.utils.quoting import format_shell_command
     from sim.scenario.files.search import find_scenario_files, resolve_built_in_name, suggest_scenario
     from sim.studies.analysis.runs.selection import KINDS_WITH_STORIES
 
-    scenario = str(study)
+    is_study_missing = not list_latest_study_folders(results_dir, KINDS_WITH_STORIES)
+    if study == DEFAULT_STUDY and is_study_missing and not is_study_folder(Path(study)):
+        return _compare_default_scenarios(results_dir.absolute(), as_json=as_json)
+    scenario = study
     try:
         folder = find_study_folder(study, results_dir, *KINDS_WITH_STORIES)
     except InputError:
-        if study == DEFAULT_STUDY:
-            return _compare_default_scenarios(results_dir, as_json=as_json)
         files = find_scenario_files()
         scenario = resolve_built_in_name(scenario)
         if scenario not in files and " " in scenario:  # a title
             scenario = suggest_scenario(scenario, files) or scenario
         if scenario not in files:
             raise
-        folder = study
+        folder = Path(study)
     if not folder.is_dir() and folder.suffix in ("", ".yaml", ".yml"):
         command = format_shell_command(["pactsim", "run", scenario, "--runs", "1"])
         raise InputError.at(study, f"is a scenario, not a saved study; to follow one run of it, use: {command}")
-    if study == DEFAULT_STUDY and (latest := find_study_folder(study, results_dir)) != folder:
-        print_warnings([f"{latest.name} keeps no events, so the latest run or comparison is used"])
     return folder
 
 

@@ -45,7 +45,7 @@ def open_workbook(path: Path, created: datetime) -> Iterator[Any]:
     from xlsxwriter.exceptions import FileCreateError
 
     try:
-        with Workbook(str(path), {"constant_memory": True, "tmpdir": str(path.parent)}) as workbook:
+        with Workbook(str(path), {"constant_memory": True, "tmpdir": str(path.parent), "use_zip64": True}) as workbook:
             workbook.set_properties({"title": path.stem, "created": created})
             yield workbook
     except FileCreateError as error:

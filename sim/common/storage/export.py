@@ -55,7 +55,7 @@ EXCEL_MAX_ROWS = 1_048_576
 
 def export_study(
     study: StoredStudy,
-    folder: Path,
+    target: Path,
     file_format: ExportFormat = "csv",
     tables: Sequence[str] = (),
     progress: Progress | None = None,
@@ -67,7 +67,7 @@ def export_study(
 
     Args:
         study: The study.
-        folder: Output folder, which is created if necessary.
+        target: Output folder, which is created if necessary; or a workbook, which needs no separate codebook.
         file_format: Format of the tables.
         tables: Names of the tables to export. By default, all that have rows.
         progress: Called before each table with a description, the number of tables done, and their total.
@@ -76,6 +76,7 @@ def export_study(
         The paths of the tables and the codebook.
     """
     _check_export_arguments(study, file_format, tables)
+    folder = target.parent if is_workbook(target) else target
     check_output_folder(folder, "tables")
     readers = [StudyTableExportReader(study, name) for name in tables or study.table_names]
     if not tables:
@@ -86,6 +87,13 @@ def export_study(
     if file_format == "stata":
         exported_names = {reader.name: make_stata_variable_names(reader.schema.names) for reader in readers}
     entries = build_codebook(study, {reader.name: reader.schema for reader in readers}, exported_names)
+
+    if is_workbook(target):
+        with stage_output_files(folder, "the tables") as staging:
+            shown_readers = _iter_tables_with_progress(readers, progress)
+            write_excel_workbook(staging / target.name, shown_readers, entries, _read_creation_time(study))
+        write_study_data_notice(study.manifest, folder)
+        return [target]
 
     with stage_output_files(folder, "the tables") as staging:
         files = _write_table_files(study, staging, file_format, _iter_tables_with_progress(readers, progress), entries)
@@ -99,6 +107,11 @@ def export_study(
     return [folder / name for name in (*files, "codebook.csv", "codebook.md")]
 
 
+def is_workbook(target: Path) -> bool:
+    """Return whether the target of an export names a workbook instead of a folder."""
+    return target.suffix.lower() == ".xlsx"
+
+
 def has_main_tables(study: StoredStudy) -> bool:
     """Return whether `main` selects the tables of a study's screen. A stored table of that name comes first."""
     kind = study.manifest.kind
@@ -106,15 +119,16 @@ def has_main_tables(study: StoredStudy) -> bool:
     return kind in KINDS_WITH_MAIN_TABLES and is_analysed and not study.has_table(MAIN_TABLES)
 
 
-def export_sheets(study: StoredStudy, folder: Path, file_format: ExportFormat, sheets: Sequence[Sheet]) -> list[Path]:
+def export_sheets(study: StoredStudy, target: Path, file_format: ExportFormat, sheets: Sequence[Sheet]) -> list[Path]:
     """Export the main tables as one workbook, or as a CSV file each. Their headings make a codebook unnecessary."""
+    folder = target.parent if is_workbook(target) else target
     check_output_folder(folder, "tables")
     if file_format == "excel" and sum(len(sheet.rows) for sheet in sheets) >= EXCEL_MAX_ROWS:
         raise InputError.at(MAIN_TABLES, "has too many rows for Excel; export it as csv")
     stem = f"{MAIN_TABLES}-{study.manifest.study.rpartition('-')[2]}"
     with stage_output_files(folder, "the tables") as staging:
         if file_format == "excel":
-            files = [f"{stem}.xlsx"]
+            files = [target.name if is_workbook(target) else f"{stem}.xlsx"]
             write_sheets_workbook(staging / files[0], sheets, _read_creation_time(study))
         else:
             files = [f"{stem}-{sheet.name.lower()}.csv" for sheet in sheets]

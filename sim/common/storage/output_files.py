@@ -4,15 +4,28 @@ from __future__ import annotations
 
 import os
 import secrets
+import shutil
 import sys
 from collections.abc import Iterable, Iterator
 from contextlib import contextmanager, suppress
 from pathlib import Path
 
+from sim.common.parsing.files import display_path
 from sim.common.storage.kept_copies import have_same_content, keep_copies
 from sim.common.utils.interrupts import stop_if_interrupted
 from sim.common.utils.retry import replace_file
 from sim.errors import InputError, RunFailed
+
+_TABLE_SUFFIXES = (".csv", ".tsv", ".xlsx", ".xls", ".ods", ".parquet", ".dta", ".json")
+_PICTURE_SUFFIXES = (".png", ".svg", ".pdf", ".jpg", ".jpeg", ".eps", ".tif", ".tiff")
+_FILE_SUFFIXES = (*_TABLE_SUFFIXES, *_PICTURE_SUFFIXES, ".txt", ".md", ".html", ".docx", ".zip")
+"""Only these mark a file, because a folder's name can have a dot too, as in `trust_0.3`."""
+
+
+def refuse_file_name(folder: Path | None, advice: str = "give a folder") -> None:
+    """Raise `InputError` if a new output folder is named like a file."""
+    if folder is not None and folder.suffix.lower() in _FILE_SUFFIXES and not folder.is_dir():
+        raise InputError.at(folder, f"is the name of a file, but several files are written; {advice}")
 
 
 def check_output_folder(path: Path, what: str) -> Path:
@@ -22,13 +35,18 @@ def check_output_folder(path: Path, what: str) -> Path:
         path: The folder.
         what: Its intended contents, for the error message.
     """
-    nearest_existing = next((folder for folder in (path, *path.absolute().parents) if folder.exists()), None)
-    if nearest_existing is None:  # only on Windows can the root of a path be absent
-        raise InputError.at(path, f"cannot save {what}: drive {path.absolute().drive} not found")
-    if not nearest_existing.is_dir():
-        raise InputError.at(path, f"cannot save {what}: {nearest_existing} is not a folder")
-    if not os.access(nearest_existing, os.W_OK | os.X_OK):
-        raise InputError.at(path, f"cannot save {what}: {nearest_existing} is not writable")
+    # Only a trial shows which names and rights a disk accepts. It is made aside, so it leaves nothing behind.
+    folder = Path(os.path.normpath(path.absolute()))
+    existing = next(filter(os.path.lexists, (folder, *folder.parents)), Path(folder.anchor))
+    trial = existing / f".{secrets.token_hex(4)}"
+    try:
+        if existing.is_file():
+            raise InputError.at(path, f"cannot save {what}: {display_path(existing)} is not a folder")
+        (trial / folder.relative_to(existing)).mkdir(parents=True)
+    except OSError as error:
+        raise InputError.at(path, f"cannot save {what}: {describe_os_error(error)}") from None
+    finally:
+        shutil.rmtree(trial, ignore_errors=True)
     return path
 
 
@@ -44,8 +62,9 @@ def check_output_file(path: Path, what: str, example: str) -> Path:
         raise InputError.at(path, f"is a folder; give a file name such as {example}")
     folder = path.absolute().parent
     if not folder.is_dir():
-        raise InputError.at(path, f"folder '{path.parent}' does not exist")
-    check_output_folder(folder, what)
+        raise InputError.at(path, f"folder '{display_path(path.parent)}' does not exist")
+    if not path.is_char_device():  # such as /dev/stdout
+        check_output_folder(folder, what)
     return path
 
 
@@ -128,7 +147,7 @@ def convert_write_errors(path: Path, what: str) -> Iterator[None]:
     try:
         yield
     except OSError as error:
-        raise RunFailed(f"{path}: {what} could not be written: {describe_os_error(error)}") from error
+        raise RunFailed(f"{display_path(path)}: {what} could not be written: {describe_os_error(error)}") from error
 
 
 def describe_os_error(error: OSError) -> str:

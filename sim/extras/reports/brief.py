@@ -13,18 +13,18 @@ from typing import TYPE_CHECKING
 
 from markupsafe import Markup, escape
 
+from sim.common.parsing.files import to_absolute_path
 from sim.common.schema.provenance import format_data_year
 from sim.common.schema.registry import get_figure_spec
 from sim.common.storage.output_files import write_output_file
-from sim.common.utils.local_paths import strip_local_paths_from_command
 from sim.common.utils.markdown import Markdown, format_markdown_bold, format_markdown_heading
 from sim.common.utils.messages import capitalize_first
 from sim.common.utils.page import Block, Section, format_markdown_page
-from sim.common.utils.quoting import format_shell_command
 from sim.errors import InputError
 from sim.evidence.loader import load_evidence
 from sim.extras.reports.inline_figures import render_lead_figure
 from sim.extras.reports.opening import Opening, build_opening, build_page_css, render_opening
+from sim.extras.reports.public_command import format_public_command
 from sim.extras.reports.question import compose_comparison_question
 from sim.extras.reports.templating import REPORT_PACKAGE, render_template
 from sim.output.plotting.figures.comparisons.votes import group_pact_votes_by_scenario
@@ -132,12 +132,13 @@ class ComparisonBrief:
         style = build_page_css("brief.css")
         return render_template(REPORT_PACKAGE, "brief.html.j2", brief=self, opening=opening, style=style)
 
-    def save(self, path: Path) -> list[Path]:
+    def save(self, path: str | Path) -> list[Path]:
         """Save the brief and return the paths written.
 
         A path that ends in `.md` or `.markdown` gives Markdown, with the chart in a PNG file beside it. Any other path
         gives HTML.
         """
+        path = to_absolute_path(path)
         if path.suffix.lower() not in MARKDOWN_SUFFIXES:
             write_output_file(path, self.html().encode())
             return [path]
@@ -196,4 +197,4 @@ def _format_repeat_command(results: StudyResults) -> str:
     manifest = results.manifest
     if not manifest.command or "agent" in manifest.options:
         return ""
-    return format_shell_command(strip_local_paths_from_command(manifest.command))
+    return format_public_command(manifest)

@@ -8,6 +8,7 @@ from typing import Annotated
 import typer
 
 from sim.cli.terminal import print_json, stdout_console
+from sim.common.parsing.files import display_path
 from sim.errors import EXIT_OK
 from sim.pipeline.options import DEFAULT_RESULTS_DIR, DEFAULT_STUDY, JsonOption, ResultsOption, StudyArgument
 
@@ -53,12 +54,12 @@ def summarise_comparison_for_brief(
                 "happens": page.happens,
                 "parts": page.parts,
                 "again": page.again,
-                "files": [str(path) for path in files],
+                "files": [display_path(path) for path in files],
             }
         )
     elif files:
         for path in files:
-            print(path)
+            print(display_path(path))
     else:
         _print_markdown(page.markdown())
     return EXIT_OK

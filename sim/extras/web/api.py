@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 
 from sim.api.options import to_optional_path
 from sim.api.reporter import LoggingProgressReporter
+from sim.common.parsing.files import to_absolute_path
 from sim.common.storage.output_files import check_output_file
 from sim.common.storage.studies import StoredStudy, find_study_folder, open_study
 from sim.common.utils.keywords import check_keywords
@@ -38,11 +39,10 @@ def brief(study: Study | str | Path, path: str | Path | None = None) -> Comparis
     """
     from sim.extras.reports.brief import build_brief_from_study
 
-    if path is not None:
-        check_output_file(Path(path), "the brief", "brief.html")
+    file = None if path is None else check_output_file(to_absolute_path(path), "the brief", "brief.html")
     page = build_brief_from_study(_get_stored_study(study))
-    if path is not None:
-        page.save(Path(path))
+    if file is not None:
+        page.save(file)
     return page
 
 
@@ -85,11 +85,12 @@ def explore(
     from sim.extras.web.explorer.publish import write_explorer_page
 
     stored_study = _get_stored_study(study)
+    output = to_absolute_path(path)
     reporter = LoggingProgressReporter(progress)
     with reporter.progress_bar(1, "reading the study") as bar:
         evidence = load_evidence(to_optional_path(seeds))
         files = write_explorer_page(
-            stored_study, Path(path), evidence, reporter.warn, bar.set_stage, address, runtime, to_optional_path(words)
+            stored_study, output, evidence, reporter.warn, bar.set_stage, address, runtime, to_optional_path(words)
         )
     return files[0]
 
@@ -97,5 +98,5 @@ def explore(
 def _get_stored_study(study: Study | str | Path) -> StoredStudy:
     """Return the stored form of a study that is given as an object, a path or a name."""
     if isinstance(study, str | Path):
-        return open_study(find_study_folder(Path(study), DEFAULT_RESULTS_DIR, "compare"))
+        return open_study(find_study_folder(study, DEFAULT_RESULTS_DIR, "compare"))
     return study.store

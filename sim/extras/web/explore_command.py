@@ -9,6 +9,7 @@ from typing import Annotated
 import typer
 
 from sim.cli.terminal import TerminalProgressBar, print_json, print_warnings
+from sim.common.parsing.files import display_path
 from sim.errors import EXIT_OK
 from sim.pipeline.options import (
     DEFAULT_RESULTS_DIR,
@@ -100,7 +101,7 @@ def write_interactive_page(
 
 def _print_files(files: Iterable[Path], *, as_json: bool) -> None:
     if as_json:
-        print_json({"files": [{"path": str(path), "bytes": path.stat().st_size} for path in files]})
+        print_json({"files": [{"path": display_path(path), "bytes": path.stat().st_size} for path in files]})
     else:
         for path in files:
-            print(f"{path} ({path.stat().st_size / 1e3:.0f} kB)")
+            print(f"{display_path(path)} ({path.stat().st_size / 1e3:.0f} kB)")

@@ -19,12 +19,14 @@ def closed(monkeypatch: pytest.MonkeyPatch) -> Callable[[Path], None]:
     """A function that makes a folder appear read-only. File permissions would not work when the tests run as root."""
 
     def close(folder: Path) -> None:
-        real = os.access
+        real = Path.mkdir
 
-        def access(path: Any, mode: int) -> bool:
-            return real(path, mode) and not (mode & os.W_OK and Path(path).is_relative_to(folder))
+        def mkdir(path: Path, *args: Any, **kwargs: Any) -> None:
+            if path.is_relative_to(folder):
+                raise PermissionError(errno.EACCES, os.strerror(errno.EACCES))
+            real(path, *args, **kwargs)
 
-        monkeypatch.setattr("sim.common.storage.output_files.os.access", access)
+        monkeypatch.setattr(Path, "mkdir", mkdir)
 
     return close
 
@@ -45,7 +47,7 @@ def test_read_only_folder_is_bad_input(
     ):
         result = run_cli(*words)
         assert (result.code, result.out) == (2, "")
-        assert result.err.endswith(f"{study} is not writable\n"), result.err
+        assert "cannot save" in result.err, result.err
     assert {path.name for path in study.rglob("*")} == before
 
 

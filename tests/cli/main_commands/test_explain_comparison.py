@@ -192,7 +192,7 @@ def test_the_hint_of_a_refusal_repeats_the_comparisons_runs(run_cli, tmp_path):
     assert len(lines) <= 30
 
 
-def test_latest_is_the_latest_study_that_has_what_is_asked_for(run_cli, tmp_path):
+def test_latest_passes_over_an_explanation_that_lacks_what_is_asked_for(run_cli, tmp_path):
     result = run_cli("compare", "status_quo", "tariffs_rise", "--set", "add+=Cambodia", *QUICK)
     assert "Isolate:" not in result.out  # scenarios must share their countries
     (comparison,) = tmp_path.glob("results/compare-*")
@@ -200,10 +200,9 @@ def test_latest_is_the_latest_study_that_has_what_is_asked_for(run_cli, tmp_path
     for command in ("plot --figure overview --format svg", "export --table comparison", "results --outcome crises"):
         result = run_cli(*command.split())
         assert result.code == 0
-        assert f"{comparison.name} is used" in " ".join(result.err.split())
+        assert comparison.name[-8:] in result.out
     plain = run_cli("export")
     assert "effect_parts.csv" in plain.out
-    assert comparison.name in plain.err
 
 
 def test_the_hint_passes_over_a_sentence_without_a_number(run_cli, tmp_path):
@@ -260,14 +259,16 @@ def test_latest_may_be_a_threshold(run_cli):
     assert "status_quo_varied" in explanation["path"]
 
 
-def test_latest_passes_over_an_unfinished_sweep_and_a_plain_explanation(run_cli, tmp_path):
+def test_latest_does_not_pass_over_an_unfinished_sweep(run_cli, tmp_path):
     run_cli("compare", "status_quo", "tariffs_rise", *QUICK)
     run_cli("explain", "latest", "Japan", "--no-figures")
     (tmp_path / "results/sweep-killed-00000000").mkdir()
     (tmp_path / "results/sweep-killed-00000000/unfinished.json").write_text("{}", encoding="utf-8")
     run_cli("explain", "status_quo", "Japan", *QUICK)
-    assert "comparison.csv" in run_cli("export", "--table", "comparison").out
-    assert "why.svg" in run_cli("plot", "--figure", "why", "--format", "svg").out
+    for command, kind in (("export --table comparison", "compare"), ("plot --figure why", "explain")):
+        message = " ".join(run_cli(*command.split()).err.split())
+        assert "latest: is sweep-killed-00000000" in message
+        assert f"the last study that does is {kind}-" in message
 
 
 def test_setting_the_runs_of_a_saved_study_gets_a_note(run_cli):

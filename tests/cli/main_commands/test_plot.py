@@ -111,5 +111,5 @@ def test_bad_selection_writes_nothing(plot: RunCli, figures: Path, options: str,
 def test_latest_passes_over_an_explanation_to_draw_an_outcome(plot: RunCli, figures: Path) -> None:
     sim.explain("status_quo", "JPN", replicates=4, workers=1).to_folder(figures.parents[1], figures=False)
     result = plot("latest --outcome trust.Japan --format svg")
-    assert "has no outcomes to draw" in result.err
+    assert result.code == 0
     assert [path.name for path in figures.iterdir()] == ["trust-JPN.svg"]

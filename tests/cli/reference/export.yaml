@@ -2,7 +2,7 @@
 takes:
 - '[STUDY] [default: latest]'
 - '--format FORMAT [default: csv]'
-- '-o, --output DIR [default: ./STUDY-FORMAT]'
+- '-o, --output PATH [default: ./STUDY-FORMAT]'
 - '--table NAME [default: all]'
 - --levers FILE
 - '--results DIR [default: results]'

@@ -160,16 +160,31 @@ def test_full_export_names_the_main_tables_first(run_cli, simulated) -> None:
 
 
 @pytest.mark.parametrize(
-    ("command", "name", "n_notes"),
+    "command",
     [
-        ("export --table levels", "Mine.XLSX", 1),
-        ("export --table levels", "trust_0.3", 0),
-        pytest.param("plot --figure sides", "fig.png", 1, marks=pytest.mark.release),
-        pytest.param("story", "fig.png", 1, marks=pytest.mark.release),
+        "export --table levels -o levels.csv",
+        "export --format csv -o memo.xlsx",
+        "export --table main --table levels -o memo.xlsx",
+        "plot -o fig.png",
+        "story -o fig.png",
     ],
 )
-def test_name_of_a_file_is_used_as_a_folder_with_a_note(run_cli, compared, command, name, n_notes) -> None:
-    result = run_cli(*command.split(), str(compared.folder), "-o", name)
-    assert result.code == 0, result.err
-    assert Path(name).is_dir()
-    assert result.err.count("-o takes a folder") == n_notes
+def test_name_of_a_file_never_becomes_a_folder(run_cli, compared, tmp_path, command) -> None:
+    result = run_cli(*command.split(), str(compared.folder))
+    assert result.code == 2
+    assert "give a folder" in " ".join(result.err.split())
+    assert not list(tmp_path.iterdir())
+
+
+@pytest.mark.parametrize(("table", "sheet"), [("levels", "levels"), ("main", "Countries")])
+def test_export_writes_the_workbook_that_is_named(run_cli, compared, tmp_path, table, sheet) -> None:
+    assert run_cli("export", str(compared.folder), "--table", table, "-o", "Memo.XLSX").out == "Memo.XLSX\n"
+    assert sim.open_study(compared.folder).export("own.xlsx", tables=table) == [tmp_path / "own.xlsx"]
+    assert {path.name for path in tmp_path.iterdir()} == {"Memo.XLSX", "own.xlsx", "PACTSIM_NOTICE.txt"}
+    for name in ("Memo.XLSX", "own.xlsx"):
+        assert len(pd.read_excel(name, sheet, engine="calamine")) > 5
+
+
+def test_folder_may_have_a_dot(run_cli, compared) -> None:
+    assert run_cli("export", str(compared.folder), "--table", "levels", "-o", "trust_0.3").code == 0
+    assert Path("trust_0.3/levels.csv").is_file()

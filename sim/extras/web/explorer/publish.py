@@ -10,13 +10,13 @@ from urllib.parse import quote, urljoin, urlsplit
 import numpy as np
 from numpy.typing import NDArray
 
+from sim.common.schema.repeating import used_own_evidence
 from sim.common.storage.output_files import check_output_file, write_output_file
 from sim.common.storage.studies import StoredStudy
-from sim.common.utils.local_paths import strip_local_paths_from_command
 from sim.common.utils.messages import Message, join_list, join_sentences
-from sim.common.utils.quoting import format_shell_command
 from sim.errors import InputError
-from sim.evidence.loader import Evidence
+from sim.evidence.loader import Evidence, load_evidence
+from sim.extras.reports.public_command import format_public_command
 from sim.extras.reports.question import compose_scenario_question
 from sim.extras.web.explorer.belief_answers import (
     MIN_VIEW_WORLDS,
@@ -54,6 +54,7 @@ from sim.output.shared.beliefs import (
     list_significant_parameters,
 )
 from sim.output.shared.phrases import get_great_power_names
+from sim.pipeline.saved.rerun import OTHER_EVIDENCE
 from sim.studies.analysis.loader import load_stored_study_results
 from sim.studies.analysis.results import StudyResults
 from sim.studies.analysis.runs.selection import select_run
@@ -121,6 +122,7 @@ def write_explorer_page(
         The paths of the files written.
     """
     check_explorer_supports_study(study)
+    _check_evidence_belongs_to_study(study, evidence)
     check_output_file(output, "the page", "explorer.html")
     image_path = output.with_suffix(".png")
     link = None if address is None else _build_published_urls(address, image_path)
@@ -129,7 +131,7 @@ def write_explorer_page(
     progress("reading the runs", 0, 1)
     results = load_stored_study_results(study)
     worlds = StoredWorldTrajectories(study)
-    data = build_explorer_and_dashboard_data(results, evidence, words)
+    data = build_explorer_and_dashboard_data(results, evidence, words, is_public=True)
 
     subsets = WorldSubsetAnalyser(results, worlds)
     has_enough_worlds = len(subsets.replicates) >= BELIEF_STEPS * MIN_VIEW_WORLDS
@@ -163,7 +165,7 @@ def write_explorer_page(
         arrays,
         link=link,
         rests=_describe_model_assumptions(results, worlds),
-        command=format_shell_command(strip_local_paths_from_command(results.manifest.command)),
+        command=format_public_command(results.manifest),
         runtime=runtime,
         model=encode_base85(bundle),
     )
@@ -174,6 +176,16 @@ def write_explorer_page(
     for path, content in files.items():
         write_output_file(path, content)
     return list(files)
+
+
+def _check_evidence_belongs_to_study(study: StoredStudy, evidence: Evidence) -> None:
+    """Raise `InputError` unless the evidence is the study's, or today's version of the built-in evidence."""
+    if evidence.fingerprint == study.manifest.seeds_fingerprint:
+        return
+    if used_own_evidence(study.manifest):
+        raise InputError.at(study.path, OTHER_EVIDENCE)
+    if evidence.fingerprint != load_evidence().fingerprint:
+        raise InputError.at(study.path, "was not made with this evidence; omit --evidence (seeds= in Python)")
 
 
 def _build_published_urls(address: str, image_path: Path) -> PublishedPageUrls:
