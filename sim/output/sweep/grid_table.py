@@ -8,7 +8,7 @@ from functools import partial
 from itertools import chain, groupby, pairwise
 from typing import NamedTuple
 
-from sim.common.utils.formatting import MISSING_VALUE
+from sim.common.utils.formatting import MISSING_VALUE, NOT_MODELLED
 from sim.common.utils.text_table import RowStyle, TextTable
 from sim.output.compare.answer.parts import MARKS_LEGEND, UNCLEAR_MARK, UNCLEAR_NOTE
 from sim.output.compare.answer.rows import format_effect
@@ -51,8 +51,8 @@ class _Column(NamedTuple):
         if self.factor is None:
             return row.format_level(self.cell)
         change = row.find_change(self.factor, self.cell)
-        text = MISSING_VALUE
-        if change:
+        text = NOT_MODELLED if row.omission else MISSING_VALUE
+        if change and not row.omission:
             text = format_effect(row.selected.outcome, change) if marks_zero else change.text
         return text if text.endswith(UNCLEAR_MARK) else f"{text} "  # so that the digits of a column line up
 

@@ -11,6 +11,7 @@ from numpy.typing import NDArray
 from sim.output.compare.answer.parts import Change
 from sim.output.sweep.outcomes import SweptOutcome
 from sim.output.sweep.summary_parts import BASELINE, Cell, SweepFactor, SweepRow
+from sim.studies.analysis.caveats import describe_omission
 from sim.studies.analysis.results import Row, StudyResults
 from sim.studies.sweeps.overview import BASELINE_TABLE, CHANGES_TABLE, COUNTRIES_TABLE, SCENARIO_NUMBER
 from sim.studies.sweeps.results.grid_axes import SweepGridAxis, read_sweep_grid
@@ -101,6 +102,9 @@ class SweepRowReader:
         if summary.empty and len(own := selected.select_frame(self.results, COUNTRIES_TABLE)):
             frames[BASELINE] = own
             means[self._locate(own)] = own["baseline"] + own["difference"]
+        if not self.results.is_modelled(selected):
+            means[...] = np.nan
+            frames = [frame[:0] for frame in frames]
         void = [name for name in self.results.scenarios if selected.is_void(self.results, name)]
         changes = np.full((len(frames), len(_STATISTICS), *shape), np.nan)
         for position, frame in enumerate(frames):
@@ -111,7 +115,8 @@ class SweepRowReader:
         if len(frames[BASELINE]):
             baselines = np.full(shape, np.nan)
             baselines[self._locate(frames[BASELINE])] = frames[BASELINE]["baseline"]
-        return SweepRow(selected, label, means, changes, baselines=baselines)
+        row = SweepRow(selected, label, means, changes, baselines=baselines)
+        return replace(row, omission=describe_omission(self.results, selected, is_identical=row.is_identical))
 
     def read_selected(self, selected: SweptOutcome) -> SweepRow:
         """Return the row of an outcome that a comparison lacks, with enough decimals to show how it varies."""

@@ -163,7 +163,7 @@ def has_causes(results: StudyResults, selected: ScopedOutcome) -> bool:
 def is_worth_explaining(results: StudyResults, focus: Focus) -> bool:
     """Return whether `explain` would do more than repeat an effect: split it by cause, by place or by change."""
     selected = focus.selected
-    if lacks_defenders(results.manifest.facts, selected.outcome, selected.scope):
+    if lacks_defenders(results.manifest.facts, selected.outcome, selected.scope) or not results.is_modelled(selected):
         return False
     has_places = selected.scope == ALL and selected.outcome.across != "only"
     return has_causes(results, selected) or has_places or count_changes(results.manifest) > 1

@@ -22,6 +22,8 @@ NO_MOVES = Message("no country differs clearly from the baseline")
 
 _DIRECTIONS = translatable({1: "closer to {hub} than in the baseline", -1: "further from {hub} than in the baseline"})
 
+_LEVELS_AFTER_LIST = translatable("{clause} ({country}: alignment {after}, instead of {before})")
+
 _MIN_SHARE_OF_CONQUEST = 0.4
 """Ratio of the change in conquests to that in alignment from which conquest, a move of about 1.5, explains most."""
 
@@ -49,7 +51,9 @@ def is_moved_by_membership(move: Change, more_members: float) -> bool:
     return by_membership / move.difference >= _MIN_SHARE_OF_MEMBERSHIP
 
 
-def describe_moves(results: StudyResults, moves: Mapping[str, Change], *, max_named: int = MAX_NAMED_MOVERS) -> str:
+def describe_moves(
+    results: StudyResults, moves: Mapping[str, Change], *, max_named: int = MAX_NAMED_MOVERS, with_levels: bool = True
+) -> str:
     """Name the largest movers, given by country code, with the levels of the first in each direction. Empty if none."""
     ranked = sorted(moves, key=lambda code: -abs(moves[code].difference))
     groups: dict[int, list[str]] = {}
@@ -61,9 +65,14 @@ def describe_moves(results: StudyResults, moves: Mapping[str, Change], *, max_na
         named = [format_country_name(results, code) for code in group if code in ranked[:max_named]]
         if not named:
             continue
-        named[0] = _add_levels(named[0], moves[group[0]])
+        is_majority = len(group) > max(max_named, len(results.manifest.facts.countries) / 2)
+        is_list = len(named) > 1 and not is_majority
+        first = moves[group[0]]
+        levels = {"after": format_fixed_decimals(first.after), "before": format_fixed_decimals(first.before)}
+        if with_levels and not is_list:
+            named[0] = Message("{country} (alignment {after}, instead of {before})", country=named[0], **levels)
         words = {"direction": Message(_DIRECTIONS[sign], **get_great_power_names(results)), "count": str(len(group))}
-        if len(group) > max(max_named, len(results.manifest.facts.countries) / 2):
+        if is_majority:
             clause = Message("most countries are {direction}, led by {country}", country=named[0], **words)
         elif len(group) > len(named):
             clause = Message("{count} countries are {direction}, led by {country}", country=join_list(named), **words)
@@ -71,14 +80,7 @@ def describe_moves(results: StudyResults, moves: Mapping[str, Change], *, max_na
             clause = Message("{countries} are {direction}", countries=join_list(named), **words)
         else:
             clause = Message("{countries} is {direction}", countries=named[0], **words)
+        if with_levels and is_list:  # the levels would interrupt the list
+            clause = Message(_LEVELS_AFTER_LIST, clause=clause, country=named[0], **levels)
         clauses.append(clause)
     return join_semicolons(clauses)
-
-
-def _add_levels(country: str, move: Change) -> str:
-    return Message(
-        "{country} (alignment {after}, instead of {before})",
-        country=country,
-        after=format_fixed_decimals(move.after),
-        before=format_fixed_decimals(move.before),
-    )

@@ -53,6 +53,7 @@ _HEADLINE_NAMES = translatable(
         ("members.end", "country"): "{owner} chance of being a pact member in {year}",
         ("minilaterals.end", "country"): "{owner} number of minilateral memberships in {year}",
         ("nuclear.end", "country"): "{owner} chance of having nuclear weapons in {year}",
+        ("posture.pact.end", "country"): "{owner} chance of being a pact member in {year}",
         ("trust.end", "country"): "{owner} trust in {hub} in {year}",
     }
 )

@@ -22,6 +22,7 @@ def build_changes_section(results: StudyResults, screen: Sequence[str]) -> Secti
     changes = context.list_policies() + context.list_details() + describe_study_holds(manifest)
     changes += describe_calibration_modes(manifest.modes, partial(label_path, manifest))
     changes += describe_replaced_ranges(manifest.replaced_ranges, partial(label_path, manifest))
+    changes += context.list_remedies()
     return Section("", ["\n".join(change for change in changes if not is_printed(change, screen))])
 
 

@@ -14,6 +14,7 @@ from matplotlib.transforms import ScaledTranslation
 from sim.common.schema.tables import CONQUERED
 from sim.common.utils.formatting import MINUS, SMALLEST_MOVE, format_fixed_decimals, format_year, truncate_text
 from sim.output.compare.answer.build import warn_of_few_runs
+from sim.output.compare.answer.context import build_context
 from sim.output.compare.answer.moves import MIN_RELIABLE_RUNS, describe_moves
 from sim.output.plotting.charts import EDGE_COORDS, FigureLayout, add_text_annotation, format_year_axis, spread_labels
 from sim.output.plotting.colours import POSTURE_COLOURS
@@ -83,7 +84,7 @@ def plot_country_paths(results: StudyResults, *, countries: Sequence[str] = ()) 
         height=n_rows * ((n_slots + n_caption_lines) * _LABEL_HEIGHT + _HEADING_AND_AXIS_HEIGHT),
         width=_WIDTHS[n_columns],
     )
-    layout.figure.has_changes = True
+    layout.figure.has_changes = layout.figure.has_caveats = True
     lowest = min(0.0, *(panel.means[codes].min().min() for panel in panels))
     limits = (lowest - 0.14 * (1 - lowest), 1 + 0.08 * (1 - lowest))  # with room for the texts at both ends
     grid = layout.figure.add_gridspec(n_rows, n_columns)
@@ -109,8 +110,7 @@ def _state_moves(results: StudyResults, panels: Sequence[PathsPanel], codes: Seq
     if len(results.scenarios) != 2 or not results.is_comparison:
         return ""
     moves = {code: move for code, move in panels[1].moves.items() if code in {*codes} - panels[1].conquered}
-    opening = "As offered, in" if len(panels) > 2 else "In"
-    return f"{opening} {results.last_year}, {describe_moves(results, moves)}" if moves else ""
+    return f"In {results.last_year}, {describe_moves(results, moves, with_levels=False)}" if moves else ""
 
 
 def _write_notes(results: StudyResults, panels: Sequence[PathsPanel], codes: Sequence[str]) -> str:
@@ -119,12 +119,12 @@ def _write_notes(results: StudyResults, panels: Sequence[PathsPanel], codes: Seq
     year = results.last_year
     if any(code in panel.moves for panel in panels for code in codes):
         if results.is_comparison:
-            notes += f" Colours and “Effect”: clear differences from {baseline} in {year}."
+            notes += f" Colours: clear effects in {year}."
         else:  # the pact as offered is compared with nothing
-            notes += f" Colours and “Effect”: clear differences in {year} if all join, against no pact."
+            notes += f" Colours: clear effects in {year} if all join, against no pact."
     elif results.is_comparison and results.world_count >= MIN_RELIABLE_RUNS:
         notes += f" In {year}, no country shown clearly differs from {baseline} by {SMALLEST_MOVE} or more."
-    return " ".join([notes, *warn_of_few_runs(results)])
+    return " ".join([notes, *build_context(results).list_caveats(), *warn_of_few_runs(results)])
 
 
 def _write_caption(panel: PathsPanel, codes: Sequence[str]) -> str:
