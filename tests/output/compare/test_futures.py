@@ -177,7 +177,8 @@ def test_figure_screen_and_page_name_the_same_mover(attack: sim.Comparison) -> N
         country = attack.manifest.country(sizes.idxmax())
         assert abs(read_captions(find_panel(figure, country))[index]) == round(sizes.max(), 2)
         (sentence,) = (line for line in page["say"]["lines"] if line.startswith(f"In {LAST}, where Taiwan {name}"))
-        levels = re.search(rf"{country} \(alignment (\S+), instead of (\S+)\)", sentence.replace("\N{MINUS SIGN}", "-"))
+        pattern = rf"{country}(?: \(|: )alignment (\S+), instead of (\S+)\)"
+        levels = re.search(pattern, sentence.replace("\N{MINUS SIGN}", "-"))
         assert float(levels[1]) - float(levels[2]) == pytest.approx(sign * sizes.max(), abs=0.0101)
         assert sentence in screen
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from dataclasses import replace
 from pathlib import Path
 from typing import Any
@@ -126,7 +127,7 @@ def test_imposed_pact_leads_with_defenders_and_crises() -> None:
     first, second, *rest = read_headline(sim.compare("status_quo", "jimbo_view", **SMALL)).sentences
     assert first.startswith("The share of clashes to 2034 that defenders win is ")
     assert second.startswith("The number of crises to 2034 is ")
-    assert "Australia (alignment" not in " ".join(rest)
+    assert not re.search(r"Australia( \(|: )alignment", " ".join(rest))
 
 
 @pytest.mark.slow
