@@ -106,7 +106,7 @@ def test_subtitle_says_what_grey_lines_were_compared_with() -> None:
     short = {**SIZE, "until": 2028, "quick": True}
     # A run has no baseline, so the grey lines of the pact as offered do not mean "no effect".
     subtitle = sim.run("asian_nato", **short).figure("paths").texts[1].get_text()
-    assert "clear differences in 2028 if all join, against no pact" in " ".join(subtitle.split())
+    assert "clear effects in 2028 if all join, against no pact" in " ".join(subtitle.split())
     # Countries move over time even if the scenarios are equal.
     study = sim.compare("status_quo", {"name": "copy", "extends": "status_quo"}, **short)
     assert "no country shown clearly differs from “Status quo”" in study.figure("paths").texts[1].get_text()
