@@ -14,5 +14,5 @@ description: >-
   2024).
 extends: status_quo
 policies:
-  - {id: japan, type: tariff, start: 2027, change: 12.5, coverage: 34%, countries: [JPN]}
-  - {id: korea, type: tariff, start: 2027, change: 10, coverage: 34%, countries: [KOR]}
+  - {id: japan, type: tariff, start: 2027, change: 12.5, sector: cars, coverage: 34%, countries: [JPN]}
+  - {id: korea, type: tariff, start: 2027, change: 10, sector: cars, coverage: 34%, countries: [KOR]}

@@ -64,10 +64,16 @@ def define_level_rule(field: str) -> OverlapRule:
     return OverlapRule(text, ((field, select_largest),), later_holds=True, states_level=True)
 
 
-def define_factor_rule(field: str, subject: str = "", *, states_level: bool = True) -> OverlapRule:
+def define_multiple_rule(field: str) -> OverlapRule:
+    """Return the rule of a level that is a multiple of the usual one."""
+    text = f"{_LATER_HOLDS} With equal starts or a condition, their values of {field} multiply."
+    return OverlapRule(text, ((field, math.prod),), later_holds=True, states_level=True)
+
+
+def define_factor_rule(field: str, subject: str) -> OverlapRule:
     """Return the rule of a factor."""
     text = f"Their values of {field} multiply: 2 and 1.5 give 3."
-    return OverlapRule(text, ((field, math.prod),), subject, states_level=states_level)
+    return OverlapRule(text, ((field, math.prod),), subject)
 
 
 def define_sum_rule(field: str, subject: str = "", *, states_level: bool = False) -> OverlapRule:

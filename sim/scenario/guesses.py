@@ -24,6 +24,8 @@ GUESSES: Mapping[str, str] = {
     "pact": "formal_pact",
     "members": "invited",
     "trust": "hub_trust",
+    "defence_spending": "defence_effort",
+    "defense_spending": "defence_effort",
 }
 """The stored spelling of each guess. `resolve_key` says where each one applies."""
 
@@ -42,8 +44,8 @@ def resolve_key(path: Sequence[str | int], parameters: Collection[str] = ()) -> 
             is_guess = "pact" not in registry()
         case ["policies", str(policy_type), "members"]:
             is_guess = registry().get(str(resolve_key(("policies", policy_type)))) is FormalPact
-        case ["countries", _, *section, "trust"] if section in ([], [WHAT_IF]):
-            is_guess = "trust" not in parameters
+        case ["countries", _, *section, "trust" | "defence_spending" | "defense_spending"]:
+            is_guess = section in ([], [WHAT_IF]) and path[-1] not in parameters
         case _:
             is_guess = False
     return GUESSES[str(path[-1])] if is_guess else path[-1]

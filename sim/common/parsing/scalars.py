@@ -18,7 +18,6 @@ FOOTNOTE_PATTERN = r"(?<=[\w%])\s*(?:\[\w{1,3}\]|[*†‡§¶]+)$"
 _BOOLEANS = {"true": True, "yes": True, "on": True, "false": False, "no": False, "off": False}
 _NUMBER = r"[-+]?\d+(?:\.\d*)?"
 _PERCENTAGE = re.compile(rf"({_NUMBER})\s*%")
-_YEARS = re.compile(rf"({_NUMBER})\s*years?", re.IGNORECASE)
 _PART_OF_YEAR = re.compile(r"1\s*/\s*([1-9]\d{0,3})")
 _GROUPED_THOUSANDS = re.compile(r"[-+]?\d{1,3}(?:([ _'\u00a0\u2009\u202f\u2019])\d{3}(?:\1\d{3})*|(?:,\d{3}){2,})")
 _AMBIGUOUS_COMMA = re.compile(r"([-+]?[1-9]\d{0,2}),(\d{3})")  # a thousands separator or a decimal comma
@@ -27,6 +26,17 @@ _DOTTED_DATE = re.compile(r"(\d\d?)\.(\d\d?)\.(\d{4})")
 
 _FRACTION_UNITS = ("share", "signed_share", "signed share", "probability", "ratio", "relative", "multiplier")
 """Units in which 50% is 0.5."""
+
+UNIT_WORDS = {
+    "years": "years",
+    "points": "points",
+    "points a year": "points",
+    "billion_usd": "billion",
+    "billion_intl_usd": "billion",
+    "thousand_persons": "thousand",
+    "km": "km",
+}
+"""The word that may follow a number, by unit, as in `0.5 points`."""
 
 
 def to_builtin_types(value: Any) -> Any:
@@ -81,8 +91,11 @@ def coerce_scalar(value: Any, kind: ScalarKind, unit: str) -> Any:
     if _GROUPED_THOUSANDS.fullmatch(text) or (kind == "int" and _AMBIGUOUS_COMMA.fullmatch(text)):
         digits = re.sub(r"[^-+\d]", "", text)
         return int(digits) if math.isfinite(float(digits)) else value
-    if kind == "float" and unit == "years" and (years := _YEARS.fullmatch(text)):
-        return float(years[1])
+    if kind != "bool" and text.startswith("+") and re.fullmatch(_NUMBER, text):
+        return coerce_scalar(float(text), kind, unit)
+    word = UNIT_WORDS.get(unit, "").removesuffix("s")
+    if kind == "float" and word and (amount := re.fullmatch(rf"({_NUMBER})\s*{word}s?", text, re.IGNORECASE)):
+        return float(amount[1])
     if kind == "float" and unit == "years" and (part := _PART_OF_YEAR.fullmatch(text)):
         return 1 / int(part[1])
     if kind == "float" and (percentage := _PERCENTAGE.fullmatch(text)):

@@ -23,6 +23,7 @@ class YamlNode:
         notes: On the root of a scenario, warnings about how it was read.
         alias: The key as it was written, if that was an alias of the stored parameter name.
         text: An unquoted scalar as it was written, such as `+0.1`; empty if the node does not come from YAML text.
+        is_resolved: Whether Pactsim stored or generated it, so that its meaning is not in doubt.
     """
 
     value: Any
@@ -33,6 +34,7 @@ class YamlNode:
     notes: tuple[str, ...] = ()
     alias: str = ""
     text: str = field(default="", compare=False)
+    is_resolved: bool = field(default=False, compare=False)
 
     @property
     def is_mapping(self) -> bool:
@@ -105,6 +107,12 @@ def yaml_node_from_data(data: Any, address: SourceLocation) -> YamlNode:
         return YamlNode(value, None, False, address, address)
 
     return convert(to_builtin_types(data))
+
+
+def replace_in_tree(tree: YamlNode, **changes: Any) -> YamlNode:
+    """Return a tree in which all nodes have other attributes."""
+    children = tree.children and {key: replace_in_tree(child, **changes) for key, child in tree.children.items()}
+    return replace(tree, children=children, **changes)
 
 
 def copy_yaml_tree_without_node(tree: YamlNode, path: Sequence[str]) -> YamlNode:

@@ -12,6 +12,7 @@ from dataclasses import dataclass, field, replace
 from functools import cache, cached_property
 from typing import Any
 
+from sim.common.schema.migrations.scenarios import STRENGTH_TYPES
 from sim.common.schema.tables import CONQUERED
 from sim.extras.classroom.deck import ROUNDS_SET_DATES, ActionCard, ClassroomGameMaterials, policy_has_countries_field
 from sim.extras.classroom.rollout import ScoredClassroomSimulation, simulate_classroom_game_points
@@ -307,7 +308,11 @@ def _clip_policies_to_years(policies: Sequence[PolicyEntry], first: int, last: i
     for policy in policies:
         start = int(policy["start"])
         end = int(policy.get("end") or last)
-        if start > last or end < first:
+        if policy["type"] in STRENGTH_TYPES:  # in this round it would start together with those that have replaced it
+            alike = [other for other in policies if other["type"] == policy["type"]]
+            later = [other for other in alike if start < int(other["start"]) <= first]
+            start = max([start, *(int(other.get("end") or last) + 1 for other in later)])
+        if start > min(last, end) or end < first:
             continue
         if start < first and policy["type"] == "credibility_shock":
             continue  # A shock happens once, in the round in which it starts.

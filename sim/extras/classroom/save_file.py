@@ -21,6 +21,7 @@ from sim.common.parsing.yaml_reader import parse_yaml, read_yaml
 from sim.common.parsing.yaml_tree import YamlNode
 from sim.common.parsing.yaml_writer import QuotingDumper
 from sim.common.schema.manifest import MODEL_VERSION
+from sim.common.schema.migrations.scenarios import FORMAT_COMMENT
 from sim.common.storage.output_files import convert_write_errors, write_atomically
 from sim.common.utils.hashing import normalize_newlines
 from sim.errors import (
@@ -163,6 +164,7 @@ def render_game_save_file(path: Path, game: SaveFileGameSection, snapshot: Round
     text = (
         FILE_HEADER.format(name=path.name)
         + VERSION_LINE.format(version=program_version())
+        + FORMAT_COMMENT
         + snapshot.scenario
         + _dump_yaml({"game": game.model_dump(mode="json", exclude_none=True)})
     )

@@ -5,21 +5,19 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass
 from functools import cached_property
-from statistics import median
 
-from sim.common.parsing.scalars import is_fraction_unit, is_percent_unit
-from sim.common.parsing.table_numbers import has_plus_sign
+from sim.common.parsing.scalars import is_fraction_unit
+from sim.common.parsing.table_numbers import has_plus_sign, read_scale
+from sim.common.parsing.unit_check import PlausibleSizes
 from sim.evidence.loader import Evidence
 from sim.evidence.records import MeasurementUnit
 from sim.scenario.country_table.cells import advise_on_relative_change, has_percent_sign
 from sim.scenario.country_table.columns import label_parameter_unit
 from sim.scenario.country_table.header import CellError, ParameterColumn
-from sim.scenario.validation.unit_warnings import LARGE_PERCENTAGE, is_too_small_for_percent
+from sim.scenario.validation.units import SIGNED_UNITS, find_plausible_sizes
 
 _TROOP_UNIT = "thousand_persons"
 _SCALED_UNITS = ("billion_usd", "billion_intl_usd", "km")
-_REFUSAL_FACTOR = 100
-"""A size that differs from the country's own by this factor was probably written in another unit."""
 _WARNING_FACTOR = 30
 
 
@@ -54,19 +52,18 @@ class EnteredNumber:
             CellError: The number is out of bounds, or almost certainly not what the user means.
         """
         self._check_bounds()
-        is_signed = has_plus_sign(self.text)
-        if is_signed and self._unit.minimum >= 0:
+        if has_plus_sign(self.text) and self._unit.name not in SIGNED_UNITS:
             raise CellError(f"'{self.text}' looks like an increase; {advise_on_relative_change(self.column.name)}")
-        distance = f"{self.number:g} is far from the default, {self.default:g} (unit: {self._label})"
-        if self._is_in_another_unit():
-            raise UnitError(f"{distance}; convert it to that unit, or use --set if it is meant")
         if has_percent_sign(self.text):
-            distance = ""  # the unit is explicit
+            return ""
+        if self.column.in_percent:
+            doubt = PlausibleSizes("%", low=1).explain_doubt(100 * self.number)
         else:
-            self._check_percentage()
-        if is_signed:
-            return f"'{self.text}' replaces {self.default:g}; {advise_on_relative_change(self.column.name)}"
-        return f"{distance}; check the unit" if distance and self._is_doubtful() else ""
+            doubt = find_plausible_sizes(self.column.name, self.known, self.evidence).explain_doubt(self.number)
+        if doubt and not read_scale(self.text):
+            raise UnitError(doubt)
+        distance = f"{self.number:g} is far from the default, {self.default:g} (unit: {self._label})"
+        return f"{distance}; check the unit" if self._is_doubtful() else ""
 
     @cached_property
     def _unit(self) -> MeasurementUnit:
@@ -102,38 +99,13 @@ class EnteredNumber:
             raise CellError(f"{message} (unit: {self._label}); {advise_on_relative_change(self.column.name)}")
         raise CellError(f"{message} (unit: {self._label})")
 
-    def _is_in_another_unit(self) -> bool:
-        if self._unit.name == _TROOP_UNIT:
-            # Troops may leave, and a country without any may get a garrison as large as the others.
-            return self._exceeds_all(10) or (self._exceeds_own(_REFUSAL_FACTOR) and self._exceeds_all(2))
-        if self._unit.name in _SCALED_UNITS:
-            return (any(self.known) and self._exceeds_own(_REFUSAL_FACTOR)) or self._is_below_own(_REFUSAL_FACTOR)
-        return False
-
     def _is_doubtful(self) -> bool:
         """Return whether the number may be in another unit, although it could also be an extreme what-if."""
         if self._unit.name == _TROOP_UNIT:  # in persons or in millions
-            return (self.number >= 1 and self._exceeds_own(_REFUSAL_FACTOR)) or self._is_below_own(500)
+            return (self.number >= 1 and self._exceeds_own(100)) or self._is_below_own(500)
         if self._unit.name in _SCALED_UNITS:
             return self._exceeds_own(_WARNING_FACTOR) or self._is_below_own(_WARNING_FACTOR)
         if self._exceeds_own(_WARNING_FACTOR) and self._exceeds_all(3):
             return not (is_fraction_unit(self._unit.name) and abs(self.number) <= 1)
         # A small share is an ordinary way to switch something off.
         return not is_fraction_unit(self._unit.name) and self._is_below_own(_WARNING_FACTOR)
-
-    def _check_percentage(self) -> None:
-        if self.column.in_percent and 0 < abs(self.number) < 0.01:
-            written = 100 * self.number
-        elif is_percent_unit(self._unit.name) and self._looks_like_fraction():
-            written = self.number
-        else:
-            return
-        advice = f"write {100 * written:g} for {100 * written:g}%, or {written:g}% if so small a value is meant"
-        raise UnitError(f"{written:g} looks like a fraction, but the column is in per cent; {advice}")
-
-    def _looks_like_fraction(self) -> bool:
-        if abs(self.default) < 1:
-            return self._is_below_own(_WARNING_FACTOR)
-        if min(self._observed) < 0:  # a change, which may have either sign
-            return 0 < abs(self.number) < (1 if median(map(abs, self._observed)) >= LARGE_PERCENTAGE else 0.1)
-        return is_too_small_for_percent(self.number, self.column.name, self.evidence)

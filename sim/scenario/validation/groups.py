@@ -19,7 +19,6 @@ from sim.policy.builtin import find_policy_class
 from sim.scenario.files.inheritance import get_yaml_list_values
 from sim.scenario.models import MEMBERSHIP_KEYS
 from sim.scenario.names.country_resolvers import build_evidence_resolver, select_groups
-from sim.scenario.validation.value_warnings import describe_group_exceptions
 
 
 def list_group_members(group: str, tree: YamlNode, evidence: Evidence) -> list[str]:
@@ -144,7 +143,6 @@ def copy_values_to_members(group: str, tree: YamlNode, evidence: Evidence, codes
     if shared is None or not shared.is_mapping:
         return tree  # validation reports anything but a mapping
     tree = copy_yaml_tree_without_node(tree, ("countries", group))
-    left_out: dict[str, list[str]] = {}
     if codes:
         resolver = _build_resolver([code for code in evidence.countries if code in codes], tree, evidence)
     else:
@@ -158,13 +156,7 @@ def copy_values_to_members(group: str, tree: YamlNode, evidence: Evidence, codes
             own = tree.get(("countries", code, WHAT_IF, name)) or tree.get((*keys, name))
             if own is None:
                 tree = insert_yaml_node(tree, (*keys, name), new)
-            elif own.data != new.data:
-                left_out.setdefault(name, []).append(code)
-    notes = [
-        f"{shared.key_location}: {describe_group_exceptions(group, name, members, evidence)}"
-        for name, members in left_out.items()
-    ]
-    return replace(tree, notes=(*tree.notes, *notes))
+    return tree
 
 
 def remove_own_value(tree: YamlNode, section: str, code: str, name: str) -> YamlNode:

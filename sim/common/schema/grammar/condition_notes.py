@@ -8,6 +8,7 @@ from dataclasses import dataclass, field
 from typing import NamedTuple
 
 from sim.common.parsing.scalars import is_fraction_unit, is_percent_unit
+from sim.common.parsing.unit_check import PlausibleSizes
 from sim.common.schema.grammar.condition_names import YEAR, RunValue, StepValue
 from sim.common.schema.grammar.conditions import IS_FALSE, IS_TRUE, Combination, Condition, ValueTest
 from sim.common.schema.outcomes import SIDE_COLUMNS
@@ -47,12 +48,16 @@ class ConditionSetting:
 
 
 class Doubt(NamedTuple):
-    """How a test is read, and what to write instead. A scenario file is refused for a doubt that `is_mistake`."""
+    """How a test is read, and what to write instead.
+
+    A condition is refused for a doubt that `is_mistake`, and a newly typed one also for a doubt that `is_ambiguous`.
+    """
 
     reading: str
     advice: str = ""
     replacement: str | None = None
     is_mistake: bool = False
+    is_ambiguous: bool = False
 
     def __str__(self) -> str:
         advice = self.advice or (f"did you mean '{self.replacement}'?" if self.replacement else "")
@@ -85,11 +90,8 @@ def _is_share_for_percentage(test: ValueTest, _: Condition, setting: ConditionSe
     value, number = test.value, test.comparison.value
     if test.has_percent_sign or not is_percent_unit(value.unit) or (isinstance(value, RunValue) and value.is_change):
         return None
-    if not 0 < number < _SMALLEST_LIKELY_PERCENTAGE.get(value.column.name, 0):
-        return None
-    reading = f"{test.name} is in per cent, so {number:g} means {number:g}%"
-    advice = f"write {100 * number:g}%, or {number:g}% if that is meant"
-    return Doubt(reading, advice, is_mistake=value.column.unit == "percent")  # no country's share is that small
+    doubt = PlausibleSizes(value.unit, _SMALLEST_LIKELY_PERCENTAGE.get(value.column.name, 0)).explain_doubt(number)
+    return Doubt(f"{test.name} is in per cent, so {doubt}", is_ambiguous=True) if doubt else None
 
 
 def _is_year_within_year(test: ValueTest, condition: Condition, setting: ConditionSetting) -> Doubt | None:

@@ -3,7 +3,8 @@
 A manifest, or the plan of an unfinished sweep, records its format version:
 
 1. Has no `format_version` key and no model version (`law`). Both are taken to be 1.
-2. The current format.
+2. Its scenarios follow earlier rules, which `scenarios` describes.
+3. The current format.
 
 If a change to stored data would make the current program misread it, increase `FORMAT_VERSION`, add a function to
 `MIGRATIONS`, and add a set of small studies to the tests of released formats. A new key with a default needs no new
@@ -22,10 +23,11 @@ from pathlib import Path
 from types import MappingProxyType
 from typing import Any
 
+from sim.common.schema.migrations.scenarios import migrate_scenarios
 from sim.errors import InputError, InputProblem, SourceLocation
 from sim.version import program_version
 
-FORMAT_VERSION = 2
+FORMAT_VERSION = 3
 FORMAT_VERSION_KEY = "format_version"
 
 _RETIRED_FIELDS = {"formal_pact": ("exit_price", "notice"), "burden_demand": ("penalty",)}
@@ -48,7 +50,9 @@ def _migrate_from_format_1(content: JsonObject) -> JsonObject:
     return {"law": 1, **content}
 
 
-MIGRATIONS: Mapping[int, Callable[[JsonObject], JsonObject]] = MappingProxyType({1: _migrate_from_format_1})
+MIGRATIONS: Mapping[int, Callable[[JsonObject], JsonObject]] = MappingProxyType(
+    {1: _migrate_from_format_1, 2: migrate_scenarios}
+)
 """For each old format version, the function that converts a manifest or plan to the next version."""
 
 

@@ -18,6 +18,7 @@ from sim.scenario.models import Scenario
 from sim.scenario.names.lookup import find_evidence_value
 from sim.scenario.names.setting_paths import resolve_setting
 from sim.scenario.overrides.relative import RELATIVE_OPERATORS
+from sim.scenario.validation.ambiguity import is_input_typed
 
 RANGE_SEPARATOR = ":"
 VALUES_SYNTAX = "LOW:HIGH, LOW:HIGH:STEP or a list such as 0,10,25"
@@ -51,6 +52,7 @@ class VaryArgument:
         name: The path as it was typed, without a prefix or an operator.
         scenario: The name of the only scenario in which it is varied; empty for all.
         operator: The character before the equals sign of a relative change; otherwise empty.
+        is_default: Whether `values` is the default range, which the user has not typed.
     """
 
     path: str
@@ -59,6 +61,7 @@ class VaryArgument:
     name: str = ""
     scenario: str = ""
     operator: str = ""
+    is_default: bool = False
 
     @classmethod
     def parse(cls, text: str, scenarios: Sequence[Scenario], sources: Sequence[object] = ()) -> VaryArgument:
@@ -101,21 +104,17 @@ class VaryArgument:
             self.reject(f"needs at least two values: {VALUES_SYNTAX}; to fix one value, use --set")
         return items
 
-    def list_warnings(self, scenarios: Sequence[Scenario]) -> list[str]:
-        """Return warnings about values that may have been meant differently: as increases, or as thousands."""
+    def reject_unclear_commas(self, scenarios: Sequence[Scenario]) -> None:
+        """Raise an `InputError` if a comma may separate thousands or decimals, instead of values."""
         text = self.values or ""
-        warnings = []
-        gives_changes = bool(self.operator) or self.path.endswith(".change")
-        if re.search(r"(^|[,:\[])\s*\+[\d.]", text) and not gives_changes:
-            warnings.append(f"{self.location.file} gives the values themselves, not increases; to add them, use +=")
-        if re.fullmatch(r"\d{1,3}(,\d{1,3})+", text):
-            numbers = [int(item) for item in text.split(",")]
-            is_ordered = numbers in (sorted(numbers), sorted(numbers, reverse=True))
-            has_thousands = re.search(r",\d{3}", text) and (not is_ordered or self._is_in_thousands(scenarios))
-            if has_thousands or (not is_ordered and len(numbers) % 2 == 0):
-                advice = "write numbers without thousands separators, and decimals with a point"
-                warnings.append(f"{self.location.file} has the values {join_words(text.split(','))}; {advice}")
-        return warnings
+        if not (re.fullmatch(r"\d{1,3}(,\d{1,3})+", text) and is_input_typed()):
+            return
+        numbers = [int(item) for item in text.split(",")]
+        is_ordered = numbers in (sorted(numbers), sorted(numbers, reverse=True))
+        has_thousands = re.search(r",\d{3}", text) and (not is_ordered or self._is_in_thousands(scenarios))
+        if has_thousands or (not is_ordered and len(numbers) % 2 == 0):
+            advice = "write numbers without thousands separators, and decimals with a point"
+            self.reject(f"is ambiguous; {advice}, or write [{text}] for the values {join_words(text.split(','))}")
 
     def _is_in_thousands(self, scenarios: Sequence[Scenario]) -> bool:
         parameters = (find_evidence_value(self.path.split("."), scenario.evidence) for scenario in scenarios)

@@ -14,6 +14,9 @@ import { answeredBeliefs, state } from "./state.js";
 
 const BASELINE_FILE = "my_baseline.yaml";
 
+/** Tells the file from earlier downloads, which the commands migrate. */
+const FORMAT_COMMENT = "Format 3";
+
 /** Text that needs no quotation marks, unless it is one of the words that YAML reads as a Boolean or as null. */
 const PLAIN_TEXT = /^[a-z](?:[\w -]*\w)?$/i;
 const RESERVED_WORDS = /^(?:y|n|yes|no|on|off|true|false|null)$/i;
@@ -74,15 +77,51 @@ function withTypedNames(section) {
 }
 
 /**
+ * Return a number or a range with its unit, if the commands might refuse it as ambiguous without one.
+ * @param {any} value
+ * @param {[number, number, string] | undefined} check The smallest and the largest plausible size, and the unit.
+ * @returns {any}
+ */
+function withUnit(value, check) {
+  if (value?.constructor === Object) return { ...value, value: withUnit(value.value, check) };
+  if (typeof value !== "number" || !value || !check) return value;
+  const [low, high, unit] = check;
+  if (low <= Math.abs(value) && Math.abs(value) <= high) return value;
+  const [number, suffix] = unit === "relative" ? [100 * value, "%"] : [value, unit];
+  return number.toFixed(12).replace(/\.?0+$/, "") + suffix;
+}
+
+/**
+ * Return a part of a scenario in which no number is ambiguous.
+ * @param {any} part
+ * @param {string} path Its path, in which a policy is named by its type.
+ * @returns {any}
+ */
+function withUnits(part, path) {
+  const { plausible } = data.controls;
+  if (Object.hasOwn(plausible, path)) return withUnit(part, plausible[path]);
+  if (part?.constructor !== Object) return part;
+  /** @param {string} key */
+  const toPath = (key) => {
+    if (path === "set_parameter" && key === "value") return part.parameter;
+    return key === "what_if" ? path : [path, key].filter(Boolean).join(".");
+  };
+  return Object.fromEntries(Object.entries(part).map(([key, value]) => [key, withUnits(value, toPath(key))]));
+}
+
+/**
  * Format a scenario as a YAML file that the commands accept.
  * @param {Scenario} scenario
  * @param {Phrase[]} comments One per line.
  * @param {string[]} table The lines of a country table.
  */
-export function toYaml({ policies = [], countries, ...settings }, comments = [], table = []) {
-  const typedPolicies = policies.map((policy) =>
-    policy.type === "set_parameter" ? { ...policy, parameter: toTypedPath(String(policy.parameter)) } : policy,
-  );
+export function toYaml({ policies = [], ...sections }, comments = [], table = []) {
+  const { countries, ...settings } = withUnits(sections, "");
+  const typedPolicies = policies
+    .map((policy) => withUnits(policy, policy.type))
+    .map((policy) =>
+      policy.type === "set_parameter" ? { ...policy, parameter: toTypedPath(String(policy.parameter)) } : policy,
+    );
   const lines = [
     ...comments.map((comment) => `# ${toEnglish(comment).replace(CONTROL_CHARACTERS, " ")}`.trimEnd()),
     ...Object.entries(settings).map(formatEntry),
@@ -112,10 +151,11 @@ function resolveBaseline() {
 /**
  * Format an argument of `--set`. A range needs quotation marks, and keeps only the keys that hold its numbers.
  * @param {string} path
- * @param {ParameterValue} entry
+ * @param {ParameterValue | string} entry
  */
 function formatSetting(path, entry) {
   if (typeof entry === "number") return `${path}=${entry}`;
+  if (typeof entry === "string") return `"${path}=${entry}"`;
   const { low, value, high, unclipped } = entry;
   return `"${path}=${toFlowYaml(unclipped ? { low, value, high, unclipped } : { low, value, high })}"`;
 }
@@ -127,7 +167,9 @@ function formatSetting(path, entry) {
  */
 function formatCommand(baseline, scenario) {
   const runs = state.seat ? data.worlds : data.fullWorlds;
-  const settings = listAssumptions().map(({ path, value }) => ` --set ${formatSetting(toTypedPath(path), value)}`);
+  const settings = listAssumptions().map(
+    ({ path, value }) => ` --set ${formatSetting(toTypedPath(path), withUnits(value, path))}`,
+  );
   if (runs !== data.controls.defaultRuns) settings.unshift(` --replicates ${runs}`);
   return `pactsim compare ${baseline} ${quoteFileName(scenario)}${settings.join("")}`;
 }
@@ -159,7 +201,7 @@ export async function formatScenarioFiles() {
     comments.push("The command uses all runs; the page uses those that match your answers.");
   const changes = describeChanges().map((change) => `- ${toEnglish(change)}`);
   if (changes.length) comments.push("", "Changes:", ...changes, "");
-  comments.push(toEnglish(describeStamp()));
+  comments.push(toEnglish(describeStamp()), FORMAT_COMMENT);
 
   const { seat } = state;
   const scenario = seat ? seatScenario(seat.country, seat.choices) : currentScenario();

@@ -3,6 +3,7 @@
 import { listChangedParameters } from "./assumptions.js";
 import { byId, setText } from "./dom.js";
 import { describeError } from "./engine.js";
+import { upgradeLinkedScenario } from "./link-upgrade.js";
 import { restoreOriginal } from "./live-results.js";
 import { message } from "./messages.js";
 import { getDefaultValue, getParameter, setParameter } from "./scenario.js";
@@ -18,7 +19,9 @@ import { readFragment } from "./url.js";
  */
 function parseScenario(text) {
   if (!text) return undefined;
-  return /^[{"]/.test(text) ? JSON.parse(text) : text;
+  const scenario = /^[{"]/.test(text) ? JSON.parse(text) : text;
+  if (typeof scenario === "object" && Number(readFragment().get("format")) < 4) upgradeLinkedScenario(scenario);
+  return scenario;
 }
 
 /**
@@ -35,6 +38,7 @@ function parseLegacyScenario(params, key) {
     const isChanged = /^(countries|parameters)\./.test(path) && Number(value) !== getDefaultValue(path);
     if (isChanged) setParameter(scenario, path, Number(value));
   }
+  upgradeLinkedScenario(scenario);
   return scenario;
 }
 
