@@ -8,11 +8,8 @@ from contextlib import suppress
 import numpy as np
 
 from sim.errors import InputError
-from sim.policy.base import find_policy_index
-from sim.policy.builtin import Tariff
 from sim.scenario.loader import override_resolved_scenario
 from sim.scenario.models import Scenario
-from sim.scenario.overrides.relative import OPERATIONS
 from sim.studies.sweeps.design import DimensionColumn, SweepDesignPoints, SweepDimension
 
 
@@ -54,29 +51,6 @@ def select_extreme_points(dimensions: Sequence[SweepDimension], points: SweepDes
     if numbers:
         selected.update(_find_extreme_points(np.sum(numbers, axis=0)))
     return sorted(selected)
-
-
-def select_points_with_equal_sectors(
-    base: Scenario, dimensions: Sequence[SweepDimension], points: SweepDesignPoints
-) -> set[int]:
-    """Return the first and the last point at which a varied `coverage` equals that of each other tariff."""
-    coverages = {index: policy.coverage for index, policy in enumerate(base.policies) if isinstance(policy, Tariff)}
-    varied = {}
-    for dimension, column in zip(dimensions, points.columns, strict=True):
-        match dimension.get_path(base.name).split("."):
-            case ["policies", name, "coverage"] if dimension.applies_to(base.name) and column.dtype != object:
-                if (index := find_policy_index(name, base.policies)) in coverages:
-                    own = coverages[index]
-                    values = OPERATIONS[dimension.operator](own, column) if dimension.operator else column
-                    varied[index] = np.where(np.isnan(column), own, values)
-
-    selected = set()
-    for index, values in varied.items():
-        for other, other_values in (coverages | varied).items():
-            is_equal = np.isclose(values, other_values, rtol=0, atol=1e-12) & (values > 0) & (values < 1)
-            if other != index and is_equal.any():
-                selected.update(np.flatnonzero(is_equal)[[0, -1]].tolist())
-    return selected
 
 
 def _find_extreme_points(column: DimensionColumn) -> list[int]:
