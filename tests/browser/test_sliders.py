@@ -8,6 +8,9 @@ from urllib.parse import quote
 import pytest
 from explorer_browser import evaluate, load_explorer, open_tab, serve_with_native_engine, wait_until_refined
 
+from sim.scenario.loader import load_scenario
+from sim.scenario.schedule import apply_policies_to_neutral_levers, build_time_grid
+
 pytestmark = pytest.mark.browser
 
 TRUST = "countries.JPN.hub_trust"
@@ -103,3 +106,32 @@ def test_tariff_on_china_has_its_own_slider(address, page):
     assert "winners probably gain more" in explorer.locator("body").text_content()
     explorer.locator("#slider-challenger-tariff").fill("23")
     assert read_tariffs() == [(None, None, 10)]
+
+
+def test_old_link_keeps_its_meaning_and_its_download_is_accepted(address, page, tmp_path):
+    sector = {"type": "tariff", "start": 2027, "change": 0.5, "coverage": 0.3, "countries": ["KOR"]}
+    policies = [
+        {"type": "tariff", "start": 2027, "rate": 0.5, "exempt": {"ally": 1}},
+        {"type": "coercion", "start": 2027, "strength": 2},
+        {"type": "coercion", "start": 2028, "strength": 3},
+        {"type": "troop_change", "start": 2027, "change": 3},
+        sector,
+        sector,
+    ]
+    explorer = load_explorer(page(), address)
+    countries = {"JPN": {"export_share_challenger": 0.5}}
+    old = {**evaluate(explorer, "startingScenario()"), "policies": policies, "countries": countries}
+    link = f"{address}#change={quote(json.dumps(old))}&only=countries.JPN.export_share_challenger&format=2"
+    explorer = load_explorer(page(), link)
+    wait_until_refined(explorer)
+    with explorer.expect_download() as download:
+        evaluate(explorer, "byId('save').click()")
+    download.value.save_as(tmp_path / "mine.yaml")
+
+    scenario = load_scenario(tmp_path / "mine.yaml")
+    levers = apply_policies_to_neutral_levers(scenario.policies, build_time_grid(scenario.evidence, scenario))
+    assert levers.coercion[:3].tolist() == [1, 2, 6]
+    tariff, _, _, troops, first, second, _ = scenario.policies
+    assert (tariff.rate, tariff.exempt, troops.change) == (0.5, {"ally": 1, "pact": 0}, 3)
+    assert (first.change, first.sector) == (0.5, second.sector)
+    assert scenario.countries == countries

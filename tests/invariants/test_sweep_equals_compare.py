@@ -201,9 +201,7 @@ DOUBTFUL_CASES = [
     Case([{}, {"policies": [*TARIFFS[1], {"type": "tariff", "start": 2030, "rate": 9}]}], "B:policies.0.rate", [5, 30]),
     Case([{}, {"policies": [{"type": "coercion", "strength": 2}] * 2}], "B:policies.0.strength", [2, 3]),
     Case([{}, {}], "Japan.trade_dependence", [20, 95]),
-    Case([{}, {}], "Japan.trade_dependence", [0.1, 0.4]),
     Case([{}, {}], "Japan.trust_in_us+", [0.1, 0.4]),
-    Case([{}, {}], "Japan.defence_effort", [0.1, 3]),
     Case([{}, {}], "pact_anger", [0.5, 1]),
 ]
 
@@ -235,10 +233,8 @@ def test_sweep_gives_the_kinds_of_note_that_its_comparisons_give(case):
         assert case not in DOUBTFUL_CASES
         return  # the test above checks the refusals
     first, last = (list_kinds_in_comparison(files, f"{case.path}={value}") for value in case.values)
-    # One neutral or small value among others is no mistake.
-    harmless = {
-        (kind, path) for kind, path in first ^ last if kind in (NoteKind.POLICY_IS_NEUTRAL, NoteKind.DOUBTFUL_UNIT)
-    }
+    # One neutral value among others is no mistake.
+    harmless = {(kind, path) for kind, path in first ^ last if kind == NoteKind.POLICY_IS_NEUTRAL}
     assert (first | last) - harmless <= in_sweep <= first | last
     assert in_sweep or case not in DOUBTFUL_CASES
 

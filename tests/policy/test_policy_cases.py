@@ -24,5 +24,6 @@ def test_every_built_in_type_has_an_entry():
 def test_entry_has_the_cases_that_the_overlap_rule_needs(kind):
     rule, case = get_overlap_rule(CLASSES[kind]), POLICY_CASES[kind]
     assert rule, f"give {CLASSES[kind].__name__} a `_sim_overlap`"
-    assert case.level_lever or not rule.later_holds, f"give {kind} a `level_lever` in {TABLE}"
+    has_countries = "countries" in CLASSES[kind].model_fields
+    assert case.level_lever or not (rule.later_holds and has_countries), f"give {kind} a `level_lever` in {TABLE}"
     assert case.rivals or rule != LATER_HOLDS, f"give {kind} `rivals` in {TABLE}"

@@ -17,10 +17,9 @@ from sim.common.storage.study_writer import add_tables_to_study
 FORMATS = range(1, FORMAT_VERSION + 1)
 
 
-def test_every_format_has_sample_studies_and_a_migration() -> None:
-    assert {path.name for path in Path(__file__).parent.glob("format_*")} == {
-        f"format_{number}.tar.xz" for number in FORMATS
-    }
+def test_every_earlier_format_has_sample_studies_and_a_migration() -> None:
+    samples = {path.name for path in Path(__file__).parent.glob("format_*")}
+    assert samples >= {f"format_{number}.tar.xz" for number in FORMATS[:-1]}
     assert [*MIGRATIONS] == [*FORMATS][:-1]
 
 

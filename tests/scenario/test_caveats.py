@@ -36,7 +36,6 @@ def policies(*entries: str) -> str:
 @pytest.mark.parametrize(
     ("text", "expected"),
     [
-        (policies(f"{{{PACT}}}", "{type: tariff, rate: 40, exempt: {ally: 0.5}}"), "exempt: {ally: 0.5, pact: 0.5}"),
         (policies("{type: tariff, rate: 10, exempt: {ally: 1}, countries: [AUS, JPN]}"), "rates of Japan (13.1%)"),
         (policies("{type: tariff, rate: 0, exempt: {ally: 0.5}, when: serious_crisis}"), "exempt pay more than"),
         (policies(f"{{{PACT}, end: 2032}}"), "formal_pact.end ends only the offer"),
@@ -61,7 +60,6 @@ def policies(*entries: str) -> str:
         (policies(EXIT, "{type: burden_demand, start: 2030, target: 5}"), "has left the region by 2030"),
         (policies("{type: treaty_offer, countries: [JPN, IND]}"), "there is a treaty with Japan already"),
         (policies("{type: decision, country: IND, posture: ally}"), "'ally' needs a treaty, and India has none"),
-        ("countries: {allies: {trust_in_us: 0.9}, JPN: {trust_in_us: 0.2}}", "trust_in_us does not apply to Japan:"),
         ("countries: {KOR: {like: JPN}}", "replaces the built-in South Korea"),
     ],
 )
@@ -107,8 +105,8 @@ def test_a_policy_counts_by_its_days_or_says_that_it_holds_for_whole_steps(name:
     assert all(map(np.array_equal, weeks, years)) == ("from the start of 2030 to the end of 2031" in warnings)
 
 
-def test_the_group_of_allies_is_refused_as_a_posture_with_both_postures_suggested() -> None:
-    with pytest.raises(InputError, match=r"\{ally: 100%, pact: 100%\}"):
+def test_the_group_of_allies_is_refused_as_a_posture_with_the_posture_suggested() -> None:
+    with pytest.raises(InputError, match=r"\{ally: 100%\}"):
         load(policies("{type: tariff, rate: 40, exempt: {allies: 1}}"))
 
 

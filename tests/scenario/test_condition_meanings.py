@@ -153,7 +153,6 @@ QUARTERS = {"step": 0.25, "horizon": 2032}
         ("while: posture == ally or pact", WITH_PACT, "write 'member'"),
         ("while: year == 2030", QUARTERS, "write 'year >= 2030 and year < 2031'"),
         ("when: year > 2030", QUARTERS, "write 'year >= 2031'"),
-        ("while: defence_spending < 0.02", {}, "write 2%"),
         ("when: member", {}, "has no effect: 'member' never holds, as no pact is offered"),
         ("when: member.all == 1", WITH_PACT, "never holds, as a pact is offered only to AUS, JPN, PHL"),
         ("when: member, countries: [India]", WITH_PACT, "has no effect"),

@@ -53,14 +53,14 @@ def test_other_comments_are_not_taken_for_countries(text: str) -> None:
 @pytest.mark.parametrize(
     ("column", "row", "scenario", "words"),
     [
-        ("hub_troops", "Australia,2500", "status_quo", "far from the default, 0.313"),
-        ("hub_troops", "Singapore,250", "status_quo", "far from the default, 0.229"),
-        ("hub_troops", "Japan,5000", "status_quo", "far from the default"),
-        ("gdp", "Brunei,15500", "whole_theatre", "far from the default"),
-        ("gdp", "Japan,4.1", "status_quo", "far from the default"),
-        ("gdp", "Korea,1300", "history_1951", "far from the default, 1.3"),
-        ("defence_effort", "Indonesia,0.008", "status_quo", "looks like a fraction"),
-        ("trade_dependence", "Japan,0.4", "status_quo", "looks like a fraction"),  # by chance the value of 1951
+        ("hub_troops", "Australia,2500", "status_quo", "looks like another unit"),
+        ("hub_troops", "Singapore,250", "status_quo", "looks like another unit"),
+        ("hub_troops", "Japan,5000", "status_quo", "looks like another unit"),
+        ("gdp", "Brunei,15500", "whole_theatre", "looks like another unit"),
+        ("gdp", "Japan,4.1", "status_quo", "looks like another unit"),
+        ("gdp", "Korea,1300", "history_1951", "looks like another unit"),
+        ("defence_effort", "Indonesia,0.008", "status_quo", "is ambiguous"),
+        ("trade_dependence", "Japan,0.4", "status_quo", "is ambiguous"),  # by chance the value of 1951
         ("median_age", "Japan,+5", "status_quo", "median_age+="),
         ("trade_dependence", "Japan,+10%", "status_quo", "trade_dependence+="),
         ("trust_in_us", "Japan,-0.1", "status_quo", "trust_in_us+="),
@@ -87,9 +87,8 @@ def test_mistaken_cell_is_refused(column: str, row: str, scenario: str, words: s
         ("hub_troops", "TWN", "30", "check the unit"),
         ("hub_troops", "JPN", "0.055", "check the unit"),
         ("other_threat", "JPN", "45", "check the unit"),
-        ("defence_effort", "JPN", "141", "check the unit"),
         ("median_age", "JPN", "0.5", "check the unit"),
-        ("working_age_change", "JPN", "+5", "working_age_change+="),
+        ("working_age_change", "JPN", "+5", ""),
     ],
 )
 def test_possible_value_is_used_with_a_warning_if_doubtful(column: str, country: str, text: str, warning: str) -> None:
@@ -158,7 +157,7 @@ def test_export_of_a_past_edition_is_read_by_a_present_scenario(year: int) -> No
 def test_edited_cell_in_the_export_of_a_past_edition_is_still_checked() -> None:
     table = sim.countries("history_1990")
     table.loc["JPN", "trade_dependence_us"] = 0.3
-    with pytest.raises(InputError, match=r"JPN.trade_dependence_us\): 0.3 looks like a fraction") as caught:
+    with pytest.raises(InputError, match=r"JPN.trade_dependence_us\): 0.3 is ambiguous") as caught:
         sim.load_scenario("status_quo", countries=table)
     assert len(caught.value.problems) == 1
 

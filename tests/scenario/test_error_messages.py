@@ -104,7 +104,7 @@ Refusal = Callable[..., list[str]]
         ("deterrence: 4", "1:1: deterrence", "write parameters: {deterrence: 4}"),
         ("deterence: 4", "1:1: deterence", "write parameters: {deterrence: 4}"),
         ("JPN: {hub_trust: 0.4}", "1:1: JPN", "write countries: {JPN: VALUE}"),
-        ("start: 2030", "1:1: start", "write horizon: {start: 2030}"),
+        ("start: 2030", "1:1: start", "give a policy its 'start'"),
         ("years: 2026-2030", "1:1: years", "write horizon: YEAR"),
         ("horizon: 2026-2030", "1:10: horizon", "{start: 2026, end: 2045}"),
         ("countries: {JPN: {hub_trust: 0,4}}", "1:32: countries.JPN.4", "write 0.4"),

@@ -162,19 +162,6 @@ def test_guess_gets_a_hint(read_error, text, hint):
     assert hint in read_error(text)
 
 
-@pytest.mark.parametrize(
-    ("text", "sets"),
-    [
-        ("countries: {Japan: {working_age_change: -0.3}}", []),
-        ("seed: 1", ["India.working_age_change=-0.3"]),
-        ("seed: 1", ["Japan.working_age_change+=-0.3"]),
-    ],
-)
-def test_negative_fraction_gets_the_note_on_units(load, text, sets):
-    (note,) = load(text, sets).notes
-    assert "write -30 for -30" in note
-
-
 @pytest.mark.parametrize("value", ["-0.3%", "-30", "0"])
 def test_plain_percentage_gets_no_note(load, value):
     assert not load(f"countries: {{Japan: {{working_age_change: {value}}}}}").notes

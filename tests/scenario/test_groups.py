@@ -73,12 +73,6 @@ def test_override_for_all_replaces_a_table_a_file_and_an_operator(write) -> None
     assert len(scenario.notes) == 1
 
 
-def test_file_says_which_countries_keep_their_own_value() -> None:
-    countries = {"JPN": {"trust_in_us": 0.1}, "all": {"trust_in_us": 0.3}}
-    (warning,) = warnings({"extends": "status_quo", "countries": countries})
-    assert "countries.all.trust_in_us does not apply to Japan" in warning
-
-
 def test_group_includes_countries_that_are_added_later(write, evidence: Evidence) -> None:
     path = write("timor.yaml", TIMOR)
     sets = ["all.trust_in_us*=0.5", "add+=Cambodia", "TLS.median_age+=1"]

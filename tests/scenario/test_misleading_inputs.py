@@ -93,11 +93,6 @@ def test_mistake_in_a_table_is_refused_with_a_remedy(rows, expected):
     assert refused.value.problems[0].address.line == 4
 
 
-def test_plus_sign_of_a_signed_value_gets_the_note_of_a_csv_file():
-    (note,) = list_notes(write_file(TABLE + "- [Japan, 0.48, +5]\n"))
-    assert "'+5' replaces -15.9" in note
-
-
 @pytest.mark.parametrize(
     ("settings", "expected"),
     [

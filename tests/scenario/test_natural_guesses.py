@@ -61,8 +61,8 @@ def test_sweep_accepts_runs_but_not_both_spellings(tmp_path: Path, evidence: Evi
             {"policies": [{"type": "set_parameter", "parameter": "powers.PRK.nuclear_armed", "value": 0}]},
             "North Korea, change other_threat of the countries that fear it",
         ),
-        ({"add": ["UK"]}, "as in countries: {GBR: {like: AUS, near: AUS, gdp: 10}}"),
-        ({"add": ["Austria"]}, "as in countries: {AUT: {like: AUS, near: AUS, gdp: 10}}"),
+        ({"add": ["UK"]}, "as in countries: {GBR: {like: AUS, near: AUS, gdp: 10, posture: ally}}"),
+        ({"add": ["Austria"]}, "as in countries: {AUT: {like: AUS, near: AUS, gdp: 10, posture: ally}}"),
         ({"policies": [{"type": "set_parameter", "parameter": "JPN.hub_tarif", "value": 1}]}, "JPN.hub_tarif'"),
     ],
 )

@@ -81,13 +81,6 @@ def test_neutral_change_leaves_the_scenario_as_it_is(override: str, evidence: Ev
     assert scenario.notes == (f"--set {override} changes nothing",)
 
 
-def test_plus_sign_sets_the_value_with_a_hint(evidence: Evidence) -> None:
-    scenario = load_scenario("status_quo", ["Japan.trust_in_us=+0.1", "tariff.change=+5"], evidence)
-    assert scenario.countries == {"JPN": {"hub_trust": 0.1}}
-    (note,) = scenario.notes
-    assert note.endswith("write Japan.trust_in_us+=0.1")
-
-
 @pytest.mark.parametrize(
     ("override", "message"),
     [

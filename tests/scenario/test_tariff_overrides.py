@@ -88,10 +88,9 @@ def test_policy_id_does_not_hide_the_country_and_sector_tariffs_apply_on_top() -
     assert effect.remarks == ("25% plus other tariffs",)
 
 
-def test_change_in_a_file_adds_to_a_rate_in_a_file_with_a_warning() -> None:
+def test_change_in_a_file_adds_to_a_rate_in_a_file() -> None:
     source = with_tariffs(ON_VIETNAM, {"type": "tariff", "start": 2027, "change": 15})
     assert rates(source)["VNM"] == 61
-    assert warnings(source) == ["other tariffs add to the rate of 46% for Vietnam (61%) (in mine)"]
 
 
 def test_sum_of_tariffs_is_clipped_with_a_warning() -> None:

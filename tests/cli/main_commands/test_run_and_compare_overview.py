@@ -115,9 +115,7 @@ def test_first_hint_after_running_a_file_is_its_effect(
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(
-    ("entry", "is_comparable"), [("seed: 3", True), ("step: 0.5", True), ("horizon: {start: 2027}", False)]
-)
+@pytest.mark.parametrize(("entry", "is_comparable"), [("seed: 3", True), ("step: 0.5", True), ("drop: [India]", False)])
 def test_run_suggests_only_a_comparison_that_is_accepted(run_cli, tmp_path, entry, is_comparable):
     (tmp_path / "mine.yaml").write_text(f"extends: asian_nato\n{entry}", encoding="utf-8")
     result = run_cli("run", "mine.yaml", "--runs", "2", "--until", "2028", "--workers", "1", "--no-figures")

@@ -29,13 +29,9 @@ def warnings_of(text: str) -> list[str]:
         ("policies: [{type: credibility_shock, start: 2026, size: -2}]", "credibility_shock.start", "in 2027"),
         ("policies: [{type: war, start: 2028, end: 2032, flashpoints: [korea]}]", "war.end", "single event"),
         ("policies: [{type: treaty_offer, start: 2026, end: 2026, countries: [TWN]}]", "treaty_offer", "base year"),
-        (f"policies: [{IN_FORCE.replace('2027', '2026, end: 2026')}]", "formal_pact", "base year"),
-        (f"policies: [{IN_FORCE}, {ALLIANCE}]", "minilateral.duty", "one pact"),
         ("policies: [{type: tariff, start: 2027, change: 5, exempt: {pact: 1}}]", "exempt.pact", "no pact"),
         ("policies: [{type: hub_exit, start: 2027}, {type: commitment, start: 2030, change: 1}]", "commit", "override"),
         ("policies: [{type: institution, start: 2028, institution: aukus, depth: 2}]", "institution", "fewer than two"),
-        ("horizon: {start: 1990, end: 2030}", "horizon.start", "edition: 1990"),
-        ("horizon: {start: 2028}", "horizon.start", "values of 2026"),
         ("drop: [BRN]\ncountries: {JPN: {mistrust: {BRN: 0.5}}}", "BRN", "is not included"),
         ("countries: {JPN: {posture: ally, treaty: none}}", "Japan's posture", "needs a treaty"),
         ("parameters: {tariff_trust: 0.3}", "tariff_trust", "no tariff"),
@@ -51,6 +47,7 @@ def test_warning_names_the_setting_and_the_reason(text, path, reason):
     ("text", "message"),
     [
         (f"policies: [{ALLIANCE}, {ALLIANCE.replace('JPN, AUS', 'PHL, VNM')}]", "one alliance"),
+        (f"policies: [{IN_FORCE}, {ALLIANCE}]", "one alliance"),
         ("step: 0.00001", "shortest step for 20 years is 0.01"),
         ("step: 1.0e-320", "shortest step"),
         ("{step: 0.01, horizon: {end: 2100}}", "shortest step for 75 years"),
@@ -146,10 +143,10 @@ def test_commands_print_warnings_and_modes(run_cli, command):
 
 
 def test_countries_and_new_give_the_year_of_their_data(run_cli, tmp_path) -> None:
-    (tmp_path / "later.yaml").write_text("extends: status_quo\nhorizon: {start: 2029}\n", encoding="utf-8")
-    assert "12 countries in 2026" in run_cli("countries", "--scenario", "later.yaml").out
-    run_cli("new", "mine.yaml", "--extends", "later.yaml")
-    assert "Estimates for 2026" in (tmp_path / "mine.yaml").read_text(encoding="utf-8")
+    (tmp_path / "earlier.yaml").write_text("extends: history_2015\n", encoding="utf-8")
+    assert " countries in 2015" in run_cli("countries", "--scenario", "earlier.yaml").out
+    run_cli("new", "mine.yaml", "--extends", "earlier.yaml")
+    assert "Estimates for 2015" in (tmp_path / "mine.yaml").read_text(encoding="utf-8")
 
 
 @pytest.mark.slow

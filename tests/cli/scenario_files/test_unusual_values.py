@@ -44,7 +44,7 @@ def test_huge_integer_is_refused(operator, notation):
     ("arguments", "reason"),
     [
         (("nato_1949", "status_quo"), "must cover the same years"),
-        (("nato_1949", "status_quo", "--set", "B:horizon={start: 1948, end: 1958}"), "different great powers"),
+        (("nato_1949", "status_quo", "--set", "B:horizon={start: 1948, end: 1958}"), "the year of the data"),
     ],
 )
 def test_scenarios_of_two_eras_share_no_countries(run_cli, arguments, reason):

@@ -52,8 +52,6 @@ def test_display_names(small) -> None:
 @pytest.mark.parametrize(
     ("scenario", "sets", "year"),
     [
-        ("status_quo", {"horizon.start": 2020}, 2026),
-        ("status_quo", {"horizon.start": 2030}, 2026),
         ("status_quo", {"countries.PAK": {"name": "Pakistan", "like": "IDN", "near": "IND"}}, 2026),
         ("history_1951", {}, 1951),
         ("nato_1949", {}, 1948),  # This scenario defines all its countries.

@@ -135,9 +135,6 @@ def test_general_tariff_and_a_countrys_vary_together(evidence: Evidence) -> None
 @pytest.mark.parametrize(
     ("scenario", "argument", "warning"),
     [
-        ("status_quo", "Japan.trade_dependence=+30,+35", "not increases"),
-        ("status_quo", "Japan.gdp=3,100,4,500", "has the values 3, 100, 4 and 500"),
-        ("status_quo", "Japan.gdp=4,500", "has the values 4 and 500"),
         ("status_quo", "Japan.trade_dependence=10,95", "for Japan (115%)"),
         ("status_quo", "tariff.change=-30,+10", "clipped to the limit of 0%"),
         ("car_tariffs", "Japan.tariff=0,25", "gives 4.25%: 0% plus other tariffs"),
@@ -153,9 +150,14 @@ def test_ordinary_list_gets_no_warning(argument: str, evidence: Evidence) -> Non
     assert prepare(evidence, "status_quo", argument).notes == ()
 
 
-def test_thousands_separator_is_refused(evidence: Evidence) -> None:
+@pytest.mark.parametrize("values", ["3,000,4,500", "3,100,4,500", "4,500"])
+def test_thousands_separator_is_refused(values: str, evidence: Evidence) -> None:
     with pytest.raises(InputError, match="without thousands separators"):
-        prepare(evidence, "status_quo", "Japan.gdp=3,000,4,500")
+        prepare(evidence, "status_quo", f"Japan.gdp={values}")
+
+
+def test_brackets_show_that_commas_separate_values(evidence: Evidence) -> None:
+    assert prepare(evidence, "status_quo", "Japan.gdp=[400,500]").points.columns[0].tolist() == [400, 500]
 
 
 def test_lever_in_a_table_of_points_must_be_within_its_range(read, tmp_path: Path) -> None:

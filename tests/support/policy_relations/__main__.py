@@ -9,6 +9,8 @@ import time
 from collections import Counter
 from itertools import product
 
+from sim.scenario.validation.ambiguity import accept_resolved_input
+
 from .options import POLICY_TYPES, list_options
 from .runner import check_option
 
@@ -25,6 +27,7 @@ def parse_arguments() -> argparse.Namespace:
     return parser.parse_args()
 
 
+@accept_resolved_input()
 def main() -> int:
     """Check one case for each seed and option, and print every violation with its scenarios."""
     arguments = parse_arguments()

@@ -8,7 +8,7 @@ from sim.scenario.effective import EffectiveValues
 from sim.scenario.loader import load_scenario
 
 
-def test_group_levers_reach_their_countries_or_say_that_they_do_not(tmp_path, evidence) -> None:
+def test_group_levers_reach_the_countries_without_a_value_of_their_own(tmp_path, evidence) -> None:
     path = tmp_path / "levers.yaml"
     path.write_text("levers: {all.trust_in_us: [0.2, 0.8], allies.defence_effort: [2, 4]}\n", encoding="utf-8")
     baseline = load_scenario("status_quo", ["Japan.trust_in_us=0.3"], evidence)
@@ -17,5 +17,3 @@ def test_group_levers_reach_their_countries_or_say_that_they_do_not(tmp_path, ev
     values = EffectiveValues(candidates.build_scenario((0.8, 4)))
     assert [values[f"countries.{code}.hub_trust"].value for code in ("JPN", "KOR")] == [0.3, 0.8]
     assert values["countries.KOR.defence_effort"].value == 4
-    (warning,) = candidates.list_warnings()
-    assert "does not apply to Japan" in warning
