@@ -14,18 +14,17 @@ def make_model() -> sim.PactModel:
 @pytest.mark.parametrize(
     ("name", "value", "advice"),
     [
-        ("trade_dependence", 0.3, "JPN.trade_dependence is 0.3%; write 30 for 30%"),
-        ("effort", 0.03, "write 3 for 3%"),
+        ("trade_dependence", 0.3, "JPN.trade_dependence: 0.3 is ambiguous; assign 30 for 30%, or '0.3%'"),
+        ("effort", 0.03, "assign 3 for 3%"),
     ],
 )
-def test_doubtful_value_is_stored_with_a_warning(
-    name: str, value: float, advice: str, caplog: pytest.LogCaptureFixture
-) -> None:
+def test_fraction_is_refused_unless_it_has_a_unit(name: str, value: float, advice: str) -> None:
     japan = make_model().country("Japan")
-    setattr(japan, name, value)
-    assert getattr(japan, name) == value
-    (message,) = caplog.messages
-    assert advice in message
+    with pytest.raises(ValueError, match=advice):
+        setattr(japan, name, value)
+    assert getattr(japan, name) > 1
+    setattr(japan, name, f"{value}%")
+    assert getattr(japan, name) == pytest.approx(value)
 
 
 @pytest.mark.parametrize(
@@ -47,10 +46,10 @@ def test_harmless_assignments_get_no_warning(caplog: pytest.LogCaptureFixture) -
     assert caplog.messages == []
 
 
-def test_rule_that_computes_fractions_is_told_once(caplog: pytest.LogCaptureFixture) -> None:
+def test_rule_that_computes_fractions_is_refused() -> None:
     class Decoupling(sim.Country):
         def step(self) -> None:
             self.set_parameter("trade_dependence", self.trust / 2)
 
-    sim.run("status_quo", country=Decoupling, replicates=3, until=2029, workers=1)
-    assert caplog.text.count("the unit is not a fraction") == 1
+    with pytest.raises(sim.RunFailed, match="is ambiguous"):
+        sim.run("status_quo", country=Decoupling, replicates=3, until=2029, workers=1)

@@ -16,9 +16,13 @@ from sim.common.parsing.yaml_tree import YamlNode
 from sim.common.schema.migrations.scenarios import STRENGTH_TYPES
 from sim.errors import InputError, InputProblem
 from sim.evidence.loader import Evidence
+from sim.evidence.unread import explain_unread_parameter
+from sim.evidence.what_if import WHAT_IF, defines_new_actor_or_flashpoint
 from sim.policy.base import Policy, get_condition
 from sim.policy.builtin import FormalPact, Minilateral, Tariff
 from sim.policy.builtin.trade import identify_sector
+from sim.scenario.context import ScenarioContext
+from sim.scenario.ineffective.caveats import check_exemption_from_cut
 from sim.scenario.models import Scenario
 from sim.scenario.names.lookup import get_numeric_scenario_setting
 from sim.scenario.validation.contradictions import name_common_payers
@@ -90,6 +94,10 @@ def _check_values(tree: YamlNode, scenario: Scenario) -> Iterator[InputProblem]:
         )
         yield InputProblem(start.value_location, "horizon.start", message)
 
+    for section in ("countries", "powers"):
+        for code, entry in tree.get_mapping(section).items():
+            yield from _check_unread_parameters(section, code, entry)
+
     for code, entry in tree.get_mapping("countries").items():
         for relation in ("mistrust", "tie", "distance_km"):
             for other, node in entry.get_mapping(relation).items():
@@ -100,6 +108,16 @@ def _check_values(tree: YamlNode, scenario: Scenario) -> Iterator[InputProblem]:
                 if len({get_numeric_scenario_setting(scenario, path) for path in paths}) > 1:
                     message = f"differs from {paths[1]}, but a pair has one value; keep one of them"
                     yield InputProblem(node.value_location, paths[0], message)
+
+
+def _check_unread_parameters(section: str, code: str, entry: YamlNode) -> Iterator[InputProblem]:
+    """Reject a change to a value that the evidence holds only for reference."""
+    if defines_new_actor_or_flashpoint(section, entry.get_mapping()):
+        return
+    for name, node in (entry.get_mapping() | entry.get_mapping(WHAT_IF)).items():
+        path = f"{section}.{code}.{name}"
+        if not node.is_resolved and (reason := explain_unread_parameter(path)):
+            yield InputProblem(node.value_location, path, reason)
 
 
 def _check_policies(tree: YamlNode, scenario: Scenario) -> Iterator[InputProblem]:
@@ -113,9 +131,13 @@ def _check_policies(tree: YamlNode, scenario: Scenario) -> Iterator[InputProblem
     for index, keyword, message, _ in find_ambiguous_conditions(scenario):
         if not entries[index].node.get_mapping()[keyword].is_resolved:
             yield entries[index].build_problem(keyword, message)
-    for pact in entries:
-        if isinstance(pact.policy, FormalPact):
-            yield from _check_pact(pact, pact.policy, entries)
+    for entry in entries:
+        if isinstance(entry.policy, FormalPact):
+            yield from _check_pact(entry, entry.policy, entries)
+        if entry.is_typed and isinstance(entry.policy, Tariff) and entry.policy.exempt:
+            for field, message in check_exemption_from_cut(entry.policy, ScenarioContext(scenario)):
+                advice = "remove it, or write the cut as a negative 'change' if that is meant"
+                yield entry.build_problem(field, f"{message}; {advice}")
     rivals = [entry for entry in entries if entry.policy.type in STRENGTH_TYPES or _is_sectoral(entry.policy)]
     for first, second in combinations(rivals, 2):
         (start, end), (other_start, other_end) = first.policy.span, second.policy.span
