@@ -30,7 +30,7 @@ def test_conclusions_omit_the_loss_that_a_conquest_voids(results):
     assert not any(row[0].startswith("Economic loss") for row in tabulate_conclusions(results, "fall").rows)
     assert not results.effect_rows("economic_loss.sum", "fall", "country")
     assert "TWN" not in results.effect_rows("attack_risk.mean", "fall", "country")
-    assert "JPN" in results.effect_rows("attack_risk.mean", "fall", "country")
+    assert "JPN" in results.effect_rows("trust.mean", "fall", "country")
     conclusions = build_conclusions_frame(results, "fall")["conclusion"]
     assert conclusions["all", "economic_loss.sum", "all"].startswith("cannot be compared")
 
