@@ -11,7 +11,7 @@ from numpy.typing import NDArray
 from sim.output.compare.answer.parts import Change
 from sim.output.sweep.outcomes import SweptOutcome
 from sim.output.sweep.summary_parts import BASELINE, Cell, SweepFactor, SweepRow
-from sim.studies.analysis.caveats import describe_omission
+from sim.studies.analysis.omissions import describe_omission
 from sim.studies.analysis.results import Row, StudyResults
 from sim.studies.sweeps.overview import BASELINE_TABLE, CHANGES_TABLE, COUNTRIES_TABLE, SCENARIO_NUMBER
 from sim.studies.sweeps.results.grid_axes import SweepGridAxis, read_sweep_grid
