@@ -6,6 +6,7 @@ from typing import NamedTuple
 
 import numpy as np
 import pytest
+from paired_runs import Runs
 from policy_cases import ALLIES, POLICY_CASES, Scan
 from sampling import release_except
 
@@ -99,3 +100,11 @@ def test_the_last_per_cent_of_a_range_has_at_most_a_quarter_of_its_effect(kind: 
     assert shares, "the policy has no clear effect, so the scan shows nothing"
     cliffs = {place: round(share, 2) for place, share in shares.items() if share > LARGEST_SHARE}
     assert cliffs.keys() == EXCEPTIONS.get(kind, {}).keys(), cliffs
+
+
+@pytest.mark.slow
+def test_last_us_forces_make_no_jump_in_alignment() -> None:
+    """An effort of 0.02% of GDP leaves under 1% of the forces."""
+    few, none = (Runs(sets=[f"US.defence_effort={effort}"], runs=RUNS, end=2045) for effort in (0.02, 0))
+    difference = few.read("alignment", 2045) - none.read("alignment", 2045)
+    assert np.abs(difference.mean(1)).max() < 0.03
