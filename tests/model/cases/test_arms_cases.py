@@ -62,9 +62,9 @@ class Trace(NamedTuple):
     bomb_rate: np.ndarray
 
 
-def trace_country(code, *policies, has_bombs=True):
+def trace_country(code, *policies, has_bombs=True, sets=()):
     """Return a country's values in each year after the base year. Without `has_bombs`, nobody builds one."""
-    (model,) = build_factory(policies, "status_quo", END, columns=NO_COLUMNS).build_models(range(RUNS))
+    (model,) = build_factory(policies, "status_quo", END, sets, NO_COLUMNS).build_models(range(RUNS))
     if not has_bombs:
         model.draws.yearly["bomb"][:] = 1
     row = model.inputs.evidence.countries.index(code)
@@ -139,8 +139,12 @@ def halve_forces(code):
 
 
 def trace_with_and_without(code, change):
-    """Nobody builds a bomb in these runs, so the rates are those of a country without one."""
-    return trace_country(code, change, has_bombs=False), trace_country(code, has_bombs=False)
+    """Nobody builds a bomb in these runs, so the rates are those of a country without one.
+
+    The cases are about weakness alone, so a cut in arms must cost no trust.
+    """
+    options = {"has_bombs": False, "sets": ["parameters.faith=0"]}
+    return trace_country(code, change, **options), trace_country(code, **options)
 
 
 def compare_bomb_rates(after, before):
