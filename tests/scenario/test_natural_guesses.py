@@ -55,7 +55,7 @@ def test_sweep_accepts_runs_but_not_both_spellings(tmp_path: Path, evidence: Evi
             "always takes part, as a great power; name only the other countries here",
         ),
         ({"add": ["China"]}, "China is a great power, not one of the countries that choose; name only those here"),
-        ({"powers": {"PRK": {"nuclear": 0}}}, "North Korea, change other_threat of the countries that fear it"),
+        ({"powers": {"PRK": {"nuclear": 0}}}, "of the countries that fear it, which sets its pressure and forces"),
         ({"powers": {"PRK": {"latitde": 9}}}, "did you mean 'latitude'?"),
         (
             {"policies": [{"type": "set_parameter", "parameter": "powers.PRK.nuclear_armed", "value": 0}]},
