@@ -7,7 +7,6 @@ from typing import TYPE_CHECKING
 import numpy as np
 
 from sim.model.equations import Coefficients
-from sim.model.mechanisms.reliability import find_main_claimants
 from sim.model.mechanisms.war import find_existential_disputes
 from sim.model.numerics import Flags, Floats, is_zero, positive_part
 
@@ -35,7 +34,7 @@ def charge_limited_wars(batch: WorldBatch, is_war: Flags, was_fallen: Flags) -> 
     is_invasion = (disputes.is_conquerable & ~disputes.subset.take(was_fallen)).any(1)
 
     # Both have shape (flashpoints, countries, worlds).
-    fights = find_main_claimants(batch) & (is_war & ~is_invasion)[:, None] & ~was_fallen
+    fights = batch.inputs.evidence.main_claimants & (is_war & ~is_invasion)[:, None] & ~was_fallen
     on_own_soil = fights & (batch.inputs.evidence.exposure[..., None] >= 1)
     batch.state.war_loss = loss_after_limited_wars(
         batch.coefficients, batch.state.war_loss, fights.sum(0, dtype=np.float64), np.asarray(on_own_soil.any(0))

@@ -40,6 +40,22 @@ def test_subject_leads_the_headline_and_the_title() -> None:
 
 
 @pytest.mark.slow
+@pytest.mark.parametrize(
+    ("flashpoint", "severity", "opening"),
+    [
+        ("south_china_sea", "serious", "The Philippines' alignment"),
+        ("korea", "war", "South Korea"),
+        ("taiwan_strait", "war", "Attacked in 2030, Taiwan holds out"),
+    ],
+)
+def test_deserted_country_leads_instead_of_an_onlooker(flashpoint: str, severity: str, opening: str) -> None:
+    clash = {"type": "war", "start": 2030, "flashpoints": [flashpoint], "severity": severity}
+    scenario = {"extends": "status_quo", "policies": [clash | {"us_response": "stays_out"}]}
+    study = sim.compare("status_quo", scenario, replicates=60, workers=1, quick=True)
+    assert read_headline(study).sentences[0].startswith(opening)
+
+
+@pytest.mark.slow
 def test_pact_of_the_baseline_leads_with_its_chance_too() -> None:
     study = sim.compare("asian_nato", "status_quo", until=2035, replicates=100, workers=1, quick=True)
     chance = study.table("countries").query("scenario == 'asian_nato'").groupby("replicate")["member"].max().mean()

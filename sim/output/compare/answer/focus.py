@@ -6,7 +6,7 @@
    is the only change.
 4. Else the chance of an offered pact, or how often defenders win under an imposed one. A pact on the baseline's terms
    whose chance does not clearly change gives way to a clear effect.
-5. Else the largest clear effect.
+5. Else the largest clear effect. If the scenario has the US desert another country, it is that country's alignment.
 
 The first three rules read no result, so they give the same subject with any seed and any number of runs.
 """
@@ -22,6 +22,7 @@ from sim.common.schema.outcomes import ALL, define_for_scope
 from sim.common.schema.outcomes.resolver import ScopedOutcome
 from sim.common.schema.outcomes.undefended import lacks_defenders
 from sim.common.schema.risk_causes import has_yearly_causes
+from sim.common.schema.stored_policies import list_builtin_policies
 from sim.common.utils.statistics import paired_difference
 from sim.errors import InputError, SourceLocation
 from sim.output.shared.changed_countries import count_changes, list_changed_countries, list_unsimulated_changes
@@ -95,7 +96,10 @@ def choose_focus(
         return Focus("changed", scope_outcome(results, ALIGNMENT, code))
     if pact_outcome:
         return Focus("pact", scope_outcome(results, pact_outcome))
-    return find_largest()
+    largest = find_largest()
+    if largest and (code := _find_deserted_country(results, scenario)) and code != largest.country:
+        return Focus("changed", scope_outcome(results, ALIGNMENT, code))
+    return largest
 
 
 def pick_selected(rows: Sequence[ScopedOutcome]) -> ScopedOutcome:
@@ -145,6 +149,20 @@ def find_changed_country(results: StudyResults, scenario: str) -> str | None:
     if len(owners) == 1 and all(owners[0] in resolved["include"] for resolved in scenarios):
         return owners[0]
     return None
+
+
+def _find_deserted_country(results: StudyResults, scenario: str) -> str | None:
+    """Return the one country that the hub leaves alone in a scenario's clashes, apart from those of the baseline."""
+    manifest = results.manifest
+    if manifest.kind == "sweep":
+        return None
+    usual = list_builtin_policies(manifest.scenarios[results.scenarios[0]], "war") if results.is_comparison else []
+    deserted = set()
+    for clash in list_builtin_policies(manifest.scenarios[scenario], "war"):
+        if clash.get("us_response") == "stays_out" and clash not in usual:
+            for flashpoint in clash["flashpoints"]:
+                deserted.update(manifest.facts.main_claimants.get(flashpoint, ()))
+    return deserted.pop() if len(deserted) == 1 else None
 
 
 def find_selected_country(manifest: Manifest) -> str | None:
