@@ -54,7 +54,7 @@ EFFECTS = {
     "security_guarantee": [Effect("change", RAISES, DETERRENCE)],
     "treaty_offer": [Effect("ended", LOWERS, DETERRENCE)],
     "burden_demand": [Effect("target", RAISES, EFFORT)],
-    "arms_and_technology": [Effect("change", RAISES, DETERRENCE), Effect("trust", RAISES, TRUST)],
+    "arms_and_technology": [Effect("change", RAISES, DETERRENCE + TRUST), Effect("trust", RAISES, TRUST)],
     "credibility_shock": [Effect("size", RAISES, DETERRENCE + TRUST)],
     "grand_bargain": [
         Effect("reassurance", LOWERS, HAZARD),

@@ -49,25 +49,15 @@ REASONS = {
     ],
     "Pressure drives a country to a protector. Without a credible one, it gives in to China or is conquered.": [
         KnownReversal("assertiveness", "exit", LOWERS, ALIGNMENT, ("PHL", "TWN", "VNM")),
-        KnownReversal("assertiveness", "partial exit", LOWERS, ALIGNMENT, ("TWN", "VNM")),
+        KnownReversal("assertiveness", "partial exit", LOWERS, ALIGNMENT, ("PHL", "TWN", "VNM")),
         KnownReversal("assertiveness", "bargain", LOWERS, ALIGNMENT, ("TWN",)),
     ],
     "A safer country needs the US less. Once the US has left, it gives in to China or is conquered less often.": [
-        KnownReversal("arms", "exit", RAISES, ALIGNMENT, ("PHL",)),
         KnownReversal("slow China", "exit", RAISES, ALIGNMENT, ("PHL",)),
         KnownReversal("bargain", "exit", RAISES, ALIGNMENT, ("PHL", "TWN", "VNM")),
     ],
     "After an exit, a country that must hedge cannot give in to China.": [
         KnownReversal("Philippines hedges", "exit", RAISES, ALIGNMENT, ("PHL",)),
-    ],
-    "An embargo alarms a partner that stays. Where the US side is worth less, more partners leave to escape it.": [
-        KnownReversal("embargo", "partial exit", LOWERS, ALIGNMENT, ("TWN",)),
-        KnownReversal("embargo", "bargain", LOWERS, ALIGNMENT, ("TWN",)),
-        KnownReversal("embargo", "tariff", LOWERS, ALIGNMENT, ("TWN",)),
-    ],
-    "A hedger deters less and provokes less. With a weaker US, it has less deterrence to lose.": [
-        KnownReversal("Philippines hedges", "partial exit", LOWERS, HAZARD, ("south_china_sea",)),
-        KnownReversal("Philippines hedges", "fewer US forces", LOWERS, HAZARD, ("south_china_sea",)),
     ],
     "A pact provokes and deters. Reassurance removes most of the provocation, and none of the deterrence.": [
         KnownReversal("pact", "reassurance", LOWERS, HAZARD, ("east_china_sea",)),
