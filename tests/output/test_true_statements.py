@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from dataclasses import replace
 
 import numpy as np
@@ -44,11 +45,10 @@ def test_forces_are_not_stated_if_demographics_and_something_else_differ():
     assert "forces are" not in read(sim.compare("status_quo", armed, sets=older, **SMALL))
 
 
-def test_further_invitee_shows_both_quorums_everywhere(caplog):
+def test_further_invitee_shows_both_quorums_everywhere():
     study = sim.compare("asian_nato", sets=["pact.invited+=KOR"], quick=True, **SMALL)
-    assert "needs 3 of 4, instead of all 3; to require all, add --set pact.quorum=4" in caplog.text
     for text in (read(study), read_figure(study, "paths"), read(sim.explain(study, outcome="pact", workers=1))):
-        assert text.count("3 of 4") == text.count("quorum: 3 of 3") == 1
+        assert text.count("4 of 4") == text.count("quorum: 3 of 3") == 1
 
 
 @pytest.mark.parametrize("other", ["pact.quorum=4", "pact.quorum=3", "pact.in_force=true", "pact.invited-=AUS"])
@@ -115,3 +115,10 @@ def test_shift_of_postures_in_one_run_is_not_stated():
     text = read(sim.explain(study, "Vietnam", workers=1))
     assert "Vietnam's alignment in 2045 is 0.02 higher" in text
     assert "US partner in" not in text
+
+
+@pytest.mark.slow
+def test_further_invitee_lowers_the_chance_of_a_pact_that_needs_all():
+    study = sim.compare("asian_nato", sets=["pact.invited+=KOR"], replicates=200, until=2035, quick=True, workers=1)
+    after, before = re.search(r"forms by 2035 in (\d+)% of runs, \D+(\d+)%", " ".join(read(study).split())).groups()
+    assert int(after) < int(before)
