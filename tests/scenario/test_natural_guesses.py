@@ -59,7 +59,7 @@ def test_sweep_accepts_runs_but_not_both_spellings(tmp_path: Path, evidence: Evi
         ({"powers": {"PRK": {"latitde": 9}}}, "did you mean 'latitude'?"),
         (
             {"policies": [{"type": "set_parameter", "parameter": "powers.PRK.nuclear_armed", "value": 0}]},
-            "North Korea, change other_threat of the countries that fear it",
+            "North Korea, change other_threat of the countries that fear it, which sets its pressure and forces",
         ),
         ({"add": ["UK"]}, "as in countries: {GBR: {like: AUS, near: AUS, gdp: 10, posture: ally}}"),
         ({"add": ["Austria"]}, "as in countries: {AUT: {like: AUS, near: AUS, gdp: 10, posture: ally}}"),

@@ -152,8 +152,7 @@ def test_h2_new_treaty_brings_as_many_crises_as_on_record(rule):
     assert_within(measure_crises_after_taiwans_treaty(rule, 2029, 2033), 0.39, 1.82)
 
 
-@missed("old pacts against a far stronger rival went with fewer disputes, but an old treaty brings more crises")
-@under_both_rules()
+@under_both_rules(red_line=missed("old pacts against a far stronger rival went with fewer disputes, not with more"))
 def test_h3_old_treaty_deters(rule):
     assert_within(measure_crises_after_taiwans_treaty(rule, 2034, 2045), 0.24, 1)
 
