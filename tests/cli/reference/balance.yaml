@@ -39,7 +39,7 @@ pactsim balance --scenario status_quo --year 2030 --no-figures --json:
     actors:
       rows: 14
       columns: [actor, name, order, strength, side, camp]
-      content: ca6c61cb
+      content: 07626f0d
     pairs:
       rows: 42
       columns: [first, second, kind, value, against]

@@ -65,19 +65,19 @@ pactsim explain asian_nato JPN --year 2030 --until 2031 --against status_quo --w
     choice_gaps:
       rows: 70
       columns: [scenario, year, country, leading, other, term, mean, low, high, flip, worlds]
-      content: 90683c4e
+      content: cd3fb4de
     choice_postures:
       rows: 9
       columns: [scenario, year, country, posture, available, best, chosen, mean, low, high, margin]
-      content: 4050f17e
+      content: b39895c1
     choice_terms:
       rows: 90
       columns: [scenario, year, country, posture, term, mean, low, high]
-      content: 3c4de07a
+      content: a25cf891
     choices:
       rows: 36
       columns: [scenario, replicate, year, country, posture, utility, probability, held, refused]
-      content: 7207c4e4
+      content: 349f4704
     countries:
       rows: 576
       columns: [scenario, replicate, year, country, posture, signed, member, side, trust, effort, capability, gdp,
@@ -85,7 +85,7 @@ pactsim explain asian_nato JPN --year 2030 --until 2031 --against status_quo --w
         fallen, attack_risk, conquest_risk, war, war_loss, alignment, cooperation, reputation, reliability, sanction,
         export_share, median_age, accepts_ties, utility, utility_security, utility_yielding, utility_trade, utility_market,
         utility_demands, utility_home, utility_unexplained, economic_loss, blockade, expected_conquests, demand_loss]
-      content: 1f49480a
+      content: ca5e6525
     draws:
       rows: 1608
       columns: [replicate, parameter, value]
@@ -93,21 +93,21 @@ pactsim explain asian_nato JPN --year 2030 --until 2031 --against status_quo --w
     drift:
       rows: 112
       columns: [scenario, replicate, year, country, cause, value]
-      content: a928506a
+      content: ef1f0070
     drift_causes:
       rows: 30
       columns: [scenario, year, country, cause, mean, low, high]
-      content: 51add0b2
+      content: 3c971416
     drift_indicators:
       rows: 4
       columns: [scenario, year, country, alignment, side, cooperation, trust, reputation, export_share, sanction,
         median_age]
-      content: 5b003332
+      content: ac6ded49
     effect_parts:
       rows: 19
       columns: [outcome, scope, split, position, part, label, level_a, difference, ci_low, ci_high, worlds, phrase,
         note]
-      content: cd4fb0d0
+      content: 3b83e95a
     failures:
       rows: 0
       columns: [scenario, replicate, error, traceback]
@@ -116,7 +116,7 @@ pactsim explain asian_nato JPN --year 2030 --until 2031 --against status_quo --w
       rows: 192
       columns: [scenario, replicate, year, flashpoint, deterrence, provocation, hazard, severity, expected_wars,
         defended]
-      content: 43f817a9
+      content: 9037a57b
     flips:
       rows: 30
       columns: [scenario, knob, meaning, unit, now, posture, needed, rival, country, year, offered, towards, level_a,
@@ -137,14 +137,14 @@ pactsim explain asian_nato JPN --year 2030 --until 2031 --against status_quo --w
     terms:
       rows: 324
       columns: [scenario, replicate, year, country, posture, available, term, value]
-      content: 47b8779d
+      content: 798d12d1
     theatre:
       rows: 48
       columns: [scenario, replicate, year, administration, pact_offered, pact_in_force, signatories, members, hub_side_share,
         challenger_side_share, unaligned_share, polarisation, mean_trust, hub_capability, challenger_capability,
         assertiveness, mean_tie, hub_fights, hub_blocks, tie_strength, hub_wars, allied_forces, usable_bases, hub_gdp,
         challenger_gdp]
-      content: 48d1ea2a
+      content: fd6443d4
 pactsim explain asian_nato all --until 2028 --worlds 2 --no-figures --json:
   exit: 0
   json:
@@ -182,19 +182,19 @@ pactsim explain asian_nato all --until 2028 --worlds 2 --no-figures --json:
     choice_gaps:
       rows: 320
       columns: [scenario, year, country, leading, other, term, mean, low, high, flip, worlds]
-      content: bba0beaf
+      content: ef0620f6
     choice_postures:
       rows: 44
       columns: [scenario, year, country, posture, available, best, chosen, mean, low, high, margin]
-      content: 92ceff8a
+      content: d9772cb2
     choice_terms:
       rows: 440
       columns: [scenario, year, country, posture, term, mean, low, high]
-      content: 4252d54c
+      content: a1c9c7aa
     choices:
       rows: 88
       columns: [scenario, replicate, year, country, posture, utility, probability, held, refused]
-      content: 916d426d
+      content: d048af6b
     countries:
       rows: 72
       columns: [scenario, replicate, year, country, posture, signed, member, side, trust, effort, capability, gdp,
@@ -202,7 +202,7 @@ pactsim explain asian_nato all --until 2028 --worlds 2 --no-figures --json:
         fallen, attack_risk, conquest_risk, war, war_loss, alignment, cooperation, reputation, reliability, sanction,
         export_share, median_age, accepts_ties, utility, utility_security, utility_yielding, utility_trade, utility_market,
         utility_demands, utility_home, utility_unexplained, economic_loss, blockade, expected_conquests, demand_loss]
-      content: 663168a4
+      content: c46a8f2a
     draws:
       rows: 804
       columns: [replicate, parameter, value]
@@ -210,16 +210,16 @@ pactsim explain asian_nato all --until 2028 --worlds 2 --no-figures --json:
     drift:
       rows: 336
       columns: [scenario, replicate, year, country, cause, value]
-      content: d3ab43bf
+      content: dd20fdbc
     drift_causes:
       rows: 180
       columns: [scenario, year, country, cause, mean, low, high]
-      content: 16961a43
+      content: a2f729ae
     drift_indicators:
       rows: 24
       columns: [scenario, year, country, alignment, side, cooperation, trust, reputation, export_share, sanction,
         median_age]
-      content: 93244d09
+      content: f79da9c4
     failures:
       rows: 0
       columns: [scenario, replicate, error, traceback]
@@ -228,7 +228,7 @@ pactsim explain asian_nato all --until 2028 --worlds 2 --no-figures --json:
       rows: 24
       columns: [scenario, replicate, year, flashpoint, deterrence, provocation, hazard, severity, expected_wars,
         defended]
-      content: 469bb378
+      content: e0681133
     flips:
       rows: 152
       columns: [scenario, knob, meaning, unit, now, posture, needed, rival, country, year, offered, towards, level_a,
@@ -249,14 +249,14 @@ pactsim explain asian_nato all --until 2028 --worlds 2 --no-figures --json:
     terms:
       rows: 792
       columns: [scenario, replicate, year, country, posture, available, term, value]
-      content: ad07c6eb
+      content: c69462c4
     theatre:
       rows: 6
       columns: [scenario, replicate, year, administration, pact_offered, pact_in_force, signatories, members, hub_side_share,
         challenger_side_share, unaligned_share, polarisation, mean_trust, hub_capability, challenger_capability,
         assertiveness, mean_tie, hub_fights, hub_blocks, tie_strength, hub_wars, allied_forces, usable_bases, hub_gdp,
         challenger_gdp]
-      content: 24030fdf
+      content: b076ae8c
 pactsim explain asian_nato JPN --year 2030 --until 2031 --against status_quo --worlds 4 --no-figures --results plain:
   exit: 0
   text:

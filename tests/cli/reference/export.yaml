@@ -28,11 +28,11 @@ pactsim export results/run-* --table countries --table levels --json:
         fallen, attack_risk, conquest_risk, war, war_loss, alignment, cooperation, reputation, reliability, sanction,
         export_share, median_age, accepts_ties, utility, utility_security, utility_yielding, utility_trade, utility_market,
         utility_demands, utility_home, utility_unexplained, economic_loss, blockade, expected_conquests, demand_loss]
-      content: 6cbf1d8e
+      content: f08c714d
     levels:
       rows: 727
       columns: [scenario, outcome, kind, scope, mean, low, high, worlds]
-      content: 8e9b287c
+      content: f1c2f125
 pactsim export results/run-* --format stata --table levels -o stata --json:
   exit: 0
   json: as in a call above

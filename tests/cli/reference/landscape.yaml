@@ -36,19 +36,19 @@ pactsim landscape --scenario asian_nato --year 2030 --no-figures --json:
     actors:
       rows: 14
       columns: [actor, name, order, strength, side, camp]
-      content: 023ad2d5
+      content: f867a89a
     landscape:
       rows: 8192
       columns: [configuration, camps, energy, minimum, ends, frustration.*]
-      content: 143c261e
+      content: 8001b280
     minima:
       rows: 1
       columns: [minimum, energy, basin, camp_1, camp_2, agreement]
-      content: e8fb7daf
+      content: 71eb6135
     pairs:
       rows: 91
       columns: [first, second, kind, value, against]
-      content: 9eef76c9
+      content: 8fbeea01
 pactsim landscape actors.csv propensities.csv --neutral 3 --no-figures:
   exit: 0
   text:

@@ -34,11 +34,11 @@ pactsim stability --scenario asian_nato --year 2030 --no-figures --json:
     actors:
       rows: 14
       columns: [actor, name, order, strength, side, camp]
-      content: 6cbc0c9d
+      content: '66448793'
     attacks:
       rows: 182
       columns: [target, leader, coalition, ratio, allied, succeeds]
-      content: '66987643'
+      content: 5fa93df5
     changes:
       rows: 7
       columns: [change, first, second, victims, gainers]

@@ -27,11 +27,11 @@ pactsim validate --replicates 2 --workers 1 --no-figures --json:
     by_year:
       rows: 40
       columns: [test, forecaster, ahead, measure, value]
-      content: b5b923a4
+      content: 24ef26e9
     development_checks:
       rows: 136
       columns: [number, measure, model, least, most, verdict, note, alignment, alignment_verdict]
-      content: e9d8461d
+      content: 551b4c7a
     rivals:
       rows: 43
       columns: [number, rival, value]
@@ -40,7 +40,7 @@ pactsim validate --replicates 2 --workers 1 --no-figures --json:
       rows: 78
       columns: [number, test, measure, unit, model, seen, least, most, rival, rival_value, lead, lead_low, lead_high,
         verdict, note, targets]
-      content: 21a705f8
+      content: 4075ae0c
 pactsim validate --replicates 1:
   exit: 2
   names: [--replicates, --runs, --worlds]
