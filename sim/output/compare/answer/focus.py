@@ -157,7 +157,7 @@ def _find_deserted_country(results: StudyResults, scenario: str) -> str | None:
     if manifest.kind == "sweep":
         return None
     usual = list_builtin_policies(manifest.scenarios[results.scenarios[0]], "war") if results.is_comparison else []
-    deserted = set()
+    deserted: set[str] = set()
     for clash in list_builtin_policies(manifest.scenarios[scenario], "war"):
         if clash.get("us_response") == "stays_out" and clash not in usual:
             for flashpoint in clash["flashpoints"]:
