@@ -86,7 +86,7 @@ class ComparisonBrief:
 
     @property
     def shown(self) -> str:
-        """The name of the figure shown: `overview` for two scenarios, and otherwise `ranking` or `sides`."""
+        """The figure shown: `options`, `overview` for two scenarios, or else `ranking` or `sides`."""
         return self.opening.figure
 
     def picture(self) -> bytes:

@@ -26,12 +26,14 @@ class CaptionedFigure(Figure):
         footer_height: Inches at the bottom that hold the source note.
         has_changes: Whether its own subtitle states the study's changes. Otherwise the renderer adds them.
         has_caveats: Whether its own notes include the study's caveats. Otherwise the renderer adds them.
+        scenario: The only one of several scenarios that it compares with the baseline. The others get no sentence.
     """
 
     header_height = 0.0
     footer_height = 0.0
     has_changes = False
     has_caveats = False
+    scenario: str | None = None
 
     def extend_subtitle(self, sentences: Sequence[str]) -> None:
         """Write sentences below the subtitle, and make the figure taller by their height."""

@@ -8,7 +8,7 @@ import numpy as np
 
 from sim.common.schema.outcomes.builtin import CONQUERED_AT_END, EXPECTED_CONQUESTS
 from sim.common.utils.messages import capitalize_first
-from sim.output.compare.answer.country_rows import CAPABILITY, label_willingness, list_country_rows
+from sim.output.compare.answer.country_rows import INDEXED, label_willingness, list_country_rows
 from sim.output.compare.answer.focus import scope_outcome
 from sim.output.compare.answer.standings import MEMBER
 from sim.output.compare.answer.subjects import name_subject
@@ -59,8 +59,8 @@ def narrow_to_country(results: StudyResults, summary: SweepSummary, code: str) -
     rows = {}
     for row, posture in read_country_rows(SweepRowReader(results), code):
         name = row.selected.outcome.name
-        if name in (CAPABILITY, ECONOMIC_LOSS):
-            row = row.relate_to_baseline(as_index=name == CAPABILITY)
+        if name in (*INDEXED, ECONOMIC_LOSS):
+            row = row.relate_to_baseline(as_index=name in INDEXED)
         if not posture or _is_held(row):
             rows[row.selected.key] = row
     for row in summary.outcomes:

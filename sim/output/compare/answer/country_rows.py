@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import replace
 from typing import NamedTuple
 
@@ -19,20 +20,26 @@ from sim.studies.analysis.results import Row, StudyResults
 
 TRUST = "trust.end"
 CAPABILITY = "capability.end"
+GDP = "gdp.end"
+
+INDEXED = (GDP, CAPABILITY)
+"""The measures that are shown relative to the baseline."""
 
 MIN_POSTURE_SHARE = 0.05
 """A headline says that a country goes either way if each side gains this share of runs."""
 
-PERIODS_NOTE = "Spending is the mean of all years, GDP lost is their total."
+PERIODS_NOTE = "Spending and holding out are means. Losses are a total, in % of one year's GDP."
 
 # The label and the decimals of each measure. Trust, exports and forces are the drivers of alignment.
 _MEASURES = {
     ALIGNMENT: ("Alignment", 2),
     TRUST: ("Trust in {hub}, 0 to 1", 2),
     "export_share.end": ("Exports to {challenger}, % of all", 1),
+    GDP: ("GDP before losses, baseline = 100", 0),
     CAPABILITY: ("Forces, baseline = 100", 0),
     "effort.mean": ("Mean spending, % of GDP", 2),
-    ECONOMIC_LOSS: ("Extra GDP lost, % of a year", 1),
+    "deterrence.mean": ("Holds out if challenged, %", 1),
+    ECONOMIC_LOSS: ("Lost to trade and war, % of a year", 1),
     "nuclear.end": ("Nuclear-armed, % of runs", 0),
 }
 
@@ -73,20 +80,29 @@ def list_country_rows(results: StudyResults, code: str, conquests: str, *, has_m
     return rows
 
 
-def read_country_cells(results: StudyResults, scenario: str, selected: ScopedOutcome) -> CountryCells:
-    """Format a country's outcome in a comparison. The study may lack it, or a scripted conquest may void it."""
+def read_country_effect(
+    results: StudyResults, scenario: str, selected: ScopedOutcome
+) -> tuple[Row | None, Sequence[Row]]:
+    """Return a country's row of the table `comparison`, and its yearly effects if it is a final value.
+
+    The row is None if the study lacks it, or if a scripted conquest voids it.
+    """
     outcome, code = selected.outcome, selected.scope
     path = list_yearly_effects(results, scenario, outcome.column, code) if outcome.when == "end" else []
-    row: Row | None
-    if outcome.name == CAPABILITY:  # only `paths` has it
-        path = [
-            {**row, **{key: 100 * row[key] / size for key in ("mean", "difference", "ci_low", "ci_high")}}
-            for row in path
-            if (size := row["mean"] - row["difference"]) > 0
-        ]
-        row = {**path[-1], "level_a": 100, "level_b": path[-1]["mean"]} if path else None
-    else:
-        row = results.effect_rows(outcome.name, scenario, "country").get(code)
+    if outcome.name not in INDEXED:
+        return results.effect_rows(outcome.name, scenario, "country").get(code), path
+    path = [  # only `paths` has these
+        {**row, **{key: 100 * row[key] / size for key in ("mean", "difference", "ci_low", "ci_high")}}
+        for row in path
+        if (size := row["mean"] - row["difference"]) > 0
+    ]
+    return ({**path[-1], "level_a": 100, "level_b": path[-1]["mean"]} if path else None), path
+
+
+def read_country_cells(results: StudyResults, scenario: str, selected: ScopedOutcome) -> CountryCells:
+    """Format a country's outcome in a comparison."""
+    outcome = selected.outcome
+    row, path = read_country_effect(results, scenario, selected)
     if row is None:
         return CountryCells()
 

@@ -96,7 +96,7 @@ def draw_lines(
         first = index - index % n_columns
         row = list(panels.values())[first : first + n_columns]
         captions = [PanelCaption(curve.caption, curve.style.colour, curve.is_bold) for curve in curves if curve.caption]
-        limits = _find_limits(chain(*row), list(ticks or ()), decimals)
+        limits = find_limits(chain(*row), list(ticks or ()), decimals)
         axes = grid.add_panel(index, title, limits, captions=captions, ticks=ticks)
         for curve in curves:
             _draw_curve(axes, np.array(years), curve, len(curves))
@@ -125,7 +125,7 @@ def _create_grid(chart: Chart, panels: Panels) -> PanelGrid:
     return PanelGrid(results, chart.title, chart.subtitle, {"": len(panels)}, across, legend, **options)
 
 
-def _find_limits(curves: Iterable[Curve], scale: Sequence[float], decimals: int) -> tuple[float, float]:
+def find_limits(curves: Iterable[Curve], scale: Sequence[float], decimals: int) -> tuple[float, float]:
     """Return limits that contain all lines and bands, and that do not magnify differences too small to write."""
     values = np.array(scale, dtype=float)
     for curve in curves:

@@ -39,8 +39,7 @@ def build_gains_table(worlds: StoredWorldTrajectories) -> pd.DataFrame:
 
 def _has_utility_terms(worlds: StoredWorldTrajectories) -> bool:
     """Return whether the study has the terms."""
-    columns = UTILITY_COLUMNS.values()
-    return worlds.study.has_table("theatre") and all(map(worlds.panel("countries").has_values, columns))
+    return worlds.study.has_table("theatre") and worlds.panel("countries").has_values("utility")
 
 
 def _measure_terms(worlds: StoredWorldTrajectories) -> tuple[list[tuple[str, str]], Array]:
@@ -49,6 +48,7 @@ def _measure_terms(worlds: StoredWorldTrajectories) -> tuple[list[tuple[str, str
     means = {
         term: sum_in_index_order(countries.arrays.get_column(column), axis=0) / len(countries.years)
         for term, column in UTILITY_COLUMNS.items()
+        if countries.has_values(column)
     }
     means[TOTAL] = sum_in_index_order(np.stack(list(means.values())), axis=0)
     keys = [(country, term) for term in means for country in countries.units]

@@ -1,0 +1,256 @@
+"""One country under each scenario: the table and the verdict that every view of `--country` shows."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, replace
+from functools import cached_property
+from typing import TYPE_CHECKING, NamedTuple
+
+import numpy as np
+
+from sim.common.schema.outcomes import Outcome
+from sim.common.schema.tables import CONQUERED, TOTAL, UTILITY_COLUMNS
+from sim.common.utils.formatting import (
+    MISSING_VALUE,
+    PERCENT,
+    format_count,
+    format_fixed_decimals,
+    format_outcome_value,
+    join_words,
+)
+from sim.common.utils.statistics import paired_difference
+from sim.common.utils.text_table import TextTable
+from sim.output.compare.answer.build import warn_of_few_runs
+from sim.output.compare.answer.country_rows import GDP, list_country_rows, read_country_effect, write_legend
+from sim.output.compare.answer.focus import find_selected_country, scope_outcome
+from sim.output.compare.answer.moves import MIN_RELIABLE_RUNS
+from sim.output.compare.answer.parts import UNCLEAR_MARK, Change
+from sim.output.compare.answer.rows import build_change, format_effect, rounds_to_zero
+from sim.output.compare.answer.standings import MEMBER
+from sim.output.compare.answer.title import state_country
+from sim.output.compare.details.gains import UTILITY_UNIT, find_gains, label_gain
+from sim.output.shared.figure_titles import is_finding, name_scenario
+from sim.output.shared.phrases import format_country_name
+from sim.studies.analysis.caveats import explain_incomparable_utilities
+from sim.studies.analysis.main_outcomes import ALIGNMENT, ECONOMIC_LOSS
+from sim.studies.analysis.results import Row, StudyResults
+
+if TYPE_CHECKING:
+    import pandas as pd
+
+_UTILITY = "utility.mean"
+_MAX_TITLE_LENGTH = 60
+_OPTIONS_PER_TABLE = 3
+"""How many fit on a screen beside the first."""
+
+
+class OptionRow(NamedTuple):
+    """A quantity under each option.
+
+    Attributes:
+        label: Its name and unit.
+        outcome: How it is formatted.
+        changes: Its difference from the first option under each of the others. None if the study lacks it.
+        has_levels: If False, only the differences have a meaning.
+    """
+
+    label: str
+    outcome: Outcome
+    changes: Sequence[Change | None]
+    has_levels: bool = True
+
+    @property
+    def values(self) -> list[float]:
+        """The number in each column."""
+        if not self.has_levels:
+            return [math.nan, *(change.difference if change else math.nan for change in self.changes)]
+        first = next(filter(None, self.changes)).before
+        return [first, *(change.after if change else math.nan for change in self.changes)]
+
+    def format_cells(self) -> list[str]:
+        """Format each column. A level is marked if it differs from the first, and that may be noise."""
+        if not self.has_levels:
+            return ["", *(format_effect(self.outcome, change) if change else MISSING_VALUE for change in self.changes)]
+        first, *others = (format_outcome_value(self.outcome, value).removesuffix(PERCENT) for value in self.values)
+        cells = [first]
+        for text, change in zip(others, self.changes, strict=True):
+            cells.append(text + UNCLEAR_MARK if change and not change.is_clear and text != first else text)
+        return cells
+
+
+def has_options(results: StudyResults, code: str) -> bool:
+    """Return whether a study compares the yearly results of a country, in more than one run."""
+    is_measured = results.is_comparison and "postures" in results.tables and results.run is None
+    return is_measured and code in results.level_rows(results.scenarios[0], ALIGNMENT, "country")
+
+
+def find_selected_options(results: StudyResults) -> CountryOptions | None:
+    """Return the options of the country that the study's command asked about, if there is one."""
+    code = find_selected_country(results.manifest)
+    return CountryOptions(results, code) if code and has_options(results, code) else None
+
+
+@dataclass(frozen=True)
+class CountryOptions:
+    """The scenarios of a comparison, as the options of the country with a code."""
+
+    results: StudyResults
+    code: str
+
+    @cached_property
+    def titles(self) -> list[str]:
+        """The name of each option."""
+        return [name_scenario(self.results, name, _MAX_TITLE_LENGTH) for name in self.results.scenarios]
+
+    @property
+    def heading(self) -> str:
+        """The country, the years and the runs."""
+        results = self.results
+        size = f"{int(results.years[0])}-{results.last_year}, {format_count(results.world_count, 'paired run')}"
+        return f"{results.manifest.country(self.code)} under {len(self.titles)} options, {size}"
+
+    @property
+    def corner(self) -> str:
+        """The heading of the labels."""
+        return f"{self.results.manifest.country(self.code)} in {self.results.last_year}"
+
+    # --- Rows ---
+
+    @property
+    def rows(self) -> list[OptionRow]:
+        """The measures, and then the gain with its terms."""
+        return [*self._measures, *self.gains.values()]
+
+    @cached_property
+    def _measures(self) -> list[OptionRow]:
+        """The fixed rows of a country. Postures are limited to those that are the likeliest under some option."""
+        results = self.results
+        shares = [results.final_posture_shares(name)[self.code] for name in results.scenarios]
+        likeliest = {results.postures[each.index(max(each))] for each in shares}
+        conquests = min(map(results.find_conquest_outcome, results.scenarios[1:]))  # counted ones, if any has them
+        rows = []
+        for selected, label, posture in list_country_rows(
+            results, self.code, conquests, has_members=MEMBER in likeliest
+        ):
+            effects = [read_country_effect(results, name, selected)[0] for name in results.scenarios[1:]]
+            row = _build_row(label, selected.outcome, effects, has_levels=selected.outcome.name != ECONOMIC_LOSS)
+            if any(row.changes) and (posture in ("", *likeliest) or (posture == CONQUERED and any(row.values))):
+                rows.append(row)
+        return rows
+
+    @cached_property
+    def _gain_rows(self) -> dict[str, list[Row]]:
+        """The rows of the table `gains` for each option after the first, by term. Empty if the study has none."""
+        gains = list(filter(None, (find_gains(self.results, name) for name in self.results.scenarios[1:])))
+        terms = (TOTAL, *gains[0].recorded_terms) if gains else ()
+        return {term: [each.rows[self.code, term] for each in gains] for term in terms}
+
+    @cached_property
+    def gains(self) -> dict[str, OptionRow]:
+        """The gain over the first option, and each of its terms that is not zero."""
+        outcome = replace(self.results.outcomes[_UTILITY], decimals=2)
+        rows = {}
+        for term, effects in self._gain_rows.items():
+            label = f"  {label_gain(self.results, term)}" if term in UTILITY_COLUMNS else f"Gain, {UTILITY_UNIT}"
+            if term == TOTAL or not all(rounds_to_zero(outcome, row["difference"]) for row in effects):
+                rows[term] = _build_row(label, outcome, effects, has_levels=False)
+        return rows
+
+    # --- The verdict ---
+
+    @cached_property
+    def obstacle(self) -> str:
+        """Why the gains do not say which option is best. Empty if they do."""
+        results = self.results
+        reasons = [explain_incomparable_utilities(results.manifest, name) for name in results.scenarios[1:]]
+        if any(len(set(row.format_cells())) > 1 for row in self._measures if row.outcome.name == GDP):
+            reasons.append("GDP differs between the scenarios, so gains in % of GDP do not say which is better.")
+        return next(filter(None, reasons), "")
+
+    @property
+    def is_comparable(self) -> bool:
+        """Whether the gains can say which option is best."""
+        return bool(self.gains) and not self.obstacle and self.results.world_count >= MIN_RELIABLE_RUNS
+
+    @cached_property
+    def verdict(self) -> str:
+        """Name the option that is clearly ahead of every other, or say that none is."""
+        results = self.results
+        if not self.is_comparable:
+            return "No option is named as best."
+        totals = [0.0, *self.gains[TOTAL].values[1:]]
+        best, second, *_ = sorted(range(len(totals)), key=lambda index: -totals[index])
+        country = format_country_name(results, self.code)
+        if rivals := list(self._iter_rivals(best)):
+            close = join_words([f"“{self.titles[index]}”" for index in sorted([best, *rivals])])
+            return f"No option is clearly best for {country}: {close} are about even."
+        other = 0 if best else second
+        lead = format_fixed_decimals(totals[best] - totals[other], 2)
+        return (
+            f"“{self.titles[best]}” is best for {country}, in its government's own view: "
+            f"{lead}{UTILITY_UNIT} better than “{self.titles[other]}”."
+        )
+
+    def _iter_rivals(self, best: int) -> Iterator[int]:
+        """Yield the options that another does not clearly beat. It was picked from all, so all pairs count as tests."""
+        assert self.results.read_values is not None
+        values = self.results.read_values(scope_outcome(self.results, _UTILITY, self.code))
+        n_runs = self._gain_rows[TOTAL][0]["worlds"]
+        values = values[:, ~np.isnan(values).any(axis=0)][:, :n_runs]
+        for index, other in enumerate(values):
+            lead = {**paired_difference(other, values[best])._asdict(), "worlds": n_runs}
+            is_negligible = rounds_to_zero(self.gains[TOTAL].outcome, lead["difference"])
+            if index != best and (is_negligible or not is_finding(lead, math.comb(len(values), 2))):
+                yield index
+
+    @property
+    def headline(self) -> str:
+        """The verdict. In a comparison of two scenarios, it follows what happens to the country."""
+        results = self.results
+        is_pair = len(results.scenarios) == 2 and results.world_count >= MIN_RELIABLE_RUNS
+        effect = state_country(results, results.scenarios[1], self.code) if is_pair else ()
+        return " ".join(filter(None, [*effect, self.verdict, self.obstacle]))
+
+    def list_notes(self) -> list[str]:
+        """Say how to read the table."""
+        *scales, marks = write_legend(self.results)
+        notes = [*warn_of_few_runs(self.results), *scales]
+        if self.gains:
+            notes.append("Signed numbers are changes from the first column. Gains omit the cost of wars.")
+        if self.results.partial_paths_note:
+            notes.append(f"GDP, forces and gains: first {format_count(self.results.path_world_count, 'run')}.")
+        return [*notes, marks]
+
+    # --- Views ---
+
+    def tabulate(self) -> TextTable:
+        """Tabulate all options."""
+        return TextTable([self.corner, *self.titles], [[row.label, *row.format_cells()] for row in self.rows])
+
+    def tabulate_for_terminal(self) -> list[TextTable]:
+        """Tabulate the options in parts that fit on the screen. A mark hangs out, so that the digits line up."""
+        table = self.tabulate()
+        rows = [[label, *(cell + " " * (cell[-1:] not in UNCLEAR_MARK) for cell in cells)] for label, *cells in table.rows]
+        parts = []
+        for start in range(2, len(table.headers), _OPTIONS_PER_TABLE):
+            headers, *body = ([*row[:2], *row[start : start + _OPTIONS_PER_TABLE]] for row in (table.headers, *rows))
+            parts.append(TextTable(headers, body))
+        return parts
+
+    def to_frame(self) -> pd.DataFrame:
+        """Return the numbers of the table in its units, with the verdict in `attrs`."""
+        import pandas as pd
+
+        data = {}
+        for row in self.rows:
+            factor = 100 if row.outcome.display == "percent" else 1
+            data[row.label.strip()] = [factor * value for value in row.values]
+        frame = pd.DataFrame.from_dict(data, orient="index", columns=list(self.results.scenarios))
+        frame.attrs["verdict"] = f"{self.verdict} {self.obstacle}".strip()
+        return frame
+
+
+def _build_row(label: str, outcome: Outcome, effects: Sequence[Row | None], *, has_levels: bool) -> OptionRow:
+    return OptionRow(label, outcome, [build_change(outcome, row) if row else None for row in effects], has_levels)
