@@ -8,11 +8,11 @@ from dataclasses import dataclass, replace
 from functools import cached_property
 from typing import Literal
 
-from sim.common.utils.formatting import MISSING_VALUE, NO_DIFFERENCE
+from sim.common.utils.formatting import MISSING_VALUE, NO_DIFFERENCE, ZERO_MARK
 from sim.common.utils.markdown import escape_markdown, escape_markdown_paragraph, format_markdown_bold
 
 _NUMBER = re.compile(r"^[<>+\N{MINUS SIGN}-]?\d[\d.,]*(e-?\d+)?(\N{NO-BREAK SPACE}?(%|pt))?\??( |$)")
-_BLANK_CELLS = ("", MISSING_VALUE, NO_DIFFERENCE)
+_BLANK_CELLS = ("", MISSING_VALUE, NO_DIFFERENCE, ZERO_MARK)
 
 RowStyle = Literal["", "group", "strong", "faint", "better", "worse"]
 """Emphasis of a table row. A `group` row is a heading for the rows below it."""

@@ -27,9 +27,11 @@ from sim.extras.reports.opening import Opening, build_opening, build_page_css, r
 from sim.extras.reports.public_command import format_public_command
 from sim.extras.reports.question import compose_comparison_question
 from sim.extras.reports.templating import REPORT_PACKAGE, render_template
+from sim.output.compare.answer.options import find_selected_options
 from sim.output.plotting.figures.comparisons.votes import group_pact_votes_by_scenario
 from sim.output.ranking.ranking import tabulate_ranking_in_full
 from sim.output.shared.limitations import describe_model_limitations, explain_the_term_run
+from sim.output.shared.phrases import format_country_name
 from sim.studies.analysis.loader import analyse_stored_worlds
 from sim.studies.analysis.results import StudyResults
 
@@ -165,9 +167,10 @@ def build_brief(results: StudyResults) -> ComparisonBrief:
     opening = build_opening(results)
     parts = {REVERSAL_HEADING: [opening.reversal]} if opening.reversal else {}
     parts["Limitations"] = _list_model_limitations(results)
-    return ComparisonBrief(
-        results, compose_comparison_question(results), opening, parts, _format_repeat_command(results)
-    )
+    question = compose_comparison_question(results)
+    if len(results.scenarios) > 2 and (options := find_selected_options(results)):
+        question = f"Which option is best for {format_country_name(results, options.code)}?"
+    return ComparisonBrief(results, question, opening, parts, _format_repeat_command(results))
 
 
 def _list_model_limitations(results: StudyResults) -> list[str]:

@@ -71,7 +71,7 @@ def test_shares_of_runs_have_one_scale(japan: Figure) -> None:
 
 def test_tariff_draws_a_loss_upwards() -> None:
     figure = sim.sweep("status_quo", vary={"Vietnam.tariff": [0, 50]}, **SIZE).figure("response")
-    without_tariff, with_tariff = read_panels(figure)["Extra GDP lost, % of a year"].lines[0].get_ydata()
+    without_tariff, with_tariff = read_panels(figure)["Lost to trade and war, % of a year"].lines[0].get_ydata()
     assert without_tariff < 0 < with_tariff
 
 

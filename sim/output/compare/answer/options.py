@@ -232,7 +232,9 @@ class CountryOptions:
     def tabulate_for_terminal(self) -> list[TextTable]:
         """Tabulate the options in parts that fit on the screen. A mark hangs out, so that the digits line up."""
         table = self.tabulate()
-        rows = [[label, *(cell + " " * (cell[-1:] not in UNCLEAR_MARK) for cell in cells)] for label, *cells in table.rows]
+        rows = [
+            [label, *(cell + " " * (cell[-1:] not in UNCLEAR_MARK) for cell in cells)] for label, *cells in table.rows
+        ]
         parts = []
         for start in range(2, len(table.headers), _OPTIONS_PER_TABLE):
             headers, *body = ([*row[:2], *row[start : start + _OPTIONS_PER_TABLE]] for row in (table.headers, *rows))

@@ -1,0 +1,187 @@
+"""One country's options: the table of `--country`, its verdict, and the views that repeat it."""
+
+from __future__ import annotations
+
+import csv
+import re
+from dataclasses import replace
+from pathlib import Path
+from typing import Any
+
+import numpy as np
+import pytest
+from legible import RenderedFigure
+from sentence_checks import rounds_to
+
+import sim
+from sim.output.compare.answer.options import CountryOptions
+from sim.output.compare.answer.simulated import describe_each_scenario
+from sim.output.plotting.style import use_figure_style
+
+pytestmark = pytest.mark.slow
+
+SMALL: dict[str, Any] = {"replicates": 30, "workers": 1, "until": 2032}
+SIZE = ("--runs", "30", "--until", "2032", "--workers", "1")
+GAIN = "Gain, % of GDP a year"
+SHARED = [
+    {"type": "formal_pact", "start": 2027, "invited": ["AUS", "JPN"], "open_to": ["KOR"], "in_force": True},
+    {"type": "tariff", "start": 2027, "countries": ["KOR"], "rate": "25%"},
+]
+
+
+def decide(*policies: dict[str, Any], **decision: Any) -> dict[str, Any]:
+    choice = {"type": "decision", "start": 2027, "country": "KOR", **decision}
+    return {"extends": "status_quo", "policies": [*SHARED, choice, *policies]}
+
+
+OPTIONS = {
+    "Stays out": decide(sign=False),
+    "Joins": decide(sign=True),
+    "Bargains": decide({"type": "tariff", "start": 2028, "countries": ["KOR"], "rate": "5%"}, sign=True),
+    "Arms": decide(sign=False, effort="4%"),
+}
+
+
+@pytest.fixture(scope="module")
+def study() -> sim.Comparison:
+    return sim.compare(OPTIONS, **SMALL)
+
+
+def read_means(study: sim.Study, column: str) -> Any:
+    """Return South Korea's mean in each year, with a column for each scenario."""
+    rows = study.table("countries").query("country == 'KOR'")
+    return rows.pivot_table(column, "year", "scenario", observed=True)[list(study.scenarios)]
+
+
+def read_export(folder: Path) -> dict[str, list[str]]:
+    (file,) = folder.glob("*options.csv")
+    return {label: cells for label, *cells in csv.reader(file.read_text(encoding="utf-8-sig").splitlines())}
+
+
+def test_table_has_the_means_of_the_runs(study: sim.Comparison) -> None:
+    table = study.options("Korea")
+    spending, utility = (read_means(study, column).mean() for column in ("effort", "utility"))
+    assert table.loc["Alignment"].to_list() == pytest.approx(read_means(study, "alignment").iloc[-1].to_list())
+    assert table.loc["Holds out if challenged, %"].to_list() == pytest.approx(
+        (100 * read_means(study, "deterrence").mean()).to_list()
+    )
+    assert table.loc[GAIN].to_list()[1:] == pytest.approx((utility - utility.iloc[0]).to_list()[1:])
+    assert table.loc["defence spending"].to_list()[1:] == pytest.approx(
+        (spending.iloc[0] - spending).to_list()[1:], abs=1e-4
+    )
+    assert table.loc["security"].iloc[-1] > 0 > table.loc[GAIN].iloc[-1]
+    assert table.loc[GAIN].iloc[-1] == pytest.approx(study.gains("Arms").loc["KOR", "total"])
+
+
+def test_table_agrees_with_explain(study: sim.Comparison) -> None:
+    table = study.options("Korea")
+    parts = study.effect_parts("Korea", ["alignment", "utility"], scenario="Bargains")
+    totals = parts.query("split == 'total' and scope == 'KOR'").set_index("outcome")["difference"]
+    assert totals["alignment.end"] == pytest.approx(table.loc["Alignment"].iloc[2] - table.loc["Alignment"].iloc[0])
+    assert totals["utility.mean"] == pytest.approx(table.loc[GAIN].iloc[2])
+
+
+def test_every_view_has_the_table(run_cli: Any, study: sim.Comparison, tmp_path: Path, monkeypatch: Any) -> None:
+    monkeypatch.chdir(tmp_path)
+    for title, scenario in OPTIONS.items():
+        Path(f"{title}.yaml").write_text(str({**scenario, "title": title}), encoding="utf-8")
+    command = ("compare", *(f"{title}.yaml" for title in OPTIONS), *SIZE)
+    run_cli(*command)  # the next command reuses this study
+    screen = run_cli(*command, "--country", "Korea").out
+    assert len(screen.splitlines()) <= 42
+    assert max(map(len, screen.partition("Saved:")[0].splitlines())) <= 80
+    assert screen.count("at 25%") == 1
+    assert "“Bargains” is best for South Korea" in screen
+
+    (folder,) = Path("results").glob("compare-*")
+    summary = (folder / "summary.md").read_text(encoding="utf-8")
+    assert "figures/options.png" in summary
+    assert (folder / "figures" / "options.png").exists()
+    brief = run_cli("brief").out
+    run_cli("export", "latest", "--table", "main", "-o", "main")
+    exported = read_export(Path("main"))
+    for label, row in study.options("Korea").iterrows():
+        cells = re.search(rf"^ *{re.escape(str(label))}  +(.*)", screen, re.MULTILINE)[1].split()
+        for cell, value in zip(cells, row.dropna(), strict=True):
+            assert rounds_to(cell.rstrip("?").replace("·", "0.0").replace("\N{MINUS SIGN}", "-"), value)
+        assert [float(cell) for cell in exported[label][:4] if cell] == pytest.approx(row.dropna().to_list())
+        for page in (summary, brief):
+            assert re.search(rf"\| +{re.escape(str(label))} \|(.*)", page)[1].replace("|", " ").split() == cells
+
+    run_cli(*command)
+    assert not (folder / "figures" / "options.png").exists()
+    assert "is best" not in (folder / "summary.md").read_text(encoding="utf-8")
+
+
+def test_figure_is_legible_and_its_axis_fits_its_lines(study: sim.Comparison) -> None:
+    figure = study.plot(countries="Korea")
+    means = read_means(study, "alignment").to_numpy()
+    assert figure.axes[0].get_ylim() == pytest.approx((means.min(), means.max()), abs=0.02)
+    assert [axes.get_title("center") for axes in figure.axes[1:]] == list(OPTIONS)[1:]
+    with use_figure_style():
+        rendered = RenderedFigure(figure)
+    assert rendered.cut_off == rendered.covered == []
+
+
+def test_shared_policies_are_stated_once(study: sim.Comparison) -> None:
+    shared, *own = describe_each_scenario(study.material)
+    assert shared.startswith("In all: ")
+    assert "comes into force" in shared
+    assert [line.partition(":")[0] for line in own] == list(OPTIONS)
+    assert not any("25%" in line or "comes into force" in line for line in own)
+
+
+def test_figure_of_two_scenarios_does_not_describe_the_others(study: sim.Comparison) -> None:
+    joins, _, arms = (" ".join(text.get_text() for text in study.figure("gains", at).texts) for at in range(3))
+    assert "Arms" not in joins
+    assert "Bargains" not in joins
+    assert "Joins" not in arms
+
+
+def test_noise_is_rarely_best(study: sim.Comparison) -> None:
+    """Each placebo gives all options the same true utility."""
+    rng = np.random.default_rng(0)
+    named = 0
+    for _ in range(100):
+        values = rng.normal(size=(4, 30))
+        gains = study.table("gains").query("country == 'KOR'").copy()
+        gains["difference"] = gains["b"].map(dict(zip(study.scenarios, values.mean(1) - values[0].mean(), strict=True)))
+        tables = {**study.material.tables, "gains": gains.astype({"difference": float})}
+        options = CountryOptions(
+            replace(study.material, tables=tables, read_values=lambda _, values=values: values), "KOR"
+        )
+        vars(options)["obstacle"] = ""
+        named += not options.verdict.startswith("No option is clearly best")
+    assert named <= 2
+
+
+def test_first_option_can_be_best() -> None:
+    study = sim.compare({title: OPTIONS[title] for title in ("Stays out", "Arms")}, **SMALL)
+    assert study.options("KOR").attrs["verdict"].startswith("“Stays out” is best for South Korea")
+
+
+def test_no_option_is_best_if_china_acts_differently() -> None:
+    verdict = sim.compare("status_quo", "china_presses", **SMALL).options("Japan").attrs["verdict"]
+    assert verdict.startswith("No option is named as best. The scenarios differ in what China does.")
+
+
+def test_shrinking_workforce_shows_in_gdp_and_in_the_export(tmp_path: Path) -> None:
+    study = sim.compare("status_quo", sets={"KOR.working_age_change": -35}, **SMALL)
+    before, after = read_means(study, "gdp").iloc[-1]
+    assert after < 0.95 * before
+    assert re.search(rf"GDP before losses, baseline = 100 +100 +{100 * after / before:.0f} ", str(study))
+    assert study.options("KOR").attrs["verdict"].startswith("No option is named as best. GDP differs")
+    study.export(tmp_path, "csv", tables="main")
+    exported = read_export(tmp_path)
+    assert float(exported["GDP before losses, baseline = 100"][1]) == pytest.approx(100 * after / before)
+    assert {"Trust in the US, 0 to 1", "Exports to China, % of all", "Forces, baseline = 100"} < set(exported)
+
+
+def test_study_without_the_cost_of_spending_says_so(study: sim.Comparison) -> None:
+    manifest = study.manifest.model_copy(
+        update={"facts": study.manifest.facts.model_copy(update={"counts_spending": False})}
+    )
+    tables = {**study.material.tables, "gains": study.table("gains").query("term != 'spending'")}
+    options = CountryOptions(replace(study.material, manifest=manifest, tables=tables), "KOR")
+    assert options.headline.startswith("No option is named as best. This study did not record the cost of defence")
+    assert "spending" not in options.gains
