@@ -125,18 +125,18 @@ class CountryOptions:
 
     @cached_property
     def _measures(self) -> list[OptionRow]:
-        """The fixed rows of a country. Postures are limited to those that are the likeliest under some option."""
+        """The fixed rows of a country. Of the postures, only membership and the likeliest of each option are kept."""
         results = self.results
         shares = [results.final_posture_shares(name)[self.code] for name in results.scenarios]
-        likeliest = {results.postures[each.index(max(each))] for each in shares}
+        shown = {results.postures[each.index(max(each))] for each in shares}
+        if any(dict(zip(results.postures, each, strict=True)).get(MEMBER) for each in shares):
+            shown.add(MEMBER)
         conquests = min(map(results.find_conquest_outcome, results.scenarios[1:]))  # counted ones, if any has them
         rows = []
-        for selected, label, posture in list_country_rows(
-            results, self.code, conquests, has_members=MEMBER in likeliest
-        ):
+        for selected, label, posture in list_country_rows(results, self.code, conquests, has_members=MEMBER in shown):
             effects = [read_country_effect(results, name, selected)[0] for name in results.scenarios[1:]]
             row = _build_row(label, selected.outcome, effects, has_levels=selected.outcome.name != ECONOMIC_LOSS)
-            if any(row.changes) and (posture in ("", *likeliest) or (posture == CONQUERED and any(row.values))):
+            if any(row.changes) and (posture in ("", *shown) or (posture == CONQUERED and any(row.values))):
                 rows.append(row)
         return rows
 
