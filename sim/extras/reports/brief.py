@@ -27,7 +27,7 @@ from sim.extras.reports.opening import Opening, build_opening, build_page_css, r
 from sim.extras.reports.public_command import format_public_command
 from sim.extras.reports.question import compose_comparison_question
 from sim.extras.reports.templating import REPORT_PACKAGE, render_template
-from sim.output.compare.answer.options import find_selected_options
+from sim.output.compare.details.options import find_selected_options
 from sim.output.plotting.figures.comparisons.votes import group_pact_votes_by_scenario
 from sim.output.ranking.ranking import tabulate_ranking_in_full
 from sim.output.shared.limitations import describe_model_limitations, explain_the_term_run
