@@ -60,7 +60,9 @@ def test_selection_gets_its_own_files_and_leaves_the_study_valid(plot: RunCli, f
 @pytest.mark.slow
 def test_country_selects_the_figures_that_it_applies_to(plot: RunCli) -> None:
     stems = [Path(line).stem for line in plot("--country JPN --format png --dpi 50 -o paper").out.split()]
-    assert stems == ["paths-JPN", "alignment-JPN", "sides-JPN", "postures-JPN", "network-JPN", "gains-JPN"]
+    assert stems == [
+        f"{name}-JPN" for name in ("options", "paths", "alignment", "sides", "postures", "network", "gains")
+    ]
 
 
 @pytest.mark.slow
