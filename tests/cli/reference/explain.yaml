@@ -84,8 +84,9 @@ pactsim explain asian_nato JPN --year 2030 --until 2031 --against status_quo --w
         deterrence, coercion_loss, tariff_loss, trade_loss, government, nuclear, changed, minilaterals, margin,
         fallen, attack_risk, conquest_risk, war, war_loss, alignment, cooperation, reputation, reliability, sanction,
         export_share, median_age, accepts_ties, utility, utility_security, utility_yielding, utility_trade, utility_market,
-        utility_demands, utility_home, utility_unexplained, economic_loss, blockade, expected_conquests, demand_loss]
-      content: ca5e6525
+        utility_demands, utility_home, utility_unexplained, utility_spending, economic_loss, blockade, expected_conquests,
+        demand_loss]
+      content: 3b92bcff
     draws:
       rows: 1608
       columns: [replicate, parameter, value]
@@ -201,8 +202,9 @@ pactsim explain asian_nato all --until 2028 --worlds 2 --no-figures --json:
         deterrence, coercion_loss, tariff_loss, trade_loss, government, nuclear, changed, minilaterals, margin,
         fallen, attack_risk, conquest_risk, war, war_loss, alignment, cooperation, reputation, reliability, sanction,
         export_share, median_age, accepts_ties, utility, utility_security, utility_yielding, utility_trade, utility_market,
-        utility_demands, utility_home, utility_unexplained, economic_loss, blockade, expected_conquests, demand_loss]
-      content: c46a8f2a
+        utility_demands, utility_home, utility_unexplained, utility_spending, economic_loss, blockade, expected_conquests,
+        demand_loss]
+      content: fe3c8202
     draws:
       rows: 804
       columns: [replicate, parameter, value]

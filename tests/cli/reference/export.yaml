@@ -18,21 +18,22 @@ pactsim export results/run-* --table countries --table levels --json:
   files: [run-us_retreat-*-csv/codebook.md]
   tables:
     codebook:
-      rows: 54
+      rows: 55
       columns: [table, variable, name, label, unit, definition, type, low, high, missing, key]
-      content: 37a310e9
+      content: 2623d84c
     countries:
       rows: 240
       columns: [scenario, replicate, year, country, posture, signed, member, side, trust, effort, capability, gdp,
         deterrence, coercion_loss, tariff_loss, trade_loss, government, nuclear, changed, minilaterals, margin,
         fallen, attack_risk, conquest_risk, war, war_loss, alignment, cooperation, reputation, reliability, sanction,
         export_share, median_age, accepts_ties, utility, utility_security, utility_yielding, utility_trade, utility_market,
-        utility_demands, utility_home, utility_unexplained, economic_loss, blockade, expected_conquests, demand_loss]
-      content: f08c714d
+        utility_demands, utility_home, utility_unexplained, utility_spending, economic_loss, blockade, expected_conquests,
+        demand_loss]
+      content: 5358e9fe
     levels:
       rows: 727
       columns: [scenario, outcome, kind, scope, mean, low, high, worlds]
-      content: f1c2f125
+      content: '26852987'
 pactsim export results/run-* --format stata --table levels -o stata --json:
   exit: 0
   json: as in a call above
