@@ -31,9 +31,9 @@ def test_conclusions_rest_on_expected_wars_and_tables_keep_the_count(results):
     assert {"wars.sum", "expected_wars.sum"} <= set(results.frame("reversals")["outcome"])
 
 
-def test_study_without_expected_wars_shows_the_count(results):
+def test_study_without_expected_wars_shows_no_substitute(results):
     tables = {name: results.frame(name).query("outcome != 'expected_wars.sum'") for name in ("levels", "comparison")}
-    assert list_war_outcomes(StudyResults(results.manifest, {**results.tables, **tables})) == ["wars.sum"]
+    assert list_war_outcomes(StudyResults(results.manifest, {**results.tables, **tables})) == []
 
 
 def test_imposed_war_is_reported_with_its_cost(results):

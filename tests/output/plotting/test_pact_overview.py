@@ -217,8 +217,9 @@ def test_panel_is_left_out_without_its_table(study) -> None:
     headings = [read_heading(draw(study), panel) for panel in (WILLINGNESS, MOVES, TRADE_OFF)]
     older = study.table("pact_changes").assign(joins=float("nan"))
     for table in (None, older):
-        assert [list_texts(axes)[0] for axes in draw(study, pact_changes=table).axes] == headings
-    assert [list_texts(axes)[0] for axes in draw(study, pact_changes=None, pact_effects=None).axes] == headings[:1]
+        assert [list_texts(axes)[0] for axes in draw(study, pact_changes=table, pact_chances=None).axes] == headings
+    bare = draw(study, pact_changes=None, pact_chances=None, pact_effects=None)
+    assert [list_texts(axes)[0] for axes in bare.axes] == headings[:1]
 
 
 def test_run_of_a_pact_with_few_runs_states_no_finding() -> None:
