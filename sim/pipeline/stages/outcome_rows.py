@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Sequence
 from contextlib import suppress
 from dataclasses import replace
@@ -19,6 +20,7 @@ if TYPE_CHECKING:
     from sim.common.schema.outcomes.resolver import OutcomeResolver, ScopedOutcome
 
 _LOCATION = SourceLocation(OUTCOME_OPTION)
+_ANY_POSTURE = re.compile(r"(?i)(likeliest[ _])?postures?((@| in )(?P<year>\d{4}))?")
 
 
 def resolve_selection(
@@ -45,8 +47,17 @@ def resolve_selection(
 
     rows: list[ScopedOutcome] = []
     for text in texts:
-        rows += _list_rows(resolver, text, codes, each_unit=each_unit)
+        for name in _expand_postures(text, resolver):
+            rows += _list_rows(resolver, name, codes, each_unit=each_unit)
     return list({row.key: row for row in rows}.values())
+
+
+def _expand_postures(text: str, resolver: OutcomeResolver) -> list[str]:
+    """Return the outcome of each posture if a text asks for postures in general, or else the text."""
+    if match := _ANY_POSTURE.fullmatch(text):
+        year = f"@{match['year']}" if match["year"] else ""
+        return [name + year for name in resolver.outcomes if name.startswith("posture.") and name.endswith(".end")]
+    return [text]
 
 
 def describe_ignored_countries(selection: OutcomeSelection, rows: Iterable[ScopedOutcome]) -> list[str]:
