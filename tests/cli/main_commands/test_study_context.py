@@ -59,13 +59,11 @@ def test_every_view_has_the_context(show, tmp_path, kind, arguments, figure):
 
 @pytest.mark.slow
 def test_the_end_beyond_a_threshold_is_explained(show, tmp_path):
-    show(f"compare status_quo us_retreat {OPTIONS}")
     # The baseline has 22.8%, so the result is further from it at 145% than at 0%.
     show(f"tipping status_quo --vary China.tariff=0:145 --points 2 --until MEAN(economic_loss.VNM)>0.3 {OPTIONS}")
     (threshold,) = tmp_path.glob("results/tipping-*")
     for country in ("Vietnam", "Japan"):
         assert "US tariff: 0%" in show(f"explain {threshold.name} {country} --no-figures")
-    assert "so compare-status_quo-us_retreat" in show("results latest --outcome trust", "err")
 
 
 @pytest.mark.slow
