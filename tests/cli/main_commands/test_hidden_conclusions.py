@@ -193,8 +193,8 @@ def test_sweep_and_search_say_how_members_without_the_us_count(run_cli, command:
 @pytest.mark.slow
 @pytest.mark.parametrize(("others", "is_alone"), [([], True), ([{"type": "tariff", "change": 40}], False)])
 def test_if_all_join_is_said_only_of_the_pact_alone(others: list[Any], is_alone: bool) -> None:
-    scenario = {"extends": "asian_nato", "policies": [{**IMPOSED, "invited": ["AUS", "JPN", "PHL", "VNM"]}, *others]}
-    study = sim.compare("status_quo", scenario, **LONG)
+    scenario = {"extends": "asian_nato", "policies": [IMPOSED, *others]}
+    study = sim.compare("status_quo", scenario, **{**LONG, "replicates": 100})
     finding = str(sim.explain(study, outcome="crises"))
     assert finding.startswith("If all join, there are" if is_alone else "There are")
 
