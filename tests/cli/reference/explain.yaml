@@ -80,13 +80,13 @@ pactsim explain asian_nato JPN --year 2030 --until 2031 --against status_quo --w
       content: 349f4704
     countries:
       rows: 576
-      columns: [scenario, replicate, year, country, posture, signed, member, side, trust, effort, capability, gdp,
-        deterrence, coercion_loss, tariff_loss, trade_loss, government, nuclear, changed, minilaterals, margin,
+      columns: [scenario, replicate, year, country, posture, willing, signed, member, side, trust, effort, capability,
+        gdp, deterrence, coercion_loss, tariff_loss, trade_loss, government, nuclear, changed, minilaterals, margin,
         fallen, attack_risk, conquest_risk, war, war_loss, alignment, cooperation, reputation, reliability, sanction,
         export_share, median_age, accepts_ties, utility, utility_security, utility_yielding, utility_trade, utility_market,
         utility_demands, utility_home, utility_unexplained, utility_spending, economic_loss, blockade, expected_conquests,
         demand_loss]
-      content: 3b92bcff
+      content: b05c06d7
     draws:
       rows: 1608
       columns: [replicate, parameter, value]
@@ -198,13 +198,13 @@ pactsim explain asian_nato all --until 2028 --worlds 2 --no-figures --json:
       content: d048af6b
     countries:
       rows: 72
-      columns: [scenario, replicate, year, country, posture, signed, member, side, trust, effort, capability, gdp,
-        deterrence, coercion_loss, tariff_loss, trade_loss, government, nuclear, changed, minilaterals, margin,
+      columns: [scenario, replicate, year, country, posture, willing, signed, member, side, trust, effort, capability,
+        gdp, deterrence, coercion_loss, tariff_loss, trade_loss, government, nuclear, changed, minilaterals, margin,
         fallen, attack_risk, conquest_risk, war, war_loss, alignment, cooperation, reputation, reliability, sanction,
         export_share, median_age, accepts_ties, utility, utility_security, utility_yielding, utility_trade, utility_market,
         utility_demands, utility_home, utility_unexplained, utility_spending, economic_loss, blockade, expected_conquests,
         demand_loss]
-      content: fe3c8202
+      content: e288892b
     draws:
       rows: 804
       columns: [replicate, parameter, value]
