@@ -105,6 +105,6 @@ def test_the_last_per_cent_of_a_range_has_at_most_a_quarter_of_its_effect(kind: 
 @pytest.mark.slow
 def test_last_us_forces_make_no_jump_in_alignment() -> None:
     """An effort of 0.02% of GDP leaves under 1% of the forces."""
-    few, none = (Runs(sets=[f"US.defence_effort={effort}"], runs=RUNS, end=2045) for effort in (0.02, 0))
+    few, none = (Runs(sets=[f"US.defence_effort={effort}%"], runs=RUNS, end=2045) for effort in (0.02, 0))
     difference = few.read("alignment", 2045) - none.read("alignment", 2045)
     assert np.abs(difference.mean(1)).max() < 0.03

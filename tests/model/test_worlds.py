@@ -11,6 +11,7 @@ from hypothesis import strategies as st
 
 from sim.model.recorder import COUNTRY_COLUMNS, FLASHPOINT_COLUMNS, THEATRE_COLUMNS
 from sim.scenario.models import Scenario
+from sim.scenario.validation.ambiguity import accept_resolved_input
 from sim.studies.simulation.batches import simulate_world_batch
 from sim.studies.simulation.factory import ModelFactory
 from sim.studies.simulation.output import BatchResult, concat_batches
@@ -196,7 +197,8 @@ def test_results_stay_in_range_under_extreme_policies(
         f"{{type: coercion, start: 2027, strength: {coercion}}}",
         "{type: formal_pact, start: 2027, invited: [AUS, JPN, KOR, PHL, TWN], quorum: 2}",
     ]
-    scenario = read_scenario("status_quo", f"countries.KOR.hub_trust={trust}", f"policies=[{', '.join(policies)}]")
+    with accept_resolved_input():
+        scenario = read_scenario("status_quo", f"countries.KOR.hub_trust={trust}", f"policies=[{', '.join(policies)}]")
     batch = run(factory(scenario), IDS[:8])
     for name in ("trust", "deterrence", "hub_side_share", "challenger_side_share", "unaligned_share", "mean_tie"):
         values = column(batch, name)

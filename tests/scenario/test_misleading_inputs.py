@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+import re
 from pathlib import Path
 
 import pytest
 
 import sim
 from sim.cli import main
+from sim.errors import InputError
 from sim.scenario.comparison.input_warnings import describe_scenario_warnings
 from sim.studies.sweeps.plan import SweepCommandLineOverrides
 from sim.studies.sweeps.reading.loader import load_scenario_sweep
@@ -52,7 +54,7 @@ def test_threat_that_does_something_else_than_it_says(fields, expected):
     ("path", "values", "expected"),
     [
         ("all.trade_dependence+", "0.1,0.2", "write 20 for 20 points"),
-        ("Japan.defence_effort+", "10%,50%", "write *=1.5"),
+        ("Japan.defence_effort+", "10%,50%", "or *=1.5"),
         ("all.trade_dependence+", "0.5,2", None),
         ("all.trade_dependence+", "0.1%,0.2%", None),
         ("Japan.defence_effort+", "0.5,0.9", None),
@@ -60,11 +62,18 @@ def test_threat_that_does_something_else_than_it_says(fields, expected):
         ("Japan.trust_in_us+", "0.1,0.2", None),
     ],
 )
-def test_shift_in_another_unit_gets_the_same_note_in_set_and_vary(evidence, path, values, expected):
+def test_shift_in_another_unit_is_refused_alike_in_set_and_vary(evidence, path, values, expected):
     sweep = SweepCommandLineOverrides(scenarios=("status_quo",), vary=(f"{path}={values}",))
     largest = values.rpartition(",")[2]
-    for notes in (list_notes("status_quo", f"{path}={largest}"), load_scenario_sweep(evidence, sweep).notes):
-        assert [expected in note for note in notes] == ([True] if expected else [])
+    for load in (
+        lambda: list_notes("status_quo", f"{path}={largest}"),
+        lambda: load_scenario_sweep(evidence, sweep).notes,
+    ):
+        if expected:
+            with pytest.raises(InputError, match=re.escape(expected)):
+                load()
+        else:
+            assert not load()
 
 
 def test_row_of_a_country_that_is_not_simulated_names_the_remedy(capsys):

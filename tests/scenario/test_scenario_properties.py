@@ -16,6 +16,7 @@ from hypothesis import strategies as st
 from sim.errors import EXIT_BAD_INPUT, InputError
 from sim.evidence.loader import Evidence, load_evidence
 from sim.scenario.loader import load_scenario, scenario_from_resolved_dict
+from sim.scenario.validation.ambiguity import accept_resolved_input
 
 EVIDENCE: Evidence = load_evidence(Path(__file__).parents[2] / "seeds")
 CODES = sorted(EVIDENCE.countries)
@@ -63,7 +64,8 @@ def _write(folder: Path, data: dict[str, Any]) -> Path:
 @given(data=SCENARIOS)
 @SLOW_START
 def test_resolved_scenario_round_trips(tmp_path_factory: pytest.TempPathFactory, data: dict[str, Any]) -> None:
-    scenario = load_scenario(_write(tmp_path_factory.mktemp("s"), data), (), EVIDENCE)
+    with accept_resolved_input():  # a stored scenario may have any of these values
+        scenario = load_scenario(_write(tmp_path_factory.mktemp("s"), data), (), EVIDENCE)
     through_json = json.loads(json.dumps(scenario.resolved()))
     assert scenario_from_resolved_dict(through_json, EVIDENCE) == scenario
     assert scenario_from_resolved_dict(through_json, EVIDENCE).resolved() == scenario.resolved()

@@ -133,7 +133,11 @@ def _explain_doubtful_shift(symbol: str, operand: str, number: _Number) -> str:
         return f"{operand} is ambiguous; write {symbol}={amount:g} for points, or *={factor:g} for a part of the value"
     if sizes.unit in _SIZE_UNITS:
         sizes = sizes._replace(low=0)  # a size can change by little
-    return sizes.explain_doubt(float(coerce_scalar(operand, "float", sizes.unit)))
+    amount = float(coerce_scalar(operand, "float", sizes.unit))
+    doubt = sizes.explain_doubt(amount)
+    if doubt and is_percent_unit(sizes.unit) and abs(amount) < sizes.low:  # `+=20%` would be ambiguous in turn
+        return f"{operand} is ambiguous; write {100 * amount:g} for {100 * amount:g} points, or {operand}%"
+    return doubt
 
 
 def _iter_parameters(tree: YamlNode, evidence: Evidence) -> Iterator[_Number]:

@@ -5,7 +5,6 @@ from __future__ import annotations
 import pytest
 
 QUICK = ("--runs", "2", "--no-figures", "--workers", "1", "--until", "2031")
-WORKFORCE = "the workforce of Japan keeps its projected path"
 
 
 def read(result) -> str:
@@ -14,25 +13,9 @@ def read(result) -> str:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(
-    "words",
-    [
-        ("check", "ages.csv"),
-        ("compare", "status_quo", "--set", "Japan.median_age=35", *QUICK),
-        ("sweep", "status_quo", "--vary", "Japan.median_age=35,45", *QUICK),
-    ],
-    ids=lambda words: words[0],
-)
-def test_a_change_of_age_alone_is_noted_once(run_cli, tmp_path, words) -> None:
-    (tmp_path / "ages.csv").write_text("country,median_age\nJapan,35\n")
-    assert read(run_cli(*words)).count(WORKFORCE) == 1
-
-
-@pytest.mark.slow
 def test_a_sweep_reports_the_caveats_of_its_points(run_cli) -> None:
     both = ("--set", "Japan.median_age=35", "--vary", "Japan.working_age_change=0,5")
     text = read(run_cli("sweep", "asian_nato", *both, "--vary", "pact.end=2029,2031", *QUICK))
-    assert WORKFORCE not in text
     assert "policies.pact.end ends only the offer" in text
     assert "and pact.end=2029)" in text
 

@@ -20,7 +20,7 @@ class Size(NamedTuple):
 
 POLICIES = {
     "pact": policy("formal_pact", invited=FOUNDERS, in_force=True, preparedness=Size(0.6, 0.3, 0.9)),
-    "ties": policy("minilateral", members=FOUNDERS, depth=Size(0.8, 0.4, 1)),
+    "ties": policy("minilateral", members=FOUNDERS, depth=Size(0.9, 0.4, 1)),
     "deeper Quad": policy("institution", institution="quad", depth=Size(2, 1.3, 3), invite=["KOR"]),
     "reassurance": policy("reassurance", challenger=Size(0.3, 0.1, 0.8)),
     "dialogue": policy("dialogue", strength=Size(0.4, 0.1, 0.7)),
