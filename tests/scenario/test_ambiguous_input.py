@@ -104,7 +104,7 @@ def test_policy_field_is_refused_and_its_spellings_work(policy, field, text, spe
     ("override", "advice"),
     [
         ("tariff+=0.25", "write 25 or '0.25 points'"),
-        ("Japan.working_age_change-=0.3", "write 30% or 0.3%"),
+        ("Japan.working_age_change-=0.3", "write 30 for 30 points, or 0.3%"),
         ("Japan.trade_dependence+=50%", "write +=50 for points, or *=1.5"),
         ("Japan.trust_in_us=+0.1", "write 0.1 for the new value, or +=0.1"),
         ("countries.Japan={trust_in_us: +0.1}", "write 0.1 for the new value, or +=0.1"),
