@@ -56,6 +56,8 @@ def generate_policy_case(generator: random.Random, example: dict[str, Any], fiel
     scenarios = []
     for index, has_policy in enumerate(owners):
         policy = {key: value for key, value in example.items() if key != "end"} | {"start": 2027}
+        if "parameter" in policy and field == "start":  # a drawn one is held from the earliest start
+            policy["parameter"] = "countries.JPN.duty_ceiling"
         if generator.random() < 0.5:
             policy["id"] = f"policy_{index}"
         scenarios.append({"policies": [policy] if has_policy else []})

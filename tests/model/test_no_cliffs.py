@@ -12,6 +12,7 @@ from sampling import release_except
 
 from sim.policy.builtin import BUILTIN_TYPES, get_policy_type_name
 from sim.scenario.loader import load_scenario
+from sim.scenario.validation.ambiguity import accept_resolved_input
 from sim.studies.simulation.factory import ModelFactory
 from sim.studies.simulation.measurement import OutcomeToMeasure, simulate_and_measure_outcomes
 from sim.studies.simulation.output import Floats
@@ -63,7 +64,8 @@ def measure_outcomes(kind: str, value: float) -> dict[str, Floats]:
         scenario = load_scenario("asian_nato", [f"pact.{field}={value}"])
     else:
         policy = {"id": "scanned", "type": kind, "start": 2027, field: value, **(fixed or {})}
-        scenario = load_scenario({"extends": "asian_nato", "policies": [policy]})
+        with accept_resolved_input():
+            scenario = load_scenario({"extends": "asian_nato", "policies": [policy]})
     quantities = {outcome.quantity for outcome in OUTCOMES.values()}
     factory = ModelFactory(scenario.evidence, (scenario,))
     values, failures = simulate_and_measure_outcomes(factory, [quantities], range(RUNS), workers=1)

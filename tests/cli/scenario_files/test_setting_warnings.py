@@ -159,12 +159,12 @@ def test_the_screen_names_the_members_of_asean(run_cli) -> None:
 
 
 @pytest.mark.release
-def test_listed_files_share_added_countries_unless_that_changes_other_rows(run_cli, tmp_path) -> None:
+def test_listed_files_share_added_countries(run_cli, tmp_path) -> None:
     for name, added in (("a", "[Laos]"), ("b", "[Laos]"), ("c", "[]")):
         (tmp_path / f"{name}.yaml").write_text(f"extends: us_retreat\nadd: {added}\n", encoding="utf-8")
     command = ("compare", "--runs", "2", "--until", "2030", "--no-figures", "status_quo", "a.yaml")
     assert "13 countries" in run_cli(*command, "b.yaml").out
-    assert "skipped a.yaml (other countries: add --set add+=LAO)" in run_cli(*command, "c.yaml").err
+    assert "13 countries" in run_cli(*command, "c.yaml").out
 
 
 def test_the_evidence_on_an_institution_is_found_in_any_case(run_cli) -> None:

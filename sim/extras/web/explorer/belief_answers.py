@@ -160,7 +160,8 @@ def choose_belief_table_outcome(results: StudyResults, scenario: str) -> BeliefT
         title = Message("How often a pact is in force by {year}", year=format_first_decade_end(results))
         return BeliefTableMeasure(_PACT_OUTCOME, ALL, title)
     alignment = build_alignment(results, scenario)
-    assert alignment.mean is not None
+    if alignment.mean is None:  # the study did not record it
+        return BeliefTableMeasure("crises.sum", ALL, Message("Crises by {year}", year=results.last_year))
     return BeliefTableMeasure(alignment.mean.outcome.name, ALL, join_commas([alignment.mean.label, alignment.heading]))
 
 
