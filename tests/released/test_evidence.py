@@ -10,6 +10,7 @@ from archives import extract_archive, read_folder
 from sampling import release_except
 
 import sim
+from sim.evidence.loader import load_evidence
 
 pytestmark = pytest.mark.slow
 
@@ -50,3 +51,11 @@ def test_copy_is_recalibrated(copy, pactsim):
     small = ("--draws", "64", "--replicates", "10", "--no-figures")
     pactsim("calibrate", "--evidence", "my_seeds", *small)
     pactsim("run", "status_quo", "--evidence", "my_seeds", "--runs", "2", "--no-figures")
+
+
+def test_copy_of_0_11_keeps_a_coefficient_that_it_holds_at_the_first_numbers(tmp_path: Path) -> None:
+    extract_archive(Path(__file__).parent / "b692c30/seeds.tar.xz", tmp_path)
+    file = tmp_path / "my_seeds/law/market.yaml"
+    text = file.read_text(encoding="utf-8")
+    file.write_text(text.replace("tariff_elasticity: {", "tariff_elasticity: {draw: held, "), encoding="utf-8")
+    assert not load_evidence(tmp_path / "my_seeds").law["tariff_elasticity"].is_sampled
