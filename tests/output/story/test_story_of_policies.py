@@ -58,7 +58,7 @@ def list_headlines(study: sim.Study) -> list[str]:
             [
                 "2027 China blocks half its imports from Australia and Japan while they side with the US.",
                 "2030 China lifts its embargo on Australia.",
-                "2030 China blocks a fifth of its imports from Japan while it sides with the United States.",
+                "2030 China blocks a fifth of its imports from Japan while it sides with the US.",
             ],
         ),
         (
