@@ -227,16 +227,6 @@ def test_later_strength_holds(kind):
     assert getattr(levers, kind)[:8] == pytest.approx([1, 1, 1.5, 2, 3, 2, 2, 1])
 
 
-def test_exemption_that_makes_allies_pay_more_is_refused():
-    def load_tariff(**fields):
-        return sim.load_scenario({"extends": "status_quo", "policies": [{"type": "tariff", "start": 2027, **fields}]})
-
-    with pytest.raises(sim.InputError, match=r"exempt pay more.*Japan \(13.1%\).*negative 'change'"):
-        load_tariff(rate=10, exempt={"ally": 1}, countries=["AUS", "JPN"])
-    assert load_tariff(change=-3, exempt={"ally": 1}, countries=["JPN"]).policies
-    assert load_tariff(rate=0, exempt={"accommodate": 1}).policies
-
-
 @pytest.mark.parametrize("change", ["Japan.hub_tariff=50", "China.regime=0.9", "powers.PRK.capability=20"])
 def test_value_that_is_only_for_reference_is_refused(change):
     with pytest.raises(sim.InputError, match="for reference"):

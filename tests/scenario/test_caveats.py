@@ -36,6 +36,8 @@ def policies(*entries: str) -> str:
 @pytest.mark.parametrize(
     ("text", "expected"),
     [
+        (policies("{type: tariff, rate: 10, exempt: {ally: 1}, countries: [AUS, JPN]}"), "rates of Japan (13.1%)"),
+        (policies("{type: tariff, rate: 0, exempt: {ally: 0.5}, when: serious_crisis}"), "exempt pay more than"),
         (policies(f"{{{PACT}, end: 2032}}"), "formal_pact.end ends only the offer"),
         (policies(f"{{{PACT}, end: 2032, in_force: true, open_to: [KOR]}}"), "formal_pact.end ends only the offer"),
         (policies("{type: minilateral, end: 2032, members: [JPN, AUS], depth: 0.5, duty: true}"), "only the offer"),

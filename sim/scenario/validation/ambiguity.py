@@ -21,8 +21,6 @@ from sim.evidence.what_if import WHAT_IF, defines_new_actor_or_flashpoint
 from sim.policy.base import Policy, get_condition
 from sim.policy.builtin import FormalPact, Minilateral, Tariff
 from sim.policy.builtin.trade import identify_sector
-from sim.scenario.context import ScenarioContext
-from sim.scenario.ineffective.caveats import check_exemption_from_cut
 from sim.scenario.models import Scenario
 from sim.scenario.names.lookup import get_numeric_scenario_setting
 from sim.scenario.validation.contradictions import name_common_payers
@@ -134,10 +132,6 @@ def _check_policies(tree: YamlNode, scenario: Scenario) -> Iterator[InputProblem
     for entry in entries:
         if isinstance(entry.policy, FormalPact):
             yield from _check_pact(entry, entry.policy, entries)
-        if entry.is_typed and isinstance(entry.policy, Tariff) and entry.policy.exempt:
-            for field, message in check_exemption_from_cut(entry.policy, ScenarioContext(scenario)):
-                advice = "remove it, or write the cut as a negative 'change' if that is meant"
-                yield entry.build_problem(field, f"{message}; {advice}")
     rivals = [entry for entry in entries if entry.policy.type in STRENGTH_TYPES or _is_sectoral(entry.policy)]
     for first, second in combinations(rivals, 2):
         (start, end), (other_start, other_end) = first.policy.span, second.policy.span
