@@ -80,6 +80,11 @@ def measure_range_of_polled_chances() -> tuple[float, float]:
     return 100 * min(chances), 100 * max(chances)
 
 
+def measure_korean_bomb() -> list[float]:
+    """Return the share of runs of the status quo that end with a South Korean bomb."""
+    return [measure_paired_runs(["status_quo"], [OutcomeToMeasure("nuclear.end", ("KOR",))]).mean()]
+
+
 def read_scores(*keys: str) -> list[int]:
     scores = json.loads(read_page("results/scorecard.json"))
     return [scores[key] for key in keys]
@@ -283,6 +288,7 @@ PARTS = (
         "At a third of that strength, the effects on Japan are {:.2f} and {:.2f}",
         lambda: measure_moves_of_japan(f"cooperation_response={load_evidence().law['cooperation_response'].value / 3}"),
     ),
+    Quote(README, "builds a bomb by 2045 in {:.0%} of runs", measure_korean_bomb),
     Quote(README, "and in the model by {}", lambda: [measure_response_to_lost_cover().lstrip("+")]),
     Quote(
         README,

@@ -5,7 +5,7 @@ from __future__ import annotations
 from renewal.parts import Block, format_table
 from sim.evidence.loader import load_evidence
 from sim.evidence.records import SourcedParameter
-from sim.model.inputs import POSTURE_ATTRIBUTES, list_country_parameter_names
+from sim.model.inputs import POSTURE_ATTRIBUTES
 
 PAGE = "sim/model/ODD.md"
 
@@ -33,13 +33,6 @@ def _format_coefficients() -> str:
     return "\n\n".join(tables)
 
 
-def _format_parameters() -> str:
-    evidence = load_evidence()
-    definitions = [evidence.definitions[name] for name in list_country_parameter_names(evidence)]
-    rows = [(f"`{definition.name}`", definition.unit, definition.meaning) for definition in definitions]
-    return format_table(("country parameter", "unit", "meaning"), rows)
-
-
 def _format_postures() -> str:
     evidence = load_evidence()
     rows = []
@@ -51,6 +44,5 @@ def _format_postures() -> str:
 
 PARTS = (
     Block(PAGE, "coefficients", _format_coefficients),
-    Block(PAGE, "parameters", _format_parameters),
     Block(PAGE, "postures", _format_postures),
 )

@@ -1,7 +1,9 @@
 """Compare simulated changes of alignment with the observed index in `seeds/history/alignment.yaml`.
 
-The index has measurement error and passing swings that the model lacks. They are added to the runs as noise when these
-are scored, and never inside the model.
+The runs are given the events of the period, averaged over three years like the index, and scored by the CRPS.
+The index has measurement error and passing swings that the model lacks. They are added to the runs as normal noise when
+these are scored, with the size of the index's changes over up to five years in 1990-2014. The simple rules take their
+spread from the same years. The size of movement counts only the part of the mean square change that grows with time.
 """
 
 from __future__ import annotations
