@@ -133,13 +133,14 @@ def any_order(case: Case) -> Iterator[SameRuns]:
 
 # --- Other words for the same -------------------------------------------------------------------------------------
 def rate_or_change(case: Case) -> Iterator[SameRuns]:
-    """A tariff's `rate` equals the `change` that leads to it from the base year, also for those who are exempt."""
+    """A tariff's `rate` equals the `change` that leads to it from the base year. Nobody is exempt from a cut."""
     overrides_changes = any(entry.get("exclusive") for entry in case.as_drawn.policies)
     if "rate" not in case.entry or case.rivals or overrides_changes:
         return
     code = case.entry.get("countries", COUNTRIES)[0]
     change = case.entry["rate"] - EVIDENCE.base_year_tariffs[code]
-    yield SameRuns(case.with_fields(countries=[code]), case.with_fields(countries=[code], rate=None, change=change))
+    as_change = {"rate": None, "change": change} | ({"exempt": None} if change < 0 else {})
+    yield SameRuns(case.with_fields(countries=[code]), case.with_fields(countries=[code], **as_change))
 
 
 def alliance_or_pact(case: Case) -> Iterator[SameRuns]:
