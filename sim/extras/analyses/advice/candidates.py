@@ -5,15 +5,18 @@ from __future__ import annotations
 from collections.abc import Collection
 from contextlib import suppress
 from dataclasses import dataclass, replace
+from itertools import product
 
-from sim.common.parsing.yaml_tree import YamlNode, yaml_node_from_data
+from sim.common.parsing.yaml_tree import YamlNode, replace_in_tree, yaml_node_from_data
 from sim.errors import InputError, InputProblem, SourceLocation, collect_input_errors
 from sim.evidence.loader import Evidence
-from sim.extras.analyses.advice.levers import OFF, LeverSearchSpace, Setting
+from sim.extras.analyses.advice.levers import OFF, ON, Lever, LeverSearchSpace, Setting
 from sim.scenario.comparison.held_values import hold_one_sided_ranges
 from sim.scenario.files.inheritance import merge_child_into_parent_scenario
+from sim.scenario.files.search import is_built_in_scenario_file
 from sim.scenario.models import Scenario
 from sim.scenario.overrides.apply import set_scenario_entry
+from sim.scenario.validation.ambiguity import reject_ambiguous_input
 from sim.scenario.validation.validate import validate_scenario
 from sim.scenario.validation.value_warnings import describe_combined_values
 
@@ -39,7 +42,11 @@ class AdviceScenarioFactory:
             InputError: If the resulting scenario is invalid.
         """
         problems: list[InputProblem] = []
-        tree = yaml_node_from_data(self.baseline.resolved(), SourceLocation(self.baseline.name))
+        return validate_scenario(self._build_tree(setting, problems), self.baseline.name, self.evidence, problems)
+
+    def _build_tree(self, setting: Setting, problems: list[InputProblem], typed: Lever | None = None) -> YamlNode:
+        """Return the content of a candidate. The lever `typed` has its largest number as it was typed instead."""
+        tree = _build_resolved_node(self.baseline.resolved(), SourceLocation(self.baseline.name))
         if self.space.policies is not None:
             additions = replace(tree, children={"policies": self.space.policies})
             tree = merge_child_into_parent_scenario(tree, additions, problems)
@@ -55,11 +62,25 @@ class AdviceScenarioFactory:
                 elif value == OFF:
                     disabled.append(lever.policy_id)
             elif value is not None:
+                entry = (lever is typed and lever.largest) or _build_resolved_node(value, lever.location)
                 with collect_input_errors(problems):
-                    tree = set_scenario_entry(tree, lever.path_parts, yaml_node_from_data(value, lever.location))
+                    tree = set_scenario_entry(tree, lever.path_parts, entry)
+        return _remove_policies(tree, disabled)
 
-        tree = _remove_policies(tree, disabled)
-        return validate_scenario(tree, self.baseline.name, self.evidence, problems)
+    def reject_ambiguous_levers(self) -> None:
+        """Raise the error that a scenario file would for the file's policies, or for the largest number of a lever."""
+        if is_built_in_scenario_file(self.space.path, "levers"):
+            return
+        for typed, end in product(self.space.levers, (0, -1)):
+            ranges = zip(self.space.levers, self.space.list_ranges().values(), strict=True)
+            setting = tuple(ON if lever.is_switch else values[end] for lever, values in ranges)
+            problems: list[InputProblem] = []
+            tree = self._build_tree(setting, problems, typed)
+            try:
+                scenario = validate_scenario(tree, self.baseline.name, self.evidence, problems)
+            except InputError:
+                continue  # levers can constrain each other, and `prepare` reports invalid values
+            reject_ambiguous_input(tree, scenario, self.evidence)
 
     def prepare(self) -> AdviceScenarioFactory:
         """Check every value of every lever, and return a factory whose baseline holds what a candidate fixes.
@@ -68,7 +89,7 @@ class AdviceScenarioFactory:
         last values of all other levers.
 
         Raises:
-            InputError: If a value is valid with neither.
+            InputError: If a value is valid with neither, or is ambiguous.
         """
         ranges = list(self.space.list_ranges().values())
         first_values = tuple(values[0] for values in ranges)
@@ -88,6 +109,7 @@ class AdviceScenarioFactory:
                     problems += errors[0].problems
         if problems:
             raise InputError(problems)
+        self.reject_ambiguous_levers()
         (baseline,) = hold_one_sided_ranges([self.baseline], [variants])
         return replace(self, baseline=baseline)
 
@@ -100,6 +122,10 @@ class AdviceScenarioFactory:
                 scenario = self.build_scenario(tuple(values[end] for values in self.space.list_ranges().values()))
                 warnings += describe_combined_values(scenario)
         return [f"in some candidates, {warning}" for warning in dict.fromkeys(warnings) if warning not in known]
+
+
+def _build_resolved_node(data: object, location: SourceLocation) -> YamlNode:
+    return replace_in_tree(yaml_node_from_data(data, location), is_resolved=True)
 
 
 def _remove_policies(tree: YamlNode, policy_ids: Collection[str | None]) -> YamlNode:

@@ -9,11 +9,14 @@ from pathlib import Path
 from typing import NamedTuple
 
 from sim.common.parsing.files import to_absolute_path
+from sim.common.parsing.scalars import coerce_scalar
 from sim.common.parsing.validation import YamlMappingValidator, read_yaml_mapping
-from sim.common.schema.parameter_names import to_display_parameter_name
+from sim.common.parsing.yaml_tree import YamlNode
+from sim.common.schema.parameter_names import to_display_parameter_name, to_stored_parameter_name
 from sim.common.utils.formatting import join_words
 from sim.errors import InputError, InputProblem, suggest_similar_name
 from sim.evidence.loader import Evidence, load_evidence
+from sim.extras.analyses.advice.candidates import AdviceScenarioFactory
 from sim.extras.analyses.advice.lever_schema import (
     MAX_LEVER_VALUES,
     LeverFileSchema,
@@ -25,8 +28,9 @@ from sim.extras.analyses.advice.levers import OFF, ON, Lever, LeverSearchSpace, 
 from sim.policy.base import get_field_unit
 from sim.policy.builtin import registry
 from sim.scenario.files.search import find_scenario_files, looks_like_file_path
+from sim.scenario.loader import load_scenario
 from sim.scenario.models import Scenario
-from sim.scenario.names.short_paths import PolicyEntries, expand_short_path
+from sim.scenario.names.short_paths import PolicyEntries, build_implied_policy, expand_short_path
 from sim.scenario.overrides.apply import split_override_path
 
 _LEVER_SECTIONS = ("policies", "countries", "powers", "flashpoints", "institutions")
@@ -115,6 +119,9 @@ def _read_lever(section: YamlMappingValidator, key: str, evidence: Evidence, pol
         section.report(message, key, suggestion=suggestion, at_key=True)
         return None
 
+    written = section.node.get_mapping()[key]
+    unit = _find_unit(parts, evidence, policies)
+    section = replace(section, node=section.node.with_child(key, _convert_notations(written, unit)))
     entry = section.get_entry(key)
     if entry is None:
         label = ""
@@ -132,10 +139,39 @@ def _read_lever(section: YamlMappingValidator, key: str, evidence: Evidence, pol
 
     default_label = " ".join(map(to_display_parameter_name, parts[1:])).replace("_", " ")
     is_understood_as_written = split_override_path(key, location) == parts
-    lever = Lever(key if is_understood_as_written else ".".join(parts), label or default_label, *domain, location)
+    path = key if is_understood_as_written else ".".join(parts)
+    lever = Lever(path, label or default_label, *domain, location, largest=_find_largest_number(written, unit))
     if lever.is_switch and set(map(str, lever.values)) != {ON, OFF}:
         section.report(f"refers to a whole policy, so its values must be [{OFF}, {ON}]", key)
     return lever
+
+
+def _find_unit(parts: list[str], evidence: Evidence, policies: PolicyEntries) -> str:
+    """Return the unit of the setting under a path, or an empty string."""
+    if parts[0] != "policies":
+        definition = evidence.definitions.get(to_stored_parameter_name(parts[-1]))
+        return definition.unit if definition else ""
+    named = [entry for index, entry in enumerate(policies) if parts[1] in (entry.get("id"), str(index))]
+    policy = named[0] if named else build_implied_policy(parts[1]) or {}
+    if parts[-1] == "value":
+        return _find_unit(["countries", *str(policy.get("parameter")).split(".")], evidence, ())
+    policy_class = registry().get(str(policy.get("type")))
+    return get_field_unit(policy_class.model_fields.get(parts[-1])) if policy_class else ""
+
+
+def _convert_notations(node: YamlNode, unit: str) -> YamlNode:
+    """Convert notations such as `30%` to numbers."""
+    if node.children is None:
+        return replace(node, value=coerce_scalar(node.value, "float", unit))
+    converted = {key: _convert_notations(child, unit) for key, child in node.children.items() if key != "label"}
+    return replace(node, children={**node.children, **converted})
+
+
+def _find_largest_number(lever: YamlNode, unit: str) -> YamlNode | None:
+    """Return the listed value or the bound of a lever that is furthest from zero."""
+    nodes = (lever.child("values") or lever).without_keys("step", "label").child_nodes()
+    numbers = [node for node in nodes if is_number(_convert_notations(node, unit).value)]
+    return max(numbers, key=lambda node: abs(_convert_notations(node, unit).value), default=None)
 
 
 def _build_lever_domain_from_list(values: list[LeverValue] | None) -> _LeverDomain | None:
@@ -180,4 +216,6 @@ def _build_lever_domain_from_range(entry: YamlMappingValidator, bounds: RangeLev
 def summarise_lever_file(path: Path) -> tuple[str, dict[str, list[LeverValue]]]:
     """Return the title of a lever file and the range of each lever, for `pactsim check`."""
     space = read_lever_file(str(path))
+    baseline = load_scenario("status_quo")
+    AdviceScenarioFactory(baseline, space, baseline.evidence).reject_ambiguous_levers()
     return space.title, space.list_ranges()
