@@ -154,6 +154,20 @@ def test_generated_values_are_not_refused(evidence):
     assert answer_explorer_request({"scenario": slider, "worlds": 2, "explain": False})["worlds"] == 2
 
 
+def test_saved_sweep_is_checked_once_its_values_are_edited(evidence):
+    saved = render_sweep_files(prepare_sweep(evidence, "tariff=0%,0.5%"))["sweep.yaml"]
+
+    def load_edited(old, new):
+        assert old in saved
+        Path("sweep.yaml").write_text(saved.replace(old, new), "utf-8", newline="\r\n")
+        return load_sweep_file(Path("sweep.yaml"), evidence, SweepCommandLineOverrides())
+
+    assert load_edited("seed: 2026", "seed: 1").plan.seed == 1
+    with pytest.raises(sim.InputError, match=r"sweep.yaml:\d+.*write 30% or 0.3%"):
+        load_edited("0.5]", "0.3]")
+    assert load_edited("0.5]", "30%]").points.columns[0].tolist() == [0, 30]
+
+
 def test_sweep_file_and_its_table_are_checked(evidence):
     Path("points.csv").write_text("policies.tariff.rate\n0.1\n0.3\n", "utf-8")
     for levers in ("{tariff: [0.1, 0.3]}", "{tariff: }\ndesign: {type: table, file: points.csv}"):
@@ -225,6 +239,26 @@ def test_later_strength_holds(kind):
     first = f"{{type: {kind}, start: 2028-07-02, end: 2032, strength: 2}}"  # the middle of a leap year
     levers = read_levers(load_text(f"policies: [{first}, {{type: {kind}, start: 2030, end: 2030, strength: 3}}]"))
     assert getattr(levers, kind)[:8] == pytest.approx([1, 1, 1.5, 2, 3, 2, 2, 1])
+
+
+@pytest.mark.parametrize(
+    ("terms", "others", "allies"),
+    [
+        ("rate: 10%, exempt: {ally: 100%}", 10, 10),
+        ("rate: 0%, exempt: {ally: 50%}", 0, 0),
+        ("rate: 10%, exempt: {ally: 100%}, start: 2027-07-01", 10, 10),
+        ("rate: 25%, exempt: {ally: 100%}", 25, 13.1),
+        ("change: -5, exempt: {ally: 100%}", 8.1, 13.1),  # which says that allies are left out of a cut
+    ],
+)
+def test_exemption_from_a_rate_never_raises_a_tariff(terms, others, allies):
+    """Japan pays 13.1% in the base year."""
+    scenario = load_text(f"policies: [{{type: tariff, {terms}}}]")
+    grid, levers = build_time_grid(scenario.evidence, scenario), read_levers(scenario)
+    japan = grid.countries.index("JPN")
+    rate = 13.1 + levers.tariff[-1, japan]
+    assert [rate, rate - levers.waiver[-1, grid.postures.index("ally"), japan]] == pytest.approx([others, allies])
+    assert not levers._part_waiver[..., japan].any()
 
 
 @pytest.mark.parametrize("change", ["Japan.hub_tariff=50", "China.regime=0.9", "powers.PRK.capability=20"])
