@@ -7,10 +7,15 @@ from pathlib import Path
 
 import pytest
 
+from sim.common.schema.manifest import MODEL_VERSION, ManifestPluginEntry
 from sim.common.schema.migrations import migrate_to_current_format
+from sim.common.storage.studies import read_manifest
 from sim.pipeline.saved.rerun import build_rerun_request
-from sim.scenario.loader import load_scenario, scenario_from_resolved_dict
+from sim.policy.plugins import load_plugins
+from sim.scenario.loader import load_scenario, override_resolved_scenario, scenario_from_resolved_dict
 from sim.scenario.schedule import apply_policies_to_neutral_levers, build_time_grid
+from sim.studies.simulation.factory import ModelFactory
+from sim.studies.simulation.provenance import list_changed_plugin_warnings
 from sim.studies.sweeps.plan import SweepCommandLineOverrides
 from sim.studies.sweeps.reading.loader import load_sweep_file
 from sim.studies.sweeps.reading.saved_file import render_sweep_files
@@ -50,6 +55,43 @@ def test_saved_sweep_keeps_its_meaning_when_it_is_saved_again(evidence, tmp_path
         assert_old_meaning(scenario_from_resolved_dict(base, evidence))
         path = tmp_path / "sweep.yaml"
         path.write_text(render_sweep_files(sweep)["sweep.yaml"], "utf-8")
+
+
+@pytest.mark.parametrize(
+    ("path", "value", "coercion"),
+    [
+        ("first.strength", 2, [1, 2, 2, 2, 12, 12, 6]),
+        ("second.strength", 2, [1, 5, 5, 5, 10, 10, 2]),
+        ("first.end", 2030, [1, 5, 5, 5, 30, 6, 6]),
+        ("first.start", 2031, [1, 1, 1, 1, 6, 30, 6]),
+        ("second.start", 2027, [1, 30, 30, 30, 30, 30, 6]),
+    ],
+)
+def test_saved_sweep_of_an_overlapping_strength_still_multiplies(evidence, tmp_path, path, value, coercion):
+    """The stored strengths are 5 from 2027 to 2031, and 6 from 2030."""
+    text = (FILES / "sweep.yaml").read_text("utf-8")
+    lever = f"policies.{path}: [{value}, {value - 1}]"
+    (tmp_path / "sweep.yaml").write_text(text.replace("policies.low.rate: [0, 0.5]", lever), "utf-8")
+    plan = load_sweep_file(tmp_path / "sweep.yaml", evidence, SweepCommandLineOverrides()).plan
+    (base,) = plan.bases.values()
+    point = override_resolved_scenario(base, plan.dimensions[0].list_overrides(value, base), evidence)
+
+    (model,) = ModelFactory(evidence, (point,)).build_models(range(1))
+    model.run()
+    assert model.levers.coercion.ravel() == pytest.approx(coercion)
+
+
+def test_policy_file_with_imports_is_not_said_to_have_changed(isolated_plugins, tmp_path, monkeypatch):
+    monkeypatch.syspath_prepend(tmp_path)
+    (tmp_path / "old_settings.py").write_text("COLUMN = 'trust'\n", "utf-8")
+    outcome = "sim.Outcome('worry.mean', 'Worry', '', 'countries', old_settings.COLUMN, 'mean', 'mean')"
+    (tmp_path / "mine.py").write_text(f"import old_settings, sim\nworry = {outcome}\n", "utf-8")
+    load_plugins([tmp_path / "mine.py"])
+    record = ManifestPluginEntry(file="mine.py", sha256="0" * 64, types=("worry.mean",))
+    old = read_manifest(FILES).model_copy(update={"levers": (record,)})
+    assert list_changed_plugin_warnings(old, FILES) == []
+    (warning,) = list_changed_plugin_warnings(old.model_copy(update={"law": MODEL_VERSION}), FILES)
+    assert "'mine.py' has changed" in warning
 
 
 def test_old_download_is_not_refused(tmp_path):

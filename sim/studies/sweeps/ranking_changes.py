@@ -33,7 +33,7 @@ def check_ranking_unchanged(checkpoint: SweepCheckpoint, model_differences: Sequ
         if edited:
             differences.append(f"the scenario {name} ({', '.join(edited)})")
     loaded = {plugin.fingerprint for plugin in get_loaded_plugins()}
-    for record in plan.levers:
+    for record in plan.levers if not model_differences else ():  # another release may hash them in another way
         is_changed = record.sha256 not in loaded if record.types else _is_edited(record.file, record.sha256)
         if is_changed:
             differences.append(record.file)

@@ -2,6 +2,8 @@
 
 Until then, an exemption for allies did not reach the members of a pact, and overlapping strengths multiplied.
 The page's `link-upgrade.js` does the same for links.
+
+An exemption from a `rate` below the base year's is not restated, because that would need rates that files lack.
 """
 
 from __future__ import annotations
@@ -9,7 +11,7 @@ from __future__ import annotations
 import datetime
 import math
 import re
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from typing import Any
 
 from sim.common.parsing.scalars import to_decimal_year
@@ -22,6 +24,7 @@ FORMAT_COMMENT = "# Format 3\n"
 
 _RECORD = re.compile(r"# (To repeat this sweep, run: pactsim sweep|A saved classroom game)")
 _DOWNLOAD = re.compile(r"^# pactsim \d+\.\d+\S*, inputs ", re.MULTILINE)
+_VARIED_FIELD = re.compile(r"([\w-]+)]?\.(strength|start|end|duration)\b")
 
 Entry = dict[str, Any]
 
@@ -42,17 +45,26 @@ def open_written_file(tree: YamlNode, text: str) -> YamlNode:
 
 def migrate_scenarios(content: Any) -> Any:
     """Restate every list of policies within a manifest, a plan or a file."""
-    varies_exemption = ".exempt.ally" in str(content)  # in a sweep, whose tariffs need not have that key
+    text = str(content)
+    varies_exemption = ".exempt.ally" in text  # in a sweep, whose tariffs need not have that key
+    is_sweep = isinstance(content, dict) and ("design" in content or content.get("kind") == "sweep")
+    varied = set(_VARIED_FIELD.findall(text)) if is_sweep else set()
 
-    def migrate(value: Any, key: str = "") -> Any:
-        if isinstance(value, dict):
-            return {name: migrate(item, name) for name, item in value.items()}
-        if not isinstance(value, list):
-            return value
-        if key != "policies" or not all(isinstance(policy, dict) for policy in value):
+    def migrate(value: Any) -> Any:
+        if isinstance(value, list):
             return list(map(migrate, value))
-        policies = [_keep_members_paying(policy, varies_exemption) for policy in value]
-        return [*policies, *_restart_strengths(policies)]
+        if not isinstance(value, dict):
+            return value
+        policies = value.get("policies")
+        if not (isinstance(policies, list) and all(isinstance(policy, dict) for policy in policies)):
+            return {name: migrate(item) for name, item in value.items()}
+        policies = [_keep_members_paying(policy, varies_exemption) for policy in policies]
+        for policy_type in STRENGTH_TYPES:
+            if varied:
+                policies = _separate_varied_strengths(policies, policy_type, varied, value)
+            alike = list(_select_dated(policies, policy_type).values())
+            policies += [copy for policy in alike for copy in _restart_strength(policy, alike)]
+        return {**value, "policies": policies}
 
     return migrate(content)
 
@@ -64,23 +76,56 @@ def _keep_members_paying(policy: Entry, varies_exemption: bool) -> Entry:
     return policy
 
 
-def _restart_strengths(policies: list[Entry]) -> Iterator[Entry]:
-    """Yield a copy of each strength for each later start of its type. Strengths that start together still multiply.
+def _select_dated(policies: list[Entry], policy_type: str) -> dict[int, Entry]:
+    """Return the policies of a type that have a start and no condition, by position."""
+    return {
+        index: policy
+        for index, policy in enumerate(policies)
+        if policy.get("type") == policy_type and "start" in policy and not (policy.get("when") or policy.get("while"))
+    }
+
+
+def _restart_strength(policy: Entry, alike: Iterable[Entry]) -> Iterator[Entry]:
+    """Yield a copy of a strength for each later start of its type. Strengths that start together still multiply.
 
     Their product could exceed the limit of the field.
     """
-    dated = [policy for policy in policies if "start" in policy and not (policy.get("when") or policy.get("while"))]
-    for policy_type in STRENGTH_TYPES:
-        alike = [policy for policy in dated if policy.get("type") == policy_type]
-        starts = {_read_time(policy["start"]): policy["start"] for policy in alike}
-        for policy in alike:
-            start = _read_time(policy["start"])
-            end = start + (policy.get("duration") or math.inf)
-            if policy.get("end"):
-                end = _read_time(policy["end"], closing=True)
-            for time in sorted(time for time in starts if start < time < end):
-                copy = {name: value for name, value in policy.items() if name != "id"} | {"start": starts[time]}
-                yield copy | ({"duration": end - time} if policy.get("duration") else {})
+    starts = {_read_time(other["start"]): other["start"] for other in alike}
+    start = _read_time(policy["start"])
+    end = start + (policy.get("duration") or math.inf)
+    if policy.get("end"):
+        end = _read_time(policy["end"], closing=True)
+    for time in sorted(time for time in starts if start < time < end):
+        copy = {name: value for name, value in policy.items() if name != "id"} | {"start": starts[time]}
+        yield copy | ({"duration": end - time} if policy.get("duration") else {})
+
+
+def _separate_varied_strengths(
+    policies: list[Entry], policy_type: str, varied: set[tuple[str, str]], scenario: Entry
+) -> list[Entry]:
+    """Give all strengths of a type but one a condition that always holds, if copies would not follow a sweep.
+
+    A strength with a condition still multiplies the others, but it cannot act in the first step.
+
+    Args:
+        policies: The policies of the scenario.
+        policy_type: One of `STRENGTH_TYPES`.
+        varied: The id or position of each policy that the sweep varies, with the field.
+        scenario: The stored scenario.
+    """
+    alike = _select_dated(policies, policy_type)
+    swept = []
+    for index, policy in alike.items():
+        fields = {field for name, field in varied if name in (policy.get("id"), str(index))}
+        if fields - {"strength"} or (fields and any(_restart_strength(policy, alike.values()))):
+            swept.append(index)
+    if not swept or not {"horizon", "step"} <= scenario.keys():  # an edited file may lack them
+        return policies
+    base_year = scenario["horizon"]["start"]
+    early = [index for index, policy in alike.items() if _read_time(policy["start"]) < base_year + scenario["step"]]
+    conditional = alike.keys() - (early or swept[:1])
+    condition = {"when": f"year >= {base_year}"}
+    return [policy | condition if index in conditional else policy for index, policy in enumerate(policies)]
 
 
 def _read_time(moment: int | str | datetime.date, *, closing: bool = False) -> float:
