@@ -4,28 +4,59 @@ from __future__ import annotations
 
 import ast
 import re
+from functools import cache
 from pathlib import Path
 
 import pytest
 import yaml
 
 import sim
+from sim.errors import SourceLocation
+from sim.extras.analyses.advice.lever_files import read_lever_file
+from sim.extras.analyses.advice.objectives import parse_goals_and_costs
+from sim.extras.analyses.tipping.parameters import parse_varied_parameter
 from sim.policy.builtin import BUILTIN_TYPES
 from sim.scenario.comparison.input_warnings import describe_scenario_warnings
+from sim.scenario.comparison.study import load_and_harmonise_scenarios
 from sim.scenario.effective import EffectiveValues
 from sim.scenario.ineffective import describe_ineffective_settings
 from sim.scenario.loader import load_scenario
+from sim.scenario.names.lookup import get_numeric_scenario_setting
+from sim.studies.analysis.outcome_resolvers import build_scenario_outcome_resolver
+from sim.studies.analysis.runs.aggregate_conditions import parse_outcome_condition
 from sim.studies.sweeps.plan import SweepCommandLineOverrides
 from sim.studies.sweeps.reading.loader import load_scenario_sweep
 
 OVERRIDE = re.compile(r"(?:such as|as in|use) (?:--set |--vary )?([a-zA-Z_]+(?:\.[a-z_]+)?[-+*]?=[\d.:%]*\d%?)")
 
 
+@cache
+def read_sources():
+    return [file.read_text("utf-8") for file in Path(sim.__file__).parent.rglob("*.py")]
+
+
+def quote(example):
+    """Return an example, which some text of the package must still show."""
+    assert any(example in source for source in read_sources())
+    return example
+
+
+def load_entry(text):
+    """Load the pact with a further entry, which must cause no note."""
+    scenario = load_scenario({"extends": "asian_nato", **yaml.safe_load(text)})
+    assert [*scenario.notes, *describe_ineffective_settings([scenario])] == []
+    return scenario
+
+
+@pytest.fixture(scope="module")
+def resolver():
+    return build_scenario_outcome_resolver(load_scenario("asian_nato"))
+
+
 def list_override_examples():
     """Return the overrides with a number that the texts of the package show."""
     examples = set()
-    for file in Path(sim.__file__).parent.rglob("*.py"):
-        source = file.read_text("utf-8")
+    for source in read_sources():
         if OVERRIDE.search(source):
             texts = [node.value for node in ast.walk(ast.parse(source)) if isinstance(node, ast.Constant)]
             examples.update(example for text in texts for example in OVERRIDE.findall(str(text)))
@@ -59,3 +90,110 @@ def test_example_of_a_new_country_starts_as_the_country_that_it_is_like():
     definition = yaml.safe_load(str(caught.value).partition("as in ")[2].splitlines()[0])
     values = EffectiveValues(load_scenario({"extends": "status_quo", **definition}))
     assert values.find_status("FRA") == values.find_status("AUS")
+
+
+@pytest.mark.parametrize(
+    ("example", "entry", "path", "number"),
+    [
+        ("policies: [{type: tariff, rate: 25%}]", "%s", "policies.1.rate", 25),
+        ("coverage: 20%", "policies: [{type: tariff, change: 25, sector: cars, %s}]", "policies.1.coverage", 0.2),
+        ("{ally: 100%}", "policies: [{type: tariff, change: 25, exempt: %s}]", "policies.1.exempt.ally", 1),
+        ("{pact: 1.0}", "policies: [{type: tariff, change: 25, exempt: %s}]", "policies.1.exempt.pact", 1),
+        ("{start: 2026, end: 2045}", "horizon: %s", "horizon.end", 2045),
+        ("1/12", "step: %s", "step", 1 / 12),
+        ("[[country, trust_in_us], [Japan, 0.4]]", "country_table: %s", "countries.JPN.hub_trust", 0.4),
+        ("0.3..0.5", "country_table: [[country, trust_in_us], [Japan, %s]]", "countries.JPN.hub_trust", 0.4),
+    ],
+)
+def test_entry_of_a_file_sets_its_number(example, entry, path, number):
+    assert get_numeric_scenario_setting(load_entry(entry % quote(example)), path) == pytest.approx(number)
+
+
+@pytest.mark.parametrize(
+    ("example", "entry"),
+    [
+        ("{2027: the pact is offered}", "events: %s"),
+        ("crises", "subject: %s"),
+        ("alignment.Japan", "subject: %s"),
+        ("led: false", "policies: [{id: pact, %s}]"),
+        ("severity: serious", "policies: [{type: war, start: 2030, flashpoints: [taiwan_strait], %s}]"),
+        ("'87.03'", "policies: [{type: tariff, change: 25, coverage: 0.2, sector: %s}]"),
+        ("when: member", "policies: [{type: embargo, share: 0.2, announced: true, %s}]"),
+        ("while: not member", "policies: [{type: tariff, change: 25, countries: [JPN], announced: true, %s}]"),
+        ("alignment < 0.5", "policies: [{type: tariff, change: 25, when: %s}]"),
+        ("alignment.Japan < 0.5 and not war", "policies: [{type: tariff, change: 25, when: %s}]"),
+        ("pact_in_force", "policies: [{type: tariff, change: 25, when: %s}]"),
+        ("serious_crisis", "policies: [{type: tariff, change: 25, when: %s}]"),
+        ("parameters.heed", "policies: [{type: set_parameter, start: 2030, parameter: %s, value: 2}]"),
+        ("countries.JPN.duty_ceiling", "policies: [{type: set_parameter, start: 2030, parameter: %s, value: 0.1}]"),
+        ("countries.JPN.hub_trust", "policies: [{type: set_parameter, start: 2030, parameter: %s, value: 0.1}]"),
+    ],
+)
+def test_entry_of_a_file_has_an_effect(example, entry):
+    assert load_entry(entry % quote(example)).resolved() != load_scenario({"extends": "asian_nato"}).resolved()
+
+
+@pytest.mark.parametrize(
+    ("name", "example", "values"),
+    [
+        ("tariff=", "0,10,25", [0, 10, 25]),
+        ("Japan.gdp=", "3000,4500", [3000, 4500]),
+        ("Japan.gdp*=", "0.5,1,1.5", [0.5, 1, 1.5]),
+        ("Japan.trust_in_us=", "0.2:0.8", [0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8]),
+    ],
+)
+def test_values_of_a_sweep_are_its_points(evidence, name, example, values):
+    changes = SweepCommandLineOverrides(scenarios=("status_quo",), vary=(name + quote(example),))
+    assert load_scenario_sweep(evidence, changes).points.columns[0].tolist() == pytest.approx(values)
+
+
+def test_override_with_a_letter_changes_only_that_scenario(evidence):
+    scenarios = load_and_harmonise_scenarios(["status_quo"] * 2, [quote("B:Japan.trust_in_us=0.2")], evidence)
+    assert [[override.after for override in scenario.overrides] for scenario in scenarios] == [[], [0.2]]
+
+
+def test_range_of_a_threshold_has_its_ends():
+    parameter = parse_varied_parameter(quote("pact.preparedness=0:1"), load_scenario("asian_nato"))
+    assert (parameter.path, parameter.low, parameter.high) == ("policies.pact.preparedness", 0, 1)
+
+
+@pytest.mark.parametrize(
+    ("example", "key"),
+    [
+        ("crises", "crises.sum"),
+        ("crises.sum", "crises.sum"),
+        ("trust", "trust.mean"),
+        ("cooperation", "cooperation.end"),
+        ("member", "members.end"),
+        ("effort.Japan", "effort.mean.JPN"),
+        ("alignment.Japan", "alignment.end.JPN"),
+        ("trust.end@2030", "trust.end@2030"),
+    ],
+)
+def test_outcome_is_found(resolver, example, key):
+    assert resolver.resolve(quote(example), SourceLocation("--outcome")).key == key
+
+
+@pytest.mark.parametrize(
+    ("example", "meaning"),
+    [
+        ("P(pact_in_force) >= 0.5", "P(pact_in_force.end) >= 0.5"),
+        ("MEAN(side.end.JPN) > 0.4", "MEAN(side.end.JPN) > 0.4"),
+        ("MEAN(CHANGE(side.end)) > 0.05", "MEAN(CHANGE(side.end)) > 0.05"),
+    ],
+)
+def test_condition_of_a_threshold_is_understood(resolver, example, meaning):
+    assert str(parse_outcome_condition(quote(example), resolver)) == meaning
+
+
+def test_goals_and_costs_are_understood(resolver):
+    goals = ["higher deterrence.mean", "lower wars"]
+    costs = ["lower trade_loss", "lower trade_loss of JPN", "lower effort.mean of JPN"]
+    objectives = parse_goals_and_costs([*map(quote, goals)], [*map(quote, costs)], resolver, read_lever_file("us"))
+    assert [objective.text for objective in objectives] == [
+        "higher deterrence.mean",
+        "lower wars.sum",
+        "lower trade_loss.mean",
+        "lower trade_loss.mean of JPN",
+        "lower effort.mean of JPN",
+    ]
