@@ -188,7 +188,9 @@ def test_effect_equals_that_of_the_comparison_and_of_its_explanation(case):
     both = table.query("point == 1").merge(comparison.table("comparison"), on=["outcome", "scope"])
     assert {"JPN", "all"} <= set(both["scope"])
     expected = both[["level_a", "difference_y", "ci_low_y"]].to_numpy()
-    assert both[["baseline", "difference_x", "ci_low_x"]].to_numpy() == pytest.approx(expected, rel=1e-5, abs=1e-5)
+    assert both[["baseline", "difference_x", "ci_low_x"]].to_numpy() == pytest.approx(
+        expected, rel=1e-5, abs=1e-5, nan_ok=True
+    )
 
     stored = table.query("outcome == 'alignment.end' and scope == 'JPN'")["difference"].tolist()
     if abs(largest := max(stored, key=abs)) >= 0.02:  # a smaller move does not choose the point

@@ -40,6 +40,7 @@ class TextTable:
         row_styles: Emphasis of each row; empty if all rows are plain.
         commands: A command to try for each row; may be empty. Shown below the row in the terminal, and as a last
             column elsewhere.
+        is_numeric: Whether all columns after the first are aligned as numbers, even if some cells are words.
     """
 
     headers: Sequence[str]
@@ -48,6 +49,7 @@ class TextTable:
     note: str = ""
     row_styles: Sequence[RowStyle] = ()
     commands: Sequence[str] = ()
+    is_numeric: bool = False
 
     @cached_property
     def numeric_columns(self) -> tuple[bool, ...]:
@@ -108,6 +110,8 @@ class TextTable:
         return f"<tr{css}>{''.join(parts)}</tr>"
 
     def _is_numeric(self, index: int) -> bool:
+        if self.is_numeric:
+            return index > 0
         cells = [row[index] for row in self.rows if row[index] not in _BLANK_CELLS]
         return bool(cells) and all(map(_NUMBER.match, cells))
 

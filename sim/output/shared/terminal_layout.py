@@ -88,12 +88,14 @@ def lay_out_table(table: TextTable, width: int = SCREEN_WIDTH) -> list[StyledLin
     """Lay out a table with its title and note, and without rules.
 
     Args:
-        table: The table. A newline in the title or a header starts a new line. All columns after the first are
-            right-aligned if they hold numbers.
+        table: The table. A newline in the title, the note or a header starts a new line. All columns after the first
+            are right-aligned if they hold numbers.
         width: Maximum width of a line. The cells of a table that is too wide are wrapped.
     """
     columns = _list_columns(table)
-    is_numeric = [_holds_only_numbers(column) for column in columns]
+    is_numeric = [
+        _holds_only_numbers(column) or (table.is_numeric and index > 0) for index, column in enumerate(columns)
+    ]
     if len(columns) == 2 and not is_numeric[1] and width < MIN_TWO_COLUMN_WIDTH:
         return _lay_out_as_list(table, width)
     widths, gap = _fit_columns(table, width, _list_wrapping_steps(table, is_numeric))
@@ -111,7 +113,7 @@ def lay_out_table(table: TextTable, width: int = SCREEN_WIDTH) -> list[StyledLin
         ]
         return shorten_to_width((" " * gap).join(padded).rstrip(), width)
 
-    lines = [StyledLine(line, "bold") for text in table.title.split("\n") for line in wrap_lines(text, width=width)]
+    lines = _lay_out_paragraphs(table.title, "bold", width)
     header_columns = split(table.headers)
     header_rows = list(zip_longest(*(column[::-1] for column in header_columns), fillvalue=""))[::-1]
     lines += [StyledLine(join(row), "bold") for row in header_rows]
@@ -125,18 +127,22 @@ def lay_out_table(table: TextTable, width: int = SCREEN_WIDTH) -> list[StyledLin
         lines += [StyledLine(text, _ROW_STYLES.get(style, "")) for text in texts]
         options = " ".join(map(keep_together, re.split(" (?=--)", command)))
         lines += [StyledLine(line, "dim") for line in wrap_lines(options, "  ", width=width)]
-    return lines + [StyledLine(line, "dim") for line in wrap_lines(table.note, width=width)]
+    return lines + _lay_out_paragraphs(table.note, "dim", width)
+
+
+def _lay_out_paragraphs(text: str, style: str, width: int) -> list[StyledLine]:
+    return [StyledLine(line, style) for paragraph in text.split("\n") for line in wrap_lines(paragraph, width=width)]
 
 
 def _lay_out_as_list(table: TextTable, width: int) -> list[StyledLine]:
     """Lay out a table of names and descriptions with each description below its name."""
-    lines = [StyledLine(line, "bold") for text in table.title.split("\n") for line in wrap_lines(text, width=width)]
+    lines = _lay_out_paragraphs(table.title, "bold", width)
     commands = table.commands or [""] * len(table.rows)
     for (name, description), style, command in zip(table.rows, table.all_row_styles, commands, strict=True):
         texts = wrap_lines(name, width=width) + wrap_lines(description, "  ", width=width)
         lines += [StyledLine(text, _ROW_STYLES.get(style, "")) for text in texts]
         lines += [StyledLine(line, "dim") for line in wrap_lines(command, "  ", width=width)]
-    return lines + [StyledLine(line, "dim") for line in wrap_lines(table.note, width=width)]
+    return lines + _lay_out_paragraphs(table.note, "dim", width)
 
 
 def format_compact_table(table: TextTable) -> list[str]:

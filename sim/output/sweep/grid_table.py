@@ -19,6 +19,9 @@ from sim.studies.sweeps.overview import SCENARIO_NUMBER
 _BASELINE = "Baseline"
 _EFFECT = "Effect"
 _DIFFERENCE = "Difference"
+_OMITTED = "n/m"
+"""Stands for `NOT_MODELLED` in a cell, where the words would widen the whole column."""
+
 _MIN_LABEL_WIDTH = 29
 _ROOMY_LABEL_WIDTH = 31
 _MAX_NAME_LENGTHS = (11, 12, 12)
@@ -51,7 +54,7 @@ class _Column(NamedTuple):
         if self.factor is None:
             return row.format_level(self.cell)
         change = row.find_change(self.factor, self.cell)
-        text = NOT_MODELLED if row.omission else MISSING_VALUE
+        text = _OMITTED if row.omission else MISSING_VALUE
         if change and not row.omission:
             text = format_effect(row.selected.outcome, change) if marks_zero else change.text
         return text if text.endswith(UNCLEAR_MARK) else f"{text} "  # so that the digits of a column line up
@@ -90,10 +93,14 @@ def lay_out_grid(summary: SweepSummary, outcomes: Sequence[SweepRow]) -> tuple[l
     blocks = _list_blocks(summary)
     tables = [_lay_out_table(summary, outcomes, columns) for columns in _stack_blocks(summary, rows, blocks)]
     columns = list(chain.from_iterable(blocks))
-    notes = list(filter(None, [" ".join(_explain_columns(summary, columns))]))
-    if any(column.factor is not None for column in columns):
-        notes.append(MARKS_LEGEND)
-    return tables, notes
+    has_changes = any(column.factor is not None for column in columns)
+    note = " ".join([*_explain_columns(summary, columns), *_explain_omissions(rows, columns)])
+    return tables, list(filter(None, [note, MARKS_LEGEND if has_changes else ""]))
+
+
+def _explain_omissions(rows: Sequence[SweepRow], columns: Sequence[_Column]) -> list[str]:
+    has_mark = any(row.omission for row in rows) and any(column.factor is not None for column in columns)
+    return [f"{_OMITTED}: {NOT_MODELLED}."] if has_mark else []
 
 
 def _list_blocks(summary: SweepSummary) -> list[list[_Column]]:
@@ -295,8 +302,8 @@ def _split_into_tables(
             cells.insert(0, [summary.alignment_heading, *[""] * len(part)])
             styles.insert(0, "group")
         is_unclear = any(text.endswith(UNCLEAR_MARK) for row in cells for text in row[1:])
-        notes = f"{note} {UNCLEAR_NOTE if is_unclear else ''}".strip()
-        yield TextTable([across.title, *headers], cells, title, notes, styles)
+        notes = " ".join([note, *_explain_omissions(rows, part), UNCLEAR_NOTE if is_unclear else ""]).strip()
+        yield TextTable([across.title, *headers], cells, title, notes, styles, is_numeric=True)
 
 
 def _name_column(across: SweepFactor, column: _Column) -> str:

@@ -31,6 +31,11 @@ def lacks_defenders(facts: StudyReferenceData, outcome: Outcome, scope: str) -> 
     return outcome.omits_undefended and facts.is_undefended(scope)
 
 
+def list_statistics(frame: pd.DataFrame) -> list[str]:
+    """List the columns of a table that hold results."""
+    return [name for name in frame.select_dtypes("float").columns if name not in _SETTING_COLUMNS]
+
+
 def blank_undefended(facts: StudyReferenceData, frame: pd.DataFrame) -> pd.DataFrame:
     """Return a table with NaN for each chance without a value. It keeps its rows and columns."""
     scopes = list(filter(facts.is_undefended, (ALL, *facts.defended)))
@@ -39,15 +44,15 @@ def blank_undefended(facts: StudyReferenceData, frame: pd.DataFrame) -> pd.DataF
     catalogue = build_outcome_catalogue([posture.name for posture in facts.postures], facts)
     names = "|".join(re.escape(name) for name, outcome in catalogue.items() if outcome.omits_undefended)
     chance = rf"(?:{names})(?:{YEAR_SEPARATOR}\d+)?"
-    numbers = frame.select_dtypes("float").columns.difference(list(_SETTING_COLUMNS))
+    numbers = list_statistics(frame)
 
     if "flashpoint" in frame and "deterrence" in frame:  # the yearly table
         rows, columns = frame["flashpoint"].isin(scopes), ["deterrence"]
     elif "quantity" in frame:
-        rows, columns = frame["scope"].isin(scopes) & (frame["quantity"] == DEFENCE_PATH), list(numbers)
+        rows, columns = frame["scope"].isin(scopes) & (frame["quantity"] == DEFENCE_PATH), numbers
     elif "outcome" in frame:
         is_chance = frame["outcome"].astype(str).str.fullmatch(chance)
-        rows, columns = is_chance & (frame["scope"].isin(scopes) if "scope" in frame else ALL in scopes), list(numbers)
+        rows, columns = is_chance & (frame["scope"].isin(scopes) if "scope" in frame else ALL in scopes), numbers
     elif "scope" in frame:  # a column for each outcome
         rows, columns = frame["scope"].isin(scopes), [name for name in numbers if re.fullmatch(chance, name)]
     else:  # a column for each outcome and scope

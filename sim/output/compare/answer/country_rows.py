@@ -29,6 +29,7 @@ MIN_POSTURE_SHARE = 0.05
 """A headline says that a country goes either way if each side gains this share of runs."""
 
 PERIODS_NOTE = "Spending and holding out are means. Losses are a total, in % of one year's GDP."
+MEANS_NOTE = f"Means of all runs, not a forecast.   {MARKS_LEGEND}"
 
 # The label and the decimals of each measure. Trust, exports and forces are the drivers of alignment.
 _MEASURES = {
@@ -130,7 +131,7 @@ def format_trust(results: StudyResults, scenario: str, code: str) -> str:
 def write_legend(results: StudyResults) -> list[str]:
     """Explain the rows."""
     scale = f"Alignment runs from {MINUS}1 ({{challenger}}, or conquered) to +1 ({{hub}})."
-    return [results.insert_power_names(scale), PERIODS_NOTE, f"Means of all runs, not a forecast.   {MARKS_LEGEND}"]
+    return [results.insert_power_names(scale), PERIODS_NOTE, MEANS_NOTE]
 
 
 def label_willingness(year: int | str | None) -> str:
