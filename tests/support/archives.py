@@ -38,7 +38,8 @@ def assert_table_is_complete(study: sim.Study, file: Path) -> None:
     if "outcome" in stored:
         is_invasion = stored["outcome"].astype(str).str.match(r"attack_risk|attacked|conque|expected_conquests")
         for name in opened.select_dtypes("float"):
-            opened[name] = opened[name].mask(is_invasion & opened[name].isna() & (stored[name] == 0), 0)
+            no_effect = 0.5 if name == "p_better" else 0
+            opened[name] = opened[name].mask(is_invasion & opened[name].isna() & (stored[name] == no_effect), no_effect)
     is_csv = file.suffix == ".csv"
     if is_csv:  # it does not tell missing from empty
         opened, stored = (frame.astype(object).where(frame.notna(), "") for frame in (opened, stored))

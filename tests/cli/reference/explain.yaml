@@ -144,8 +144,8 @@ pactsim explain asian_nato JPN --year 2030 --until 2031 --against status_quo --w
       columns: [scenario, replicate, year, administration, pact_offered, pact_in_force, signatories, members, hub_side_share,
         challenger_side_share, unaligned_share, polarisation, mean_trust, hub_capability, challenger_capability,
         assertiveness, mean_tie, hub_fights, hub_blocks, tie_strength, hub_wars, allied_forces, usable_bases, hub_gdp,
-        challenger_gdp]
-      content: fd6443d4
+        challenger_gdp, hub_willing]
+      content: 68a715e9
 pactsim explain asian_nato all --until 2028 --worlds 2 --no-figures --json:
   exit: 0
   json:
@@ -257,8 +257,8 @@ pactsim explain asian_nato all --until 2028 --worlds 2 --no-figures --json:
       columns: [scenario, replicate, year, administration, pact_offered, pact_in_force, signatories, members, hub_side_share,
         challenger_side_share, unaligned_share, polarisation, mean_trust, hub_capability, challenger_capability,
         assertiveness, mean_tie, hub_fights, hub_blocks, tie_strength, hub_wars, allied_forces, usable_bases, hub_gdp,
-        challenger_gdp]
-      content: b076ae8c
+        challenger_gdp, hub_willing]
+      content: 8ab83523
 pactsim explain asian_nato JPN --year 2030 --until 2031 --against status_quo --worlds 4 --no-figures --results plain:
   exit: 0
   text:
