@@ -8,7 +8,7 @@ from functools import partial
 from itertools import chain, groupby, pairwise
 from typing import NamedTuple
 
-from sim.common.utils.formatting import MISSING_VALUE, NOT_MODELLED
+from sim.common.utils.formatting import MISSING_VALUE, NOT_MODELLED, join_words
 from sim.common.utils.text_table import RowStyle, TextTable
 from sim.output.compare.answer.parts import MARKS_LEGEND, UNCLEAR_MARK, UNCLEAR_NOTE
 from sim.output.compare.answer.rows import format_effect
@@ -288,21 +288,44 @@ def _split_into_tables(
     if not columns:
         return
     for part in _split_evenly(columns, math.ceil(len(columns) / _DETAILED_COLUMNS)):
-        headers = [_name_column(across, column) for column in part]
+        headers = [_name_column(summary, column) for column in part]
         cells = [[row.label, *(column.format(row, marks_zero=marks_zero) for column in part)] for row in rows]
         styles: list[RowStyle] = [""] * len(cells)
         if summary.countries:
             cells.insert(0, [summary.alignment_heading, *[""] * len(part)])
             styles.insert(0, "group")
         is_unclear = any(text.endswith(UNCLEAR_MARK) for row in cells for text in row[1:])
-        notes = f"{note} {UNCLEAR_NOTE if is_unclear else ''}".strip()
+        notes = " ".join(filter(None, [note, _explain_effect(summary, part[-1]), UNCLEAR_NOTE if is_unclear else ""]))
         yield TextTable([across.title, *headers], cells, title, notes, styles)
 
 
-def _name_column(across: SweepFactor, column: _Column) -> str:
+def _list_changes(summary: SweepSummary, column: _Column) -> list[tuple[SweepFactor, str]]:
+    """List the dimensions in which a column's cell differs from its baseline, each with the label of its level."""
+    levels = [(factor, factor.labels[level]) for factor, level in zip(summary.factors, column.cell, strict=True)]
+    changes = [
+        (factor, label)
+        for factor, label in levels
+        if factor.number != SCENARIO_NUMBER and column.cell[-1] not in factor.unreached
+    ]
+    return changes or levels[:1]
+
+
+def _explain_effect(summary: SweepSummary, column: _Column) -> str:
+    """Name the causes of an effect, unless the only one is the factor that heads the table."""
+    factors = [factor for factor, _ in _list_changes(summary, column)]
+    if column.factor != BASELINE or factors == [summary.across]:
+        return ""
+    return f"The effect is the difference from the baseline. It includes: {'; '.join(one.title for one in factors)}."
+
+
+def _name_column(summary: SweepSummary, column: _Column) -> str:
+    across = summary.across
     label = across.labels[column.cell[0]]
     if column.factor == BASELINE:
-        return f"{_EFFECT} {across.preposition} {label}"
+        (factor, level), *others = _list_changes(summary, column)
+        if others:
+            return f"Joint effect of {join_words([level, *(other for _, other in others)])}"
+        return f"{_EFFECT} {factor.preposition} {level}"
     if column.is_effect:
         return f"{label} minus {across.labels[0]}"
     return _BASELINE if column.is_baseline else label

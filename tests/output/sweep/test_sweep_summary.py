@@ -141,6 +141,32 @@ def test_screen_page_and_figure_show_the_stored_means(one_way: sim.Sweep) -> Non
 
 
 @pytest.mark.slow
+@pytest.mark.slow
+def test_effect_of_two_changes_names_both() -> None:
+    vary = {"Japan.trust_in_us": [0.2, 0.8], "tariff": [0, 50]}
+    sweep = sim.sweep("status_quo", vary=vary, replicates=4, sets=SHORT, workers=1)
+    markdown = render_sweep_summary(sweep.material)
+    assert re.findall(r"Joint effect of 0\.[28]0 and (\d+)%", markdown)[-2:] == ["0", "50"]
+    details = "\n".join(line.text for line in lay_out_page(build_sweep_page(sweep.material, details=True)))
+    for text in (markdown, details):
+        assert "It includes: Japan, trust in the US; US tariff." in " ".join(text.split())
+        assert "Effect at" not in text
+
+
+@pytest.mark.slow
+def test_effect_of_one_change_is_not_called_joint(two_scenarios: sim.Sweep) -> None:
+    text = render_sweep_summary(two_scenarios.material)
+    assert text.count("| Effect at ") == 2
+    assert "Joint" not in text
+    assert "It includes" not in text
+
+
+@pytest.mark.slow
+def test_title_separates_its_two_sentences(one_way: sim.Sweep) -> None:
+    title = " ".join(one_way.figure("response").texts[0].get_text().split())
+    assert re.match(r"US tariff: 0% to 50% \(baseline \S+\)\. [A-Z]", title)
+
+
 def test_summary_shows_the_picture_if_it_was_drawn(one_way: sim.Sweep) -> None:
     assert "](figures/response.png)" in render_sweep_summary(one_way.material, [Path("figures/response.png")])
     assert "response.png" not in render_sweep_summary(one_way.material)
