@@ -28,7 +28,6 @@ pactsim brief results/compare-*:
   - '| Mean defence spending, % of GDP | # | # | # | # |'
   - '| Nuclear-armed countries in # | # | # | # | # |'
   - '| Economic loss by #, % of a year''s GDP | | | # | |'
-  - '| Taiwan conquered by #, % | # | # | # | # |'
   - '| Expected conquest of Taiwan by #, % | # | # | #? | # |'
   - 'All join: the level if every invitee joined. Effect: scenario minus baseline. Not modelled: a direct effect
     on trust. US consent ignores the pact''s terms. Only # runs: too few to trust these results; use at least #.
