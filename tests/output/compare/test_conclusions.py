@@ -24,6 +24,7 @@ pytestmark = pytest.mark.slow
 
 SHORT = "horizon.end=2032"
 CRISES = ("crises.sum", "all")
+PROVOCATION = "How easily China is provoked (provocation)"
 REVERSAL = {
     "scenario": "asian_nato", "basis": IF_IMPOSED, "outcome": "crises.sum", "scope": "all", "difference": 1.0,
     "ci_low": 0.9, "ci_high": 1.1, "sign": 1, "verdict": "reverses", "parameter": "parameters.provocation",
@@ -47,22 +48,44 @@ def targeted() -> StudyResults:
 @pytest.mark.parametrize(
     ("changes", "phrase"),
     [
-        ({}, "more crises, unless provocation is below 0.5"),
-        ({"sign": -1, "side": "above"}, "fewer crises, unless provocation is above 0.5"),
-        ({"ci_low": -0.1}, "more crises if provocation is above 0.5, else the reverse"),
-        ({"parameter": "countries.JPN.hub_trust"}, "more crises, unless JPN.trust_in_us is below 0.5"),
+        ({}, f"more crises ({PROVOCATION}: if below 0.5, fewer crises)"),
+        ({"sign": -1, "side": "above"}, f"fewer crises ({PROVOCATION}: if above 0.5, more crises)"),
+        ({"ci_low": -0.1}, f"{PROVOCATION}: if below 0.5, fewer crises; otherwise more crises"),
+        (
+            {"parameter": "countries.JPN.hub_trust"},
+            "more crises (Japan, trust in the US (JPN.trust_in_us): if below 0.5, fewer crises)",
+        ),
         ({"verdict": "holds"}, "more crises (holds across the sampled assumptions)"),
-        ({"verdict": "undecided"}, "more crises (unclear if provocation is low)"),
+        ({"verdict": "undecided"}, f"more crises ({PROVOCATION}: if low, the sign is unclear)"),
         ({"verdict": "undecided", "parameter": ""}, "more crises (too few runs to tell if it holds)"),
         ({"verdict": "undecided", "candidates": 0}, "more crises (no assumption is sampled)"),
         (
             {"outcome": "posture.hedge.end", "scope": "VNM"},
-            "Vietnam hedges more often, unless provocation is below 0.5",
+            f"Vietnam hedges more often ({PROVOCATION}: if below 0.5, Vietnam hedges less often)",
         ),
     ],
 )
 def test_phrases(pact: sim.Comparison, changes: dict[str, Any], phrase: str) -> None:
     assert Conclusion(pact.material, {**REVERSAL, **changes}).phrase == phrase
+
+
+@pytest.mark.parametrize(
+    ("side", "point", "threshold"),
+    [("below", 0.49, 0.4), ("above", 0.41, 0.5), ("below", 0.7, 0.7), ("below", 0.078, 0.07), ("above", 1.932, 1.94)],
+)
+def test_threshold_names_only_values_beyond_the_turning_point(
+    pact: sim.Comparison, side: str, point: float, threshold: float
+) -> None:
+    """Provocation runs from 0 to 2, and no value is below 0 or above 2."""
+    assert Conclusion(pact.material, {**REVERSAL, "side": side, "turning_point": point}).threshold == threshold
+
+
+def test_table_of_conclusions_gives_every_assumption_in_words(pact: sim.Comparison) -> None:
+    rows = [{**REVERSAL, "other_parameters": "parameters.home"}]
+    results = replace(pact.material, tables={**pact.material.tables, "pact_reversals": rows})
+    assert tabulate_conclusions(results, "asian_nato").rows[-1][-1] == (
+        f"{PROVOCATION}: if below 0.5, fewer crises. Also decisive: Weight of domestic politics (home)"
+    )
 
 
 def test_differences_equal_those_of_the_runs_on_each_basis(pact: sim.Comparison) -> None:
@@ -88,7 +111,7 @@ def test_reversal_appears_in_every_text(pact: sim.Comparison) -> None:
     )
     assert build_summary(results).reversal_sentence == sentence
     assert sentence in format_study_summary_markdown(results)
-    assert "more crises, unless provocation is below 0.5" in format_study_summary_markdown(results)
+    assert f"{PROVOCATION}: if below 0.5, fewer crises" in format_study_summary_markdown(results)
     assert study_to_dict(results)["pact_reversals"] == [REVERSAL]
 
 
@@ -123,9 +146,14 @@ def test_screen_summary_and_page_say_what_the_pact_would_change(pact: sim.Compar
     ("reversal", "condition"),
     [
         ({"turning_point": 0.5}, "China were less than 60% as easily provoked"),
+        ({"turning_point": 0.46}, "China were less than half as easily provoked"),  # 57.5% of 0.8, so not 60%
+        ({"turning_point": 0.3}, "China were less than 30% as easily provoked"),  # 37.5%, so not 40%
         ({"turning_point": 0.9}, ""),  # crises rise at the central value, 0.8
         ({"parameter": "parameters.pact_anger", "side": "above", "turning_point": 0.3}, ""),
-        ({"parameter": "parameters.pact_anger", "side": "above"}, "the assumption “pact_anger” were above about 0.5"),
+        (
+            {"parameter": "parameters.pact_anger", "side": "above"},
+            "the assumption “Provocation caused by a pact” were above about 0.5",
+        ),
         ({"verdict": "holds"}, ""),
         ({"sign": -1}, ""),
     ],
@@ -218,8 +246,8 @@ def test_reversal_in_a_simulation_lies_where_fixed_values_give_opposite_effects(
     row = find_effect_rows(study.material, "pact")["crises.sum", "all"]
     assert (row["verdict"], row["parameter"], row["side"]) == ("reverses", "parameters.provocation", "below")
 
-    for shift, sign in ((-0.3, -1), (0.3, 1)):
-        sets = {"provocation": row["turning_point"] + shift}
+    for provocation, sign in ((row["turning_point"] / 3, -1), (row["turning_point"] + 0.4, 1)):
+        sets = {"provocation": provocation}
         fixed = sim.compare("status_quo", pact, sets=sets, until=2035, replicates=200, workers=1)
         assert sign * fixed.difference("crises").value > 0
 

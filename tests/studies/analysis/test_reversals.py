@@ -83,6 +83,22 @@ def test_planted_reversal_is_found_near_its_true_point(side: str, point: float, 
     assert all(sign * row["reversed_difference"] < 0 for row in rows)
 
 
+def test_a_few_noisy_runs_do_not_widen_a_reversal() -> None:
+    """The effect is x - 0.3. Five low runs at 0.4 move the minimum of its cumulative sum there."""
+    draws = np.linspace(0, 1, 1001)[None]
+    effects = draws[0] - 0.3
+    effects[396:401] -= 1.2
+    (row,) = assess(effects, draws)
+    assert row["turning_point"] == pytest.approx(0.3, abs=0.02)
+
+
+def test_reversal_ends_where_a_strong_opposite_effect_ends() -> None:
+    """A line through this step would cross zero far beyond it."""
+    draws = np.linspace(0, 1, 1001)[None]
+    (row,) = assess(np.where(draws[0] < 0.05, -2, 0.2), draws)
+    assert row["turning_point"] == pytest.approx(0.05, abs=0.001)
+
+
 def test_opposite_effects_that_cancel_out_are_a_reversal() -> None:
     draws = np.linspace(0, 1, 200)[None]
     (row,) = assess(draws[0] - 0.5, draws)

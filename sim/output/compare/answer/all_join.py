@@ -8,7 +8,7 @@ from sim.common.utils.formatting import format_percent
 from sim.common.utils.messages import Message, join_list, make_possessive, translatable
 from sim.output.compare.answer.moves import MIN_RELIABLE_RUNS
 from sim.output.compare.answer.parts import ScenarioSummary
-from sim.output.compare.answer.reversal_phrases import Conclusion, find_effect_rows
+from sim.output.compare.answer.reversal_phrases import Conclusion, find_effect_rows, round_down
 from sim.output.compare.answer.reversals import describe_threshold, find_exception
 from sim.output.compare.answer.rows import find_clear_change
 from sim.output.shared.phrases import format_country_name, get_great_power_names
@@ -71,9 +71,9 @@ def state_reversal_of_crises(results: StudyResults, summary: ScenarioSummary) ->
         return ""
 
     conclusion = Conclusion(results, find_effect_rows(results, summary.scenario, IF_IMPOSED)[_CRISES, ALL])
-    name = reversal.assumption.name
-    condition = Message("the assumption “{name}” were {threshold}", name=name, threshold=describe_threshold(reversal))
-    share = round(conclusion.turning_point / conclusion.central_value, 1) if conclusion.central_value else 0
+    name, label = reversal.assumption.name, reversal.assumption.meaning
+    condition = Message("the assumption “{name}” were {threshold}", name=label, threshold=describe_threshold(reversal))
+    share = round_down(conclusion.threshold / conclusion.central_value, 1) if conclusion.central_value else 0
     if (name, reversal.side) == ("provocation", "below") and 0 < share < 1:
         condition = Message(
             "{challenger} were less than half as easily provoked"

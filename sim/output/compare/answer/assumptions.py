@@ -36,6 +36,17 @@ def format_assumption_name(path: str) -> str:
     return strip_setting_path_section(to_display_path(path))
 
 
+def name_assumption(results: StudyResults, path: str) -> str:
+    """Return a parameter in words, with the name that `--set` takes, such as "Weight of domestic politics (home)"."""
+    return f"{label_assumption_at(results, path)} ({format_assumption_name(path)})"
+
+
+def label_assumption_at(results: StudyResults, path: str) -> str:
+    """Return the short description of the parameter with some path."""
+    meanings = (number["meaning"] for number in results.rows("numbers") if number["path"] == path)
+    return label_assumption(results, {"parameter": path, "meaning": next(meanings, "")})
+
+
 def label_assumption(results: StudyResults, row: Row) -> str:
     """Return a short description of a row's parameter, such as "Japan, trust in the US"."""
     facts = results.manifest.facts

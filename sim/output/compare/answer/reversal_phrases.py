@@ -12,12 +12,15 @@ from sim.common.schema.outcomes import ALL
 from sim.common.schema.tables import ALL_RUNS, IF_IMPOSED
 from sim.common.utils.formatting import attach_unit, format_number, format_unit
 from sim.common.utils.messages import Message, translatable
-from sim.output.compare.answer.assumptions import format_assumption_name
+from sim.output.compare.answer.assumptions import name_assumption
 from sim.output.shared.phrases import format_country_name, format_posture_as_verb_phrase, get_great_power_names
 from sim.studies.analysis.results import OutcomeAndScope, Row, StudyResults
 
 _MAX_EXCEPTIONAL_SHARE = 0.4
 """A reversal in a larger share of runs is no exception, so both sides of the turning point are stated alike."""
+
+_MAX_EXTRA_DECIMALS = 3
+"""A threshold near an end of its range needs more decimals to lie inside it."""
 
 _REGIONAL_DIRECTIONS = translatable(
     {
@@ -51,17 +54,6 @@ _COUNTRY_DIRECTIONS = translatable(
 
 _POSTURE_DIRECTIONS = translatable(("{country} {predicate} more often", "{country} {predicate} less often"))
 _OTHER_DIRECTIONS = translatable(("{outcome} is higher", "{outcome} is lower"))
-
-_CONDITIONS = translatable(
-    {
-        ("exception", "below"): "unless {parameter} is below {value}",
-        ("exception", "above"): "unless {parameter} is above {value}",
-        ("split", "below"): "if {parameter} is above {value}, else the reverse",
-        ("split", "above"): "if {parameter} is below {value}, else the reverse",
-        ("doubt", "below"): "unclear if {parameter} is low",
-        ("doubt", "above"): "unclear if {parameter} is high",
-    }
-)
 
 
 @dataclass(frozen=True)
@@ -100,31 +92,43 @@ class Conclusion:
         return Message(templates[0 if self.row["sign"] > 0 else 1], **arguments)
 
     @property
-    def condition(self) -> str:
-        """What the direction rests on, such as "unless provocation is below 0.6"."""
-        row = self.row
-        if self.verdict == "holds":
-            return Message("holds across the sampled assumptions")
-        if not row["candidates"]:
-            return Message("no assumption is sampled")
-        if not row["parameter"]:
-            return Message("too few runs to tell if it holds")
-        parameter = format_assumption_name(row["parameter"])
-        if self.verdict == "undecided":
-            return Message(_CONDITIONS["doubt", row["side"]], parameter=parameter)
-        case = "split" if self._is_split else "exception"
-        value = attach_unit(format_number(self.turning_point, 4), format_unit(row["unit"]))
-        return Message(_CONDITIONS[case, row["side"]], parameter=parameter, value=value)
+    def reversed_direction(self) -> str:
+        """The direction beyond the turning point, such as "fewer crises"."""
+        return Conclusion(self.results, {**self.row, "sign": -self.row["sign"]}).direction
 
     @property
-    def turning_point(self) -> float:
-        """The turning point to about a tenth of its assumption's range, by which it varies between samples."""
+    def condition(self) -> str:
+        """What the direction rests on: an assumption, followed by a case such as "if below 0.4, fewer crises"."""
+        row = self.row
+        if self.verdict == "holds":
+            return "holds across the sampled assumptions"
+        if not row["candidates"]:
+            return "no assumption is sampled"
+        if not row["parameter"]:
+            return "too few runs to tell if it holds"
+        label = name_assumption(self.results, row["parameter"])
+        if self.verdict == "undecided":
+            return f"{label}: if {'low' if row['side'] == 'below' else 'high'}, the sign is unclear"
+        value = attach_unit(format_number(self.threshold, 4), format_unit(row["unit"]))
+        condition = f"{label}: if {row['side']} {value}, {self.reversed_direction}"
+        return f"{condition}; otherwise {self.direction}" if self._is_split else condition
+
+    @property
+    def threshold(self) -> float:
+        """The turning point, to about a tenth of its assumption's range.
+
+        It is rounded towards the reversed end, so that "below 0.4" names no value at which the usual sign holds.
+        """
         point = float(self.row["turning_point"])
-        low, _, high = _find_range(self.results, self.row["scenario"], self.row["parameter"]) or (point,) * 3
-        if low == high:
-            return point
-        rounded = round(point, -round(math.log10((high - low) / 10)))
-        return rounded if low < rounded < high else point
+        low, high = _find_range(self.results, self.row["scenario"], self.row["parameter"])
+        span = high - low if low < high else abs(point) or 1
+        side = 1 if self.row["side"] == "below" else -1
+        coarsest = -round(math.log10(span / 10))
+        for decimals in range(coarsest, coarsest + _MAX_EXTRA_DECIMALS + 1):
+            rounded = side * round_down(side * point, decimals)
+            if low < rounded < high or low == high:
+                break
+        return rounded
 
     @property
     def central_value(self) -> float:
@@ -136,11 +140,10 @@ class Conclusion:
 
     @property
     def phrase(self) -> str:
-        """The direction and its condition, such as "more crises, unless provocation is below 0.6"."""
-        parts = {"direction": self.direction, "condition": self.condition}
-        if self.verdict != "reverses":
-            return Message("{direction} ({condition})", **parts)
-        return Message("{direction} {condition}" if self._is_split else "{direction}, {condition}", **parts)
+        """The direction and its condition, such as "more crises (holds across the sampled assumptions)"."""
+        if self.verdict == "reverses" and self._is_split:
+            return self.condition
+        return f"{self.direction} ({self.condition})"
 
     @property
     def _is_split(self) -> bool:
@@ -148,10 +151,15 @@ class Conclusion:
         return not is_significant or self.row["reversed_share"] > _MAX_EXCEPTIONAL_SHARE
 
 
-def _find_range(results: StudyResults, scenario: str, path: str) -> tuple[float, ...]:
-    """Return the low, central and high value of a parameter in a scenario, or nothing if they are not known."""
+def round_down(value: float, decimals: int) -> float:
+    """Round towards minus infinity. A value that is round but for floating-point error stays as it is."""
+    return round(math.floor(round(value * 10.0**decimals, 9)) / 10.0**decimals, decimals)
+
+
+def _find_range(results: StudyResults, scenario: str, path: str) -> tuple[float, float]:
+    """Return the low and high value of a parameter in a scenario, or zeros if they are not known."""
     rows = (row for row in results.scenario_rows("numbers", scenario) if row["path"] == path)
-    return next(((row["low"], row["value"], row["high"]) for row in rows), ())
+    return next(((row["low"], row["high"]) for row in rows), (0, 0))
 
 
 def find_effect_rows(results: StudyResults, scenario: str, basis: str = ALL_RUNS) -> dict[OutcomeAndScope, Row]:

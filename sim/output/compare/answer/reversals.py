@@ -8,7 +8,7 @@ from sim.common.schema.outcomes import ALL
 from sim.common.schema.tables import IF_IMPOSED
 from sim.common.utils.formatting import attach_unit, format_number, format_unit
 from sim.common.utils.messages import Message, join_list, join_semicolons, join_sentences, translatable
-from sim.output.compare.answer.assumptions import describe_assumption, label_assumption
+from sim.output.compare.answer.assumptions import describe_assumption, label_assumption_at
 from sim.output.compare.answer.parts import Reversal, SummaryRow
 from sim.output.compare.answer.reversal_phrases import Conclusion, find_effect_rows
 from sim.output.compare.answer.rows import find_clear_change, rounds_to_zero
@@ -63,7 +63,7 @@ def find_exception(results: StudyResults, scenario: str, basis: str, row: Summar
     conclusion = Conclusion(results, find_effect_rows(results, scenario, basis)[row.outcome.name, ALL])
     if conclusion.row["sign"] * change.difference < 0:  # the exception has the direction of the mean
         return None
-    distance = conclusion.turning_point - conclusion.central_value
+    distance = conclusion.row["turning_point"] - conclusion.central_value
     includes_centre = distance >= 0 if reversals[0].side == "below" else distance <= 0
     return None if includes_centre else reversals[0]
 
@@ -78,7 +78,7 @@ def _introduce(basis: str, clauses: Sequence[str]) -> str:
 def _build_reversal(results: StudyResults, rows: Sequence[Row]) -> Reversal:
     """Describe the effects that reverse at the same end of one assumption."""
     side = rows[0]["side"]
-    turning_points = [Conclusion(results, row).turning_point for row in rows]
+    turning_points = [Conclusion(results, row).threshold for row in rows]
     lowest, highest = min(turning_points), max(turning_points)
     value = attach_unit(format_number(highest, 4), format_unit(rows[0]["unit"]))
     if lowest < highest:
@@ -88,7 +88,7 @@ def _build_reversal(results: StudyResults, rows: Sequence[Row]) -> Reversal:
         assumption=describe_assumption(results, rows[0]),
         side=side,
         turning_point=value,
-        effects=join_list([Conclusion(results, {**row, "sign": -row["sign"]}).direction for row in rows]),
+        effects=join_list([Conclusion(results, row).reversed_direction for row in rows]),
     )
 
 
@@ -117,12 +117,8 @@ def _describe_reversals(reversals: Sequence[Reversal]) -> str:
 
 def _list_meanings(results: StudyResults, groups: Sequence[Sequence[Row]]) -> list[str]:
     """Name every assumption that reverses one of the effects."""
-    numbers = {number["path"]: number for number in results.rows("numbers")}
     paths = []
     for rows in groups:
         for row in rows:
             paths += [row["parameter"], *row["other_parameters"].split()]
-    return [
-        label_assumption(results, {"parameter": path, "meaning": numbers.get(path, {}).get("meaning", "")})
-        for path in dict.fromkeys(paths)
-    ]
+    return [label_assumption_at(results, path) for path in dict.fromkeys(paths)]

@@ -9,13 +9,9 @@ from typing import TYPE_CHECKING
 from sim.common.schema.outcomes import Outcome
 from sim.common.schema.outcomes.builtin import COUNTED_WARS
 from sim.common.schema.tables import ALL_RUNS, ANALYSIS_TABLES, IF_IMPOSED, SIGN_ERROR_RATE, WHERE_FORMED
-from sim.common.utils.formatting import (
-    format_count,
-    format_percent,
-    join_words,
-)
+from sim.common.utils.formatting import format_count, format_percent
 from sim.common.utils.text_table import RowStyle, TextTable
-from sim.output.compare.answer.assumptions import format_assumption_name
+from sim.output.compare.answer.assumptions import name_assumption
 from sim.output.compare.answer.reversal_phrases import Conclusion, find_effect_rows
 from sim.output.compare.answer.rows import rounds_to_zero
 from sim.output.compare.answer.shown_outcomes import show_stored_outcome
@@ -95,12 +91,10 @@ def _format_row(results: StudyResults, row: Row) -> tuple[str, ...]:
         return ()
     conclusion = Conclusion(results, row)
     if not row["sign"]:
-        text = _NO_EFFECT
-    elif conclusion.verdict == "reverses":
-        others = [format_assumption_name(path) for path in row["other_parameters"].split()]
-        text = conclusion.phrase + (f"; also reversed by {join_words(others)}" if others else "")
-    else:
-        text = "sign holds" if conclusion.verdict == "holds" else conclusion.condition
+        return shown.label, difference.cell_text, _NO_EFFECT
+    text = "sign holds" if conclusion.verdict == "holds" else conclusion.condition
+    if others := [name_assumption(results, path) for path in row["other_parameters"].split()]:
+        text += f". Also decisive: {'; '.join(others)}"
     return shown.label, difference.cell_text, text
 
 

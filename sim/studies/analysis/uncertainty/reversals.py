@@ -80,16 +80,23 @@ class _Tail:
 
     @property
     def reversed_runs(self) -> int:
-        """The number of runs before the turning point, where the cumulative effect stops falling."""
-        return int(np.cumsum(self.effects[:-1]).argmin()) + 1
+        """The number of runs before the turning point, by the more cautious of two estimates.
+
+        The minimum of the cumulative effect suits any shape, but a few noisy runs can move it far. The zero of a line
+        through the runs around it is steadier, but overshoots if the effect flattens beyond the turning point.
+        """
+        runs = len(self.effects)
+        lowest = int(np.cumsum(self.effects[:-1]).argmin()) + 1
+        reach = min(lowest, runs - lowest, runs // 4)
+        slope, level = np.polyfit(np.arange(-reach, reach) + 0.5, self.effects[lowest - reach : lowest + reach], 1)
+        excess = np.clip(level / slope, 0, lowest // 2) if slope > 0 else 0
+        return lowest - round(float(excess))
 
     @property
     def turning_point(self) -> float:
-        """The parameter's value at the turning point, rounded as far as its range allows, because it is rough."""
-        point = float(self.draws[self.reversed_runs - 1 : self.reversed_runs + 1].mean())
-        distance_to_end = float(np.abs(self.draws[[0, -1]] - point).min())
-        resolution = min(float(np.ptp(self.draws)) / 10, distance_to_end or math.inf)
-        return round(point, -math.floor(math.log10(resolution)))
+        """The parameter's value at the turning point."""
+        count = self.reversed_runs
+        return float(self.draws[count - 1 : count + 1].mean())
 
 
 def _compute_t_statistic(values: Array) -> float:
