@@ -85,7 +85,7 @@ def _hex(colour: str) -> str:
     return "#" + "".join(f"{int(float(part)):02x}" for part in parts[:3])
 
 
-@pytest.mark.parametrize("width", [390, 1024, 1600])
+@pytest.mark.parametrize("width", [360, 1024, 1600])
 @pytest.mark.parametrize("scheme", ["light", "dark"])
 def test_report_loads_without_errors_and_fits_the_window(open_report: Open, width: int, scheme: str) -> None:
     page = open_report(width, scheme)

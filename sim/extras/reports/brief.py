@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import io
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -17,6 +17,7 @@ from sim.common.parsing.files import to_absolute_path
 from sim.common.schema.provenance import format_data_year
 from sim.common.schema.registry import get_figure_spec
 from sim.common.storage.output_files import write_output_file
+from sim.common.utils.formatting import format_count
 from sim.common.utils.markdown import Markdown, format_markdown_bold, format_markdown_heading
 from sim.common.utils.messages import capitalize_first
 from sim.common.utils.page import Block, Section, format_markdown_page
@@ -27,11 +28,13 @@ from sim.extras.reports.opening import Opening, build_opening, build_page_css, r
 from sim.extras.reports.public_command import format_public_command
 from sim.extras.reports.question import compose_comparison_question
 from sim.extras.reports.templating import REPORT_PACKAGE, render_template
+from sim.output.compare.answer.context import build_context
 from sim.output.compare.details.options import find_selected_options
 from sim.output.plotting.figures.comparisons.votes import group_pact_votes_by_scenario
 from sim.output.ranking.ranking import tabulate_ranking_in_full
 from sim.output.shared.limitations import describe_model_limitations, explain_the_term_run
 from sim.output.shared.phrases import format_country_name
+from sim.scenario.wording.description import describe_policies, list_policy_clauses
 from sim.studies.analysis.loader import analyse_stored_worlds
 from sim.studies.analysis.results import StudyResults
 
@@ -40,6 +43,10 @@ if TYPE_CHECKING:
 
 MARKDOWN_SUFFIXES = (".md", ".markdown")
 REVERSAL_HEADING = "What would change the answer"
+
+_MAX_PARAGRAPH_WORDS = 100
+_MAX_CLAUSES = 3
+"""If a scenario needs a longer paragraph, as a saved game does, the brief gives only this many of its changes."""
 
 
 @dataclass(frozen=True)
@@ -64,6 +71,15 @@ class ComparisonBrief:
     def happens(self) -> Sequence[str]:
         """What happens in the scenarios, and any overrides with their old and new values."""
         return self.opening.happens
+
+    @property
+    def proposal(self) -> Sequence[str]:
+        """The same as the page shows it, which has no room for a long list of policies."""
+        if all(len(paragraph.split()) <= _MAX_PARAGRAPH_WORDS for paragraph in self.opening.proposal):
+            return self.opening.proposal
+        results = self.material
+        outlines = [_outline_scenario(results, scenario) for scenario in results.scenarios]
+        return [*outlines, *build_context(results, after_sentences=True).state_changes()]
 
     @property
     def answer(self) -> Sequence[str]:
@@ -118,7 +134,7 @@ class ComparisonBrief:
 
     def _format_markdown(self, chart: Sequence[Block]) -> str:
         finding, *details = self.answer
-        parts: list[Section | Block] = [format_markdown_heading(self.question), *self.opening.proposal]
+        parts: list[Section | Block] = [format_markdown_heading(self.question), *self.proposal]
         parts += [Markdown(format_markdown_bold(finding)), *details, *chart]
         if self.opening.outcomes.rows:
             parts.append(self.opening.outcomes)
@@ -130,7 +146,7 @@ class ComparisonBrief:
 
     def html(self) -> str:
         """Return the brief as a self-contained HTML page."""
-        opening = render_opening(self.material, self.opening, [self.opening.outcomes])
+        opening = render_opening(self.material, replace(self.opening, proposal=self.proposal), [self.opening.outcomes])
         style = build_page_css("brief.css")
         return render_template(REPORT_PACKAGE, "brief.html.j2", brief=self, opening=opening, style=style)
 
@@ -171,6 +187,16 @@ def build_brief(results: StudyResults) -> ComparisonBrief:
     if len(results.scenarios) > 2 and (options := find_selected_options(results)):
         question = f"Which option is best for {format_country_name(results, options.code)}?"
     return ComparisonBrief(results, question, opening, parts, _format_repeat_command(results))
+
+
+def _outline_scenario(results: StudyResults, scenario: str) -> str:
+    """Describe the first few policies of a scenario, and count the others."""
+    resolved = results.manifest.scenarios[scenario]
+    clauses = list_policy_clauses(resolved)
+    text = f"{results.manifest.title(scenario)}: {describe_policies(resolved, clauses[:_MAX_CLAUSES])}"
+    if omitted := clauses[_MAX_CLAUSES:]:
+        text += f" The full report describes {format_count(len(omitted), 'more change')}."
+    return text
 
 
 def _list_model_limitations(results: StudyResults) -> list[str]:

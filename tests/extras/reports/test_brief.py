@@ -9,7 +9,9 @@ import pytest
 
 import sim
 from sim.extras.reports.brief import ComparisonBrief, build_brief
+from sim.extras.reports.countries import tabulate_country
 from sim.output.shared.limitations import describe_model_limitations, load_validation_scores
+from sim.output.summary_file import format_study_summary_markdown
 from sim.studies.analysis.results import StudyResults
 
 pytestmark = pytest.mark.slow  # the tests share a study that takes seconds
@@ -134,6 +136,26 @@ def test_outcomes_of_the_region_do_not_stand_under_the_heading_of_alignment(befo
     assert "Alignment" not in " ".join(brief.opening.outcomes.headers)
     assert "Crises by 2045" in [row[0] for row in brief.opening.outcomes.rows]
     assert len(brief.opening.countries.rows) == len(before_after.material.countries)
+
+
+def test_documents_give_one_measure_of_conquest(before_after: sim.Comparison) -> None:
+    results = before_after.material
+    for text in (build_brief(results).markdown(), format_study_summary_markdown(results)):
+        assert "| Expected conquest of Taiwan by 2045" in text
+        assert "Taiwan conquered" not in text
+    rows = [row for row in tabulate_country(results, "TWN").rows if "conque" in row[0].lower()]
+    (row,) = [row for row in build_brief(results).opening.outcomes.rows if "Taiwan" in row[0]]
+    assert rows == [["Expected conquest by 2045, %", *row[1:4]]]
+
+
+def test_brief_outlines_a_long_scenario_and_the_report_describes_it(tmp_path: Path) -> None:
+    tariffs = "".join(f"- {{type: tariff, start: {year}, rate: {year - 2007}}}\n" for year in range(2027, 2041))
+    (tmp_path / "long.yaml").write_text(f"extends: status_quo\npolicies:\n{tariffs}", encoding="utf-8")
+    brief = sim.brief(sim.compare("status_quo", tmp_path / "long.yaml", replicates=2, workers=1))
+    for text in (brief.markdown(), brief.html()):
+        assert "on the region at 22%. The full report describes 11 more changes." in text
+    assert "33%" not in " ".join(brief.proposal)
+    assert "33%" in " ".join(brief.opening.proposal)
 
 
 def test_brief_states_its_change_once(before_after: sim.Comparison) -> None:

@@ -33,6 +33,9 @@ from sim.studies.analysis.results import StudyResults
 MAX_ROWS = 100
 """Of more scenarios, only the first and the last are drawn."""
 
+_MAX_STACKED_ROWS = 12
+"""Up to this many rows, the other outcomes stand below the countries, so that the figure is legible on a page."""
+
 _BLANK_NOTE = f"Blank: a move under {SMALLEST_MOVE}."
 
 _MAX_TITLE_LENGTH = 44
@@ -51,12 +54,13 @@ _KEY_WIDTH = 2.7
 _CHAR_WIDTH = 0.066
 _DIGIT_WIDTH = 0.08
 _COLUMN_GAP = 0.16
+_STACKED_HEADER_ROWS = 4.5
 _HEADER_BOTTOM = -0.7
 _GROUP_RULE = -4.7
 
 
 def plot_scenario_ranking(results: StudyResults) -> dict[str, CaptionedFigure]:
-    """Draw the matrix of scenarios by countries, with the other outcomes and each pact's chance beside it."""
+    """Draw the matrix of scenarios by countries, with the other outcomes and each pact's chance."""
     if "ranking" not in results.tables:
         return {}
     matrix = RankingMatrix(results)
@@ -74,8 +78,11 @@ def plot_scenario_ranking(results: StudyResults) -> dict[str, CaptionedFigure]:
     name_width = max(_KEY_WIDTH, _CHAR_WIDTH * max(map(len, labels)))
     countries_left = name_width + sum(map(_measure_width, before)) + _COLUMN_GAP
     countries_right = countries_left + _CELL_WIDTH * len(matrix.countries)
-    width = countries_right + _COLUMN_GAP + sum(map(_measure_width, after))
-    height = _ROW_HEIGHT * len(rows)
+    after_left, after_top = countries_right + _COLUMN_GAP, 0.0
+    if after and matrix.countries and len(rows) <= _MAX_STACKED_ROWS:
+        after_left, after_top = name_width, len(rows) + _STACKED_HEADER_ROWS
+    width = max(countries_right + _COLUMN_GAP, after_left + sum(map(_measure_width, after)))
+    height = _ROW_HEIGHT * (after_top + len(rows))
 
     scale = results.insert_power_names("from \N{MINUS SIGN}1 ({challenger}) to +1 ({hub})")
     subtitle = (
@@ -93,16 +100,17 @@ def plot_scenario_ranking(results: StudyResults) -> dict[str, CaptionedFigure]:
     )
 
     axes = layout.add_axes(_HEADER_HEIGHT, height)
-    axes.set(xlim=(0, width), ylim=(len(rows) - 0.5, -0.5))
+    axes.set(xlim=(0, width), ylim=(after_top + len(rows) - 0.5, -0.5))
     axes.set_axis_off()
-    axes.hlines([y + 0.5 for y in range(len(rows))], 0, width, color=GRID_COLOUR, linewidth=0.4, zorder=0)
-    for y, label in enumerate(labels):
-        _write(axes, name_width, y, label, ha="right", weight=choose_font_weight(y == 0))
-    _draw_columns(axes, before, rows, name_width)
+    for top in sorted({0.0, after_top}):
+        axes.hlines([top + y + 0.5 for y in range(len(rows))], 0, width, color=GRID_COLOUR, linewidth=0.4, zorder=0)
+        for y, label in enumerate(labels):
+            _write(axes, name_width, top + y, label, ha="right", weight=choose_font_weight(y == 0))
+    _draw_columns(axes, before, rows, name_width, 0)
     _draw_posture_groups(axes, matrix, countries_left)
     for index, country in enumerate(matrix.countries):
         _draw_country(axes, country, rows, labels, countries_left + _CELL_WIDTH * index)
-    _draw_columns(axes, after, rows, countries_right + _COLUMN_GAP)
+    _draw_columns(axes, after, rows, after_left, after_top)
     return {"ranking": layout.figure}
 
 
@@ -204,17 +212,17 @@ def _measure_width(column: TextColumn) -> float:
     return _COLUMN_GAP + max(name, cells, caption * _CAPTION_SIZE / _TEXT_SIZE)
 
 
-def _draw_columns(axes: Axes, columns: Sequence[TextColumn], rows: Sequence[str], left: float) -> None:
-    """Write columns of text from left to right. Unclear numbers are grey."""
+def _draw_columns(axes: Axes, columns: Sequence[TextColumn], rows: Sequence[str], left: float, top: float) -> None:
+    """Write columns of text from left to right, with the baseline in row `top`. Unclear numbers are grey."""
     for column in columns:
         right = left + _measure_width(column)
         caption = _wrap_header(column.caption, _CAPTION_LENGTH)
-        name_bottom = _HEADER_BOTTOM - 0.52 * len(caption)
+        name_bottom = top + _HEADER_BOTTOM - 0.52 * len(caption)
         _write(axes, right, name_bottom, "\n".join(_wrap_header(column.name, _NAME_LENGTH)), ha="right", va="bottom")
         _write(
             axes,
             right,
-            _HEADER_BOTTOM,
+            top + _HEADER_BOTTOM,
             "\n".join(caption),
             ha="right",
             va="bottom",
@@ -227,5 +235,5 @@ def _draw_columns(axes: Axes, columns: Sequence[TextColumn], rows: Sequence[str]
                 # The question mark hangs in the gap, so that the digits line up.
                 x = right + _CHAR_WIDTH if is_unclear else right
                 colour = MUTED_COLOUR if is_unclear else TEXT_COLOUR
-                _write(axes, x, y, cell, ha="right", color=colour, weight=choose_font_weight(y == 0))
+                _write(axes, x, top + y, cell, ha="right", color=colour, weight=choose_font_weight(y == 0))
         left = right
