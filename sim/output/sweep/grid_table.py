@@ -287,6 +287,7 @@ def _split_into_tables(
     rows = [*summary.countries, *summary.outcomes]
     if not columns:
         return
+    note = f"{_explain_effect(summary, columns[-1])} {note}".strip()
     for part in _split_evenly(columns, math.ceil(len(columns) / _DETAILED_COLUMNS)):
         headers = [_name_column(summary, column) for column in part]
         cells = [[row.label, *(column.format(row, marks_zero=marks_zero) for column in part)] for row in rows]
@@ -295,7 +296,7 @@ def _split_into_tables(
             cells.insert(0, [summary.alignment_heading, *[""] * len(part)])
             styles.insert(0, "group")
         is_unclear = any(text.endswith(UNCLEAR_MARK) for row in cells for text in row[1:])
-        notes = " ".join(filter(None, [note, _explain_effect(summary, part[-1]), UNCLEAR_NOTE if is_unclear else ""]))
+        notes = f"{note} {UNCLEAR_NOTE if is_unclear else ''}".strip()
         yield TextTable([across.title, *headers], cells, title, notes, styles)
 
 
