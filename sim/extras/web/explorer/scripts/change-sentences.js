@@ -7,7 +7,7 @@
 import { countryNames, data, payerNames } from "./data.js";
 import { joinNames, joinWithCommas, message } from "./messages.js";
 import { formatQuantity, formatQuantityPair } from "./quantities.js";
-import { getCentralValue, getStartYear } from "./scenario.js";
+import { getCentralValue, getChallengerRate, getStartYear, taxesChallenger } from "./scenario.js";
 
 /** @import { FieldSpec, Message, Phrase, Policy } from "./types.js" */
 
@@ -135,10 +135,13 @@ export function findField({ type }, name) {
  * @param {Policy} policy
  */
 export function findPolicySlider(policy) {
-  const specs = data.controls.telling.flatMap(([, sliders]) => sliders);
-  const spec = specs.find(({ type, field }) => type === policy.type && typeof policy[field] === "number");
+  const { telling, challengerTariff } = data.controls;
+  const isOnChallenger = taxesChallenger(policy) && policy.countries.length === 1 && policy.exclusive;
+  const specs = isOnChallenger ? [challengerTariff] : telling.flatMap(([, sliders]) => sliders);
+  const spec = specs.find((one) => one?.type === policy.type && typeof policy[one.field] === "number");
   if (!spec || policy.start !== getStartYear()) return undefined;
-  return Object.keys(policy).every((name) => ["type", "id", "start", spec.field].includes(name)) ? spec : undefined;
+  const names = ["type", "id", "start", spec.field, ...(isOnChallenger ? ["countries", "exclusive"] : [])];
+  return Object.keys(policy).every((name) => names.includes(name)) ? spec : undefined;
 }
 
 /**
@@ -193,12 +196,13 @@ export function describeQuorumChange(original, pact, namesPolicy) {
  * Describe a policy that was added or removed, with all its settings.
  * @param {Policy} policy
  * @param {boolean} isAdded
+ * @param {Policy[]} others The policies of the scenario that lacks it.
  * @returns {Message}
  */
-export function describePolicyChange(policy, isAdded) {
+export function describePolicyChange(policy, isAdded, others = []) {
   const slider = findPolicySlider(policy);
   if (typeof slider?.rest === "number") {
-    const values = [slider.rest, policy[slider.field]];
+    const values = [taxesChallenger(policy) ? getChallengerRate(others) : slider.rest, policy[slider.field]];
     const [before, after] = isAdded ? values : values.reverse();
     return describeFieldChange(policy, slider.field, before, after);
   }

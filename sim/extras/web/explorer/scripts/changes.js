@@ -15,7 +15,7 @@ import {
 } from "./change-sentences.js";
 import { BASELINE, data } from "./data.js";
 import { joinSentences, message, toMessage } from "./messages.js";
-import { createDraft, getEvidenceValue, setNestedValue } from "./scenario.js";
+import { createDraft, getEvidenceValue, limitThresholds, setNestedValue } from "./scenario.js";
 import { state } from "./state.js";
 
 /** @import { Change, Policy, Scenario, ScenarioDraft, ScenarioSource } from "./types.js" */
@@ -48,15 +48,21 @@ function isSameValue(a, b) {
   return first === second;
 }
 
+/** Return the setup without the reader's changes. An opened scenario stays. */
+export function startingSetup() {
+  const { opened } = state.setup;
+  return { opened, scenario: opened?.scenario };
+}
+
 /**
- * Modify a copy of the reader's scenario, and discard it if no change remains.
+ * Modify a copy of a setup's scenario, and discard it if no change remains.
  * @param {(draft: ScenarioDraft) => void} edit
  */
-function revert(edit) {
-  const draft = createDraft(/** @type {Scenario} */ (state.customScenario));
+function revert(edit, setup = state.setup) {
+  const draft = createDraft(/** @type {Scenario} */ (setup.scenario));
   edit(draft);
-  const hasChanges = state.customBaseline || compareScenarios(startingScenario(), draft).length;
-  state.customScenario = hasChanges ? draft : state.opened?.scenario;
+  const hasChanges = setup.baseline || compareScenarios(startingScenario(), draft).length;
+  state.setup = hasChanges ? { ...setup, scenario: draft } : startingSetup();
   changeEvents.dispatchEvent(new Event("undo"));
 }
 
@@ -165,9 +171,7 @@ function describeEditedField(original, policy, name) {
  */
 function restoreField(policy, original, name) {
   setNestedValue(policy, [name], original[name]);
-  if (!policy.quorum || !policy.invited) return;
-  if (policy.quorum > policy.invited.length) policy.quorum = policy.invited.length;
-  if (policy.minimum > policy.quorum) policy.minimum = policy.quorum;
+  if (policy.invited) limitThresholds(policy);
 }
 
 /**
@@ -209,7 +213,7 @@ function comparePolicies(originals, policies) {
   originals.forEach((original, index) => {
     if ([...matches.values()].includes(original)) return;
     const endsPact = original.type === "formal_pact" && !policies.some(({ type }) => type === "formal_pact");
-    const sentence = endsPact ? message("No pact.") : describePolicyChange(original, false);
+    const sentence = endsPact ? message("No pact.") : describePolicyChange(original, false, policies);
     addChange(`removed.${original.type}.${index}`, sentence, (draft) =>
       draft.policies.splice(index, 0, structuredClone(original)),
     );
@@ -218,7 +222,7 @@ function comparePolicies(originals, policies) {
     const id = `policies.${policy.type}.${index}`;
     const original = matches.get(policy);
     if (!original) {
-      addChange(id, describePolicyChange(policy, true), (draft) => draft.policies.splice(index, 1));
+      addChange(id, describePolicyChange(policy, true, originals), (draft) => draft.policies.splice(index, 1));
       return;
     }
     for (const name of listChangedFields(original, policy)) {
@@ -260,19 +264,16 @@ function labelBaseline(baseline) {
 
 /** @returns {Change[]} */
 function listBaselineChanges() {
-  if (!state.customBaseline) return [];
+  if (!state.setup.baseline) return [];
   const before = data.files[BASELINE].label ?? data.files[BASELINE].title ?? "Nothing changes";
-  const after = labelBaseline(state.customBaseline);
+  const after = labelBaseline(state.setup.baseline);
   const sentence = message("The baseline changed from “{before}” to “{after}”.", { before, after });
-  const undo = () => {
-    state.customBaseline = undefined;
-    revert(() => {});
-  };
+  const undo = () => revert(() => {}, { ...state.setup, baseline: undefined });
   return [{ id: "baseline", kind: "baseline", message: sentence, undo }];
 }
 
 /** @returns {Change[]} */
-function listBeliefChanges() {
+export function listBeliefChanges() {
   return state.beliefs.flatMap((index, slot) => {
     const level = state.levels[slot];
     if (level === null) return [];
@@ -289,19 +290,18 @@ function listBeliefChanges() {
 
 /** List the differences between the reader's scenario and the one that the reader started from. */
 function listEdits() {
-  const { customScenario } = state;
-  return typeof customScenario === "object" ? compareScenarios(startingScenario(), customScenario ?? {}) : [];
+  return compareScenarios(startingScenario(), state.setup.scenario ?? startingScenario());
 }
 
 /** Return whether the reader has changed the scenario or its baseline. */
 export function hasEdits() {
-  return Boolean(state.customBaseline || listEdits().length);
+  return Boolean(state.setup.baseline || listEdits().length);
 }
 
 /** Return whether the starting scenario's question still applies: its policies are unchanged, or it still has none. */
 export function keepsStartingPolicies() {
-  if (typeof state.customScenario !== "object") return true;
-  const [originals, policies] = [startingScenario(), state.customScenario ?? {}].map(listPolicies);
+  if (!state.setup.scenario) return true;
+  const [originals, policies] = [startingScenario(), state.setup.scenario].map(listPolicies);
   if (!originals.length) return !policies.length;
   return originals.every((original) => policies.some((policy) => !listChangedFields(original, policy).length));
 }

@@ -7,7 +7,7 @@ import { countryNames, data, findCountry, payerNames } from "./data.js";
 import { button, byId, element } from "./dom.js";
 import { parameterSlider } from "./editor-basic.js";
 import { checkboxGroup, menu, menuOptions, replaceControls } from "./form-controls.js";
-import { currentScenario, editScenario, replaceScenario } from "./live-results.js";
+import { currentScenario, editScenario, openScenario, replaceSetup } from "./live-results.js";
 import { message, toEnglish } from "./messages.js";
 import { FRACTION_UNITS } from "./quantities.js";
 import { findCondition } from "./scenario.js";
@@ -46,22 +46,17 @@ function scenarioMenu(prompt, selected, onChange, parent = "") {
 /** Create the menu that loads another scenario. */
 export function startMenu() {
   return scenarioMenu("Begin with another scenario", "", (name) => {
-    if (!name) return;
-    state.openFile = undefined;
-    state.country = -1;
-    replaceScenario(name);
+    if (name) openScenario({ source: name, baseline: state.setup.baseline });
   });
 }
 
 /** Create the menu that loads another baseline. */
 function baselineMenu() {
-  const baselineName = typeof state.customBaseline === "string" ? state.customBaseline : "";
+  const baselineName = typeof state.setup.baseline === "string" ? state.setup.baseline : "";
   /** @param {string} name */
-  const setBaseline = (name) => {
-    state.customBaseline = name || undefined;
-    replaceScenario(currentScenario());
-  };
-  const start = state.opened?.name ?? data.scenarioNames[state.startingScenario ?? state.scenario];
+  const setBaseline = (name) =>
+    replaceSetup({ ...state.setup, scenario: currentScenario(), baseline: name || undefined });
+  const start = state.setup.opened?.name ?? data.scenarioNames[state.startingScenario ?? state.scenario];
   return scenarioMenu("Compare with today’s course", baselineName, setBaseline, data.controls.parents[start]);
 }
 

@@ -1,6 +1,5 @@
 /** The controls that are always in view: the pact switch, tariffs, and the main parameters of one country. */
 
-import { startingScenario } from "./assumptions.js";
 import { focusedCountry } from "./country-panel.js";
 import { countryNames, data } from "./data.js";
 import { byId, element, setText } from "./dom.js";
@@ -9,15 +8,15 @@ import {
   choosePolicySliders,
   invitationControls,
   parameterSlider,
+  switchPact,
   tariffSlider,
 } from "./editor-basic.js";
 import { menu, menuOptions, replaceControls } from "./form-controls.js";
 import { currentScenario, editScenario } from "./live-results.js";
 import { joinNames, message } from "./messages.js";
-import { findPolicy, getStartYear } from "./scenario.js";
+import { findPolicy } from "./scenario.js";
 
 /** @import { LiveControl } from "./form-controls.js" */
-/** @import { Policy, Scenario } from "./types.js" */
 
 /** The type of the policy whose slider is among the main controls. */
 export const MAIN_POLICY = "tariff";
@@ -27,38 +26,6 @@ let controls = [];
 
 /** The country, the language and the policy fields for which the controls were created. */
 let createdFor = "";
-
-/**
- * The pacts that the reader last switched off, with their positions among the policies, and the scenario they came from.
- * @type {{source: Scenario, pacts: [number, Policy][]} | undefined}
- */
-let switchedOff;
-
-/**
- * Return the pacts among some policies, each with its position.
- * @param {Policy[]} policies
- */
-function listPacts(policies = []) {
-  return [...policies.entries()].filter(([, { type }]) => type === "formal_pact");
-}
-
-/**
- * Remove the scenario's pacts, or put them back. A scenario that never had one gets the default pact.
- * @param {boolean} isOn
- */
-function switchPact(isOn) {
-  const source = startingScenario();
-  editScenario((draft) => {
-    if (!isOn) {
-      switchedOff = { source, pacts: listPacts(draft.policies) };
-      draft.policies = draft.policies.filter(({ type }) => type !== "formal_pact");
-      return;
-    }
-    const pacts = switchedOff?.source === source ? switchedOff.pacts : listPacts(source.policies);
-    for (const [position, pact] of pacts) draft.policies.splice(position, 0, structuredClone(pact));
-    if (!pacts.length) draft.policies.push({ ...structuredClone(data.controls.defaultPact), start: getStartYear() });
-  });
-}
 
 /**
  * Create the switch of the pact, and the line that names the invited countries and unfolds their checkboxes.
@@ -75,7 +42,7 @@ function pactSwitch() {
   const invitations = element("div");
   /** @type {string | undefined} */
   let shownCodes;
-  input.addEventListener("change", () => switchPact(input.checked));
+  input.addEventListener("change", () => editScenario((draft) => switchPact(draft, input.checked)));
 
   function update() {
     const pact = findPolicy(currentScenario(), "formal_pact");
@@ -85,8 +52,10 @@ function pactSwitch() {
     const names = codes.map((code) => data.countries.find((country) => country.code === code)?.in ?? code);
     setText(invited, names.length ? message("Offered to {countries}", { countries: joinNames(names) }) : "Not offered");
     // A single checked country is no pact yet, and must stay checked until a second one follows.
-    if (String(codes) !== shownCodes) replaceControls(invitations, invitationControls(codes));
-    shownCodes = String(codes);
+    const checked = [...invitations.querySelectorAll("input")].filter((box) => box.checked).map((box) => box.value);
+    const chosen = !pact && checked.length === 1 ? checked : codes;
+    if (String(chosen) !== shownCodes) replaceControls(invitations, invitationControls(chosen));
+    shownCodes = String(chosen);
   }
   const label = element("label", { for: "pact-switch" }, "Defence pact");
   const row = element("div", { class: "switch" }, label, input);

@@ -1,6 +1,6 @@
-/** The notes that every export carries: the reader's changes, the number of runs, and a stamp of the inputs. */
+/** The notes that every export carries: what was compared, the number of runs, and a stamp of the inputs. */
 
-import { describeScope, listChanges } from "./changes.js";
+import { describeScope, listBeliefChanges, listChanges } from "./changes.js";
 import { data } from "./data.js";
 import { byId } from "./dom.js";
 import { joinSentences, message, toEnglish } from "./messages.js";
@@ -20,9 +20,9 @@ function hashText(text) {
 }
 
 /** Return a sentence for each change, with the scenarios that it applies to, and for the decisions of a game. */
-export function describeChanges() {
+export function describeEdits(changes = listChanges()) {
   /** @type {Phrase[]} */
-  const sentences = listChanges().map((change) =>
+  const sentences = changes.map((change) =>
     message("{change} [{scope}]", { change: change.message, scope: describeScope(change) }),
   );
   if (state.seat) {
@@ -30,6 +30,11 @@ export function describeChanges() {
     sentences.push(...events.map(([year, text]) => message("{first}: {second}", { first: year, second: text })));
   }
   return sentences;
+}
+
+/** Return the model's account of how the scenario differs from its baseline, and the reader's beliefs and decisions. */
+export function describeChanges() {
+  return [...data.overviews[state.scenario].simulated, ...describeEdits(listBeliefChanges())];
 }
 
 /** Say how many runs the results on display come from, and whether they are a preview. */
@@ -47,7 +52,8 @@ export function describeStamp() {
   const provenance = source.dataset.message ? JSON.parse(source.dataset.message) : source.textContent;
   const study = message("{clause}.", { clause: provenance });
   // The fingerprint does not depend on the language, or on the order in which the changes were made.
-  const changes = describeChanges().map(toEnglish).sort();
+  const changes = describeEdits().map(toEnglish).sort();
+  if (state.setup.opened) changes.push(JSON.stringify(state.setup.opened.scenario));
   if (!changes.length) return study;
   return joinSentences(study, message("Changes {fingerprint}.", { fingerprint: hashText(changes.join("\n")) }));
 }

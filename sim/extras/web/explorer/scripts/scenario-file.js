@@ -3,7 +3,7 @@
 import { listAssumptions } from "./assumptions.js";
 import { BASELINE, data } from "./data.js";
 import { describeError } from "./engine.js";
-import { describeChanges, describeStamp } from "./export-notes.js";
+import { describeEdits, describeStamp } from "./export-notes.js";
 import { currentScenario, getOpenFile, seatScenario } from "./live-results.js";
 import { quoteFileName, toEnglish } from "./messages.js";
 import { runModel, showStatus } from "./model.js";
@@ -12,7 +12,10 @@ import { answeredBeliefs, state } from "./state.js";
 
 /** @import { ParameterValue, Phrase, Scenario } from "./types.js" */
 
-const BASELINE_FILE = "my_baseline.yaml";
+export const BASELINE_FILE = "my_baseline.yaml";
+
+/** Begins the comment that holds a copy of that file, because a page can read only the file that it is given. */
+export const BASELINE_COMMENT = "Baseline: ";
 
 /** Tells the file from earlier downloads, which the commands migrate. */
 const FORMAT_COMMENT = "Format 3";
@@ -61,7 +64,7 @@ function toFlowYaml(value) {
  * Return a parameter's name or path with the name that users type, such as `trust_in_us` for `hub_trust`.
  * @param {string} path
  */
-function toTypedPath(path) {
+export function toTypedPath(path) {
   const { typedNames } = data.controls;
   return path.replace(/[^.]+$/, (name) => (Object.hasOwn(typedNames, name) ? typedNames[name] : name));
 }
@@ -137,8 +140,7 @@ export function toYaml({ policies = [], ...sections }, comments = [], table = []
  * Return the baseline as a built-in scenario's name, or else as the content of a file.
  * @returns {string | Scenario}
  */
-function resolveBaseline() {
-  const baseline = state.customBaseline ?? data.files[BASELINE];
+export function resolveBaseline(baseline = state.setup.baseline ?? data.files[BASELINE]) {
   // A built-in scenario takes the last year and the step of the file that it is compared with.
   const isShared = (/** @type {string} */ key) => ["horizon", "step"].includes(key) && key in currentScenario();
   const keys = Object.keys(baseline).filter((key) => !isShared(key));
@@ -199,9 +201,10 @@ export async function formatScenarioFiles() {
   const comments = [formatCommand(typeof baseline === "string" ? baseline : BASELINE_FILE, fileName)];
   if (answeredBeliefs().length)
     comments.push("The command uses all runs; the page uses those that match your answers.");
-  const changes = describeChanges().map((change) => `- ${toEnglish(change)}`);
+  const changes = describeEdits().map((change) => `- ${toEnglish(change)}`);
   if (changes.length) comments.push("", "Changes:", ...changes, "");
   comments.push(toEnglish(describeStamp()), FORMAT_COMMENT);
+  if (typeof baseline !== "string") comments.push(BASELINE_COMMENT + JSON.stringify(baseline));
 
   const { seat } = state;
   const scenario = seat ? seatScenario(seat.country, seat.choices) : currentScenario();

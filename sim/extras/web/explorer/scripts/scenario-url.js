@@ -1,16 +1,18 @@
 /** Read the reader's scenario and baseline from the URL. */
 
 import { listChangedParameters } from "./assumptions.js";
+import { data } from "./data.js";
 import { byId, setText } from "./dom.js";
 import { describeError } from "./engine.js";
 import { upgradeLinkedScenario } from "./link-upgrade.js";
-import { restoreOriginal } from "./live-results.js";
+import { openScenario, restoreOriginal } from "./live-results.js";
 import { message } from "./messages.js";
 import { getDefaultValue, getParameter, setParameter } from "./scenario.js";
+import { readStartingFile } from "./scenario-open.js";
 import { state } from "./state.js";
 import { readFragment } from "./url.js";
 
-/** @import { OpenedScenario, Scenario, ScenarioSource } from "./types.js" */
+/** @import { Opening, Scenario, ScenarioSource } from "./types.js" */
 
 /**
  * Parse a scenario in the URL fragment, which is either a name or JSON.
@@ -54,41 +56,43 @@ function parseUrl() {
 
 /**
  * Return the changed parameters that do not apply to the baseline.
- * @param {ScenarioSource | undefined} scenario
+ * @param {Scenario} scenario
  */
 function readScenarioOnlyPaths(scenario) {
   const params = readFragment();
   const paths = params.get("only")?.split(",") ?? [];
-  if (Number(params.get("format")) >= 2 || !scenario || typeof scenario !== "object") return paths;
+  if (Number(params.get("format")) >= 2) return paths;
   // In format 1, a range came from a loaded file and was not listed.
   const changed = listChangedParameters({}, scenario);
   return [...paths, ...changed.filter((path) => typeof getParameter(scenario, path) === "object")];
 }
 
+/** Return the opened scenario that the link's changes refer to, if it has one. */
+function readOpenedScenario() {
+  const scenario = parseScenario(readFragment().get("start"));
+  // An opened file is too long for the URL. It stays with its entry in the browser's history.
+  return typeof scenario === "object" ? { scenario, file: history.state?.openFile } : undefined;
+}
+
 /**
- * Return the opened scenario that the link's changes refer to, if it has one.
- * @param {ScenarioSource | undefined} scenario The link's scenario.
- * @returns {OpenedScenario | undefined}
+ * Open a scenario that only the model can read, in the current entry of the browser's history.
+ * @param {Opening | undefined} opening
  */
-function readOpenedScenario(scenario) {
-  const start = parseScenario(readFragment().get("start"));
-  if (typeof start !== "object" || typeof scenario !== "object") return undefined;
-  // The link may be anybody's, so the file that this dashboard started with does not belong to it.
-  state.openFile = history.state?.openFile;
-  return { scenario: start, file: state.openFile };
+function openInPlace(opening) {
+  // The caller first shows the stored results, which would abandon the request.
+  if (opening) queueMicrotask(() => state.seat || openScenario(opening, true));
 }
 
 /** Set the reader's scenario and baseline from the URL, or report that the link is damaged. */
 export function readScenarioFromUrl() {
   restoreOriginal();
-  // An opened file is too long for the URL. It stays with its entry in the browser's history.
-  if (readFragment().has("change") && history.state) state.openFile = history.state.openFile;
   try {
     const [scenario, baseline] = parseUrl();
-    state.opened = readOpenedScenario(scenario);
-    state.customScenario = scenario;
-    state.customBaseline = baseline;
-    state.scenarioOnlyPaths = readScenarioOnlyPaths(scenario);
+    if (typeof scenario === "string") openInPlace({ source: scenario, baseline });
+    else if (scenario) {
+      const scenarioOnlyPaths = readScenarioOnlyPaths(scenario);
+      state.setup = { scenario, baseline, opened: readOpenedScenario(), scenarioOnlyPaths };
+    } else if (data.openFile) openInPlace(readStartingFile(data.openFile));
   } catch (error) {
     const reason = describeError(error);
     setText(byId("problems"), message("The change in this link could not be read ({reason}).", { reason }));

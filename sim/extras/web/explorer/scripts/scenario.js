@@ -62,6 +62,32 @@ export function ensurePact(draft, invited) {
 }
 
 /**
+ * Keep a pact's thresholds valid. A pact that invites fewer countries than its quorum needs all of them.
+ * @param {Policy} pact
+ */
+export function limitThresholds(pact) {
+  if (pact.quorum > pact.invited.length) delete pact.quorum;
+  if (pact.minimum) pact.minimum = Math.min(pact.minimum, pact.quorum ?? pact.invited.length);
+}
+
+/** @param {Policy} policy */
+export function taxesChallenger({ type, countries = [] }) {
+  const power = data.controls.challengerTariff;
+  return type === "tariff" && [countries].flat().some((name) => power && [power.code, power.name].includes(name));
+}
+
+/**
+ * Return the rate that some policies set on the challenger. The slider's own tariff replaces the others.
+ * @param {Policy[]} policies
+ */
+export function getChallengerRate(policies = []) {
+  const spec = data.controls.challengerTariff;
+  const tariffs = policies.filter((one) => taxesChallenger(one) && !findCondition(one));
+  const tariff = tariffs.find((one) => one.id === `tariff_${spec?.code}`) ?? tariffs[0];
+  return tariff?.rate ?? Number(spec?.rest) + (tariff?.change ?? 0);
+}
+
+/**
  * Return the value that the evidence gives a parameter.
  * @param {string} path Such as `countries.JPN.hub_trust`.
  */
@@ -181,6 +207,18 @@ function shiftRange(range, value, [minimum, maximum]) {
 }
 
 /**
+ * Give a parameter the setting that it has in another scenario.
+ * @param {Scenario} scenario
+ * @param {string} path
+ * @param {Scenario} source
+ */
+export function restoreParameter(scenario, path, source) {
+  const original = getParameter(source, path);
+  const isEvidence = JSON.stringify(original) === JSON.stringify(getEvidenceValue(path));
+  setParameter(scenario, path, isEvidence ? undefined : original);
+}
+
+/**
  * Move the central value of a parameter, as its slider does. A range stays a range, and a fixed value stays fixed.
  * @param {Scenario} scenario
  * @param {string} path
@@ -188,12 +226,9 @@ function shiftRange(range, value, [minimum, maximum]) {
  * @param {Scenario} start The scenario that the reader started from. Its central value restores its setting.
  */
 export function moveParameter(scenario, path, value, start) {
-  const original = getParameter(start, path);
   const current = getParameter(scenario, path);
-  if (value === getCentralValue(original)) {
-    const isEvidence = JSON.stringify(original) === JSON.stringify(getEvidenceValue(path));
-    setParameter(scenario, path, isEvidence ? undefined : original);
-  } else if (typeof current === "object") {
+  if (value === getCentralValue(getParameter(start, path))) restoreParameter(scenario, path, start);
+  else if (typeof current === "object") {
     const limits = data.controls.numbers[path][10];
     setParameter(scenario, path, shiftRange(current, value, limits));
   } else setParameter(scenario, path, value);

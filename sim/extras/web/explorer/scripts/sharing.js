@@ -3,10 +3,10 @@
 import { data } from "./data.js";
 import { byId, element, query, setText } from "./dom.js";
 import { serverUrl } from "./engine.js";
-import { replaceScenario } from "./live-results.js";
 import { joinSentences, toEnglish } from "./messages.js";
 import { formatResultsCsv } from "./results-csv.js";
 import { formatScenarioFiles } from "./scenario-file.js";
+import { openFile } from "./scenario-open.js";
 import { renderSlide } from "./slide.js";
 import { state } from "./state.js";
 import { formatFragment } from "./url.js";
@@ -103,7 +103,7 @@ function waitForAnswer() {
 async function exportResults(download) {
   setText(byId("copied"), "Waiting for the results of your changes.");
   await waitForAnswer();
-  const isUpToDate = !state.customScenario || data.live?.isUpToDate();
+  const isUpToDate = !state.setup.scenario || data.live?.isUpToDate();
   setText(byId("copied"), isUpToDate ? "" : "Nothing was exported, because there are no results for your changes.");
   if (isUpToDate) download();
 }
@@ -128,17 +128,13 @@ async function downloadScenario() {
  * Run the scenario of the file that the reader has picked.
  * @param {HTMLInputElement} input
  */
-async function openScenario(input) {
+async function openPickedFile(input) {
   const file = input.files?.[0];
   if (!file) return;
   const bytes = new Uint8Array(await file.arrayBuffer());
   input.value = ""; // so that the same file can be opened again after an edit
   const encoding = UTF16_BY_FIRST_BYTE[bytes[0]] ?? "utf-8";
-  // The model tells the text of a file from a scenario's name by a line break.
-  const text = `${new TextDecoder(encoding).decode(bytes)}\n`;
-  state.openFile = { name: file.name, text };
-  state.country = -1; // The sliders then show the country that the file changes.
-  replaceScenario(text);
+  openFile({ name: file.name, text: new TextDecoder(encoding).decode(bytes) });
 }
 
 /** Set up the buttons. */
@@ -150,5 +146,5 @@ export function initSharing() {
   byId("save").addEventListener("click", downloadScenario);
   const fileInput = query("#scenario-file", HTMLInputElement);
   byId("open").addEventListener("click", () => fileInput.click());
-  fileInput.addEventListener("change", () => openScenario(fileInput));
+  fileInput.addEventListener("change", () => openPickedFile(fileInput));
 }

@@ -124,7 +124,7 @@ function drawParagraph(context, { text, start = 0, end = 0 }, { top, size, font,
 }
 
 /**
- * Draw the question, the answer, the number of runs, and the reader's changes or else what was simulated.
+ * Draw the question, the answer, the number of runs, and what was simulated.
  * @param {CanvasRenderingContext2D} context
  * @returns {number} The bottom of the text.
  */
@@ -138,12 +138,9 @@ function drawText(context) {
   const runs = joinSentences(describeRuns(), "This is not a forecast.");
   y = drawParagraph(context, { text: translate(runs) }, runsStyle);
 
-  const { simulated } = data.overviews[state.scenario];
-  const changes = describeChanges();
-  if (changes.length) y = drawParagraph(context, { text: translate("Changes") }, { ...BODY, top: y + 18, size: 28 });
-  const style = changes.length ? { ...NOTE, colour: "--ink", size: 21 } : { ...BODY, size: 27 };
-  for (const line of changes.length ? changes : simulated) {
-    y = drawParagraph(context, { text: translate(line) }, { ...style, top: y + 8 });
+  y = drawParagraph(context, { text: translate("What was simulated") }, { ...BODY, top: y + 18, size: 28 });
+  for (const line of describeChanges()) {
+    y = drawParagraph(context, { text: translate(line) }, { ...NOTE, colour: "--ink", top: y + 8, size: 22 });
   }
   return y;
 }

@@ -9,6 +9,7 @@ export const BELIEF_SLOTS = 2;
 
 /** @type {State} */
 export const state = {
+  setup: {},
   scenario: 1,
   showBaseline: false,
   beliefs: [],

@@ -1,0 +1,223 @@
+"""After any sequence of actions, the saved file, the link, the command and the exports agree with the page."""
+
+from __future__ import annotations
+
+import csv
+import json
+import random
+import shlex
+from collections.abc import Callable, Iterator
+from pathlib import Path
+from typing import Any
+from urllib.parse import urlencode
+
+import pandas as pd
+import pytest
+from explorer_browser import evaluate, load_explorer, open_tab, serve_with_native_engine, wait_until_refined
+
+import sim
+from sim.cli.app import run_cli_app
+
+pytestmark = pytest.mark.browser
+
+Open = Callable[..., Any]
+
+N_ALIGNMENTS = 2 * 12 * 20
+"""Scenarios, countries and years."""
+
+HEADER = "extends: status_quo\n"
+REFUSED_FILES = {
+    "tarif": f"{HEADER}policies: [{{type: tarif, start: 2027, change: 10}}]",
+    "2035": "extends: status_quo\nhorizon: {end: 2035}",
+    "--against my_baseline.yaml": f"# pactsim compare my_baseline.yaml mine.yaml\n{HEADER}",
+}
+"""Files by a part of the message that refuses them."""
+
+FILE_OF_0_17 = (
+    '# pactsim compare hub_exit my_asia.yaml --set "countries.JPN.trust_in_us={low: 0.17, value: 0.5, high: 0.67}"\n'
+    "# pactsim 0.17.0, inputs d578299c. Data as of 2026. Changes 9464afcc.\n"
+    f"{HEADER}title: My Asia\n"
+    "countries: {JPN: {what_if: {trust_in_us: {low: 0.17, value: 0.5, high: 0.67}}}, KOR: {trust_in_us: 0.2}}\n"
+    "policies:\n"
+    "  - {type: formal_pact, id: pact, start: 2027, invited: [AUS, JPN, PHL], quorum: 3, preparedness: 0.6}\n"
+)
+
+
+@pytest.fixture(scope="module")
+def address(tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
+    """Serve a page with the usual years, because no other offers the built-in baselines."""
+    study = sim.compare("status_quo", "asian_nato", replicates=20)
+    path = sim.explore(study, tmp_path_factory.mktemp("state") / "page.html", runtime="runtime/")
+    with serve_with_native_engine(path.read_text(encoding="utf-8")) as url:
+        yield url
+
+
+def toggle_invitation(explorer: Any, country: str) -> None:
+    invitations = explorer.get_by_role("group", name="A defence pact is offered to")
+    if not invitations.is_visible():
+        explorer.locator("#invited").click()
+    invitations.get_by_label(country).click()
+
+
+def move_trust(explorer: Any, code: str, value: str) -> None:
+    explorer.locator("#slider-country").select_option(code)
+    explorer.locator("#slider-hub_trust").fill(value)
+
+
+def choose_both_scenarios(explorer: Any) -> None:
+    open_tab(explorer, "A country")
+    explorer.get_by_label("Both scenarios").check()
+
+
+def choose_baseline(explorer: Any) -> None:
+    open_tab(explorer, "More")
+    explorer.get_by_label("Compare with today").select_option("hub_exit")
+
+
+INDEPENDENT_ACTIONS: dict[str, Callable[[Any], None]] = {
+    "Australia": lambda explorer: toggle_invitation(explorer, "Australia"),
+    "Philippines": lambda explorer: toggle_invitation(explorer, "Philippines"),
+    "South Korea": lambda explorer: toggle_invitation(explorer, "South Korea"),
+    "trust of Japan": lambda explorer: move_trust(explorer, "JPN", "0.3"),
+    "trust of Korea": lambda explorer: move_trust(explorer, "KOR", "0.7"),
+    "tariff": lambda explorer: explorer.locator("#slider-tariff").fill("5"),
+    "tariff on China": lambda explorer: explorer.locator("#slider-challenger-tariff").fill("60"),
+    "both scenarios": choose_both_scenarios,
+    "baseline": choose_baseline,
+}
+
+
+def open_file(explorer: Any, text: str) -> None:
+    """Open a file, and wait until the page has accepted or refused it."""
+    explorer.evaluate("window.entries = history.length; document.getElementById('link-note').textContent = ''")
+    file = {"name": "my_asia.yaml", "mimeType": "application/yaml", "buffer": text.encode()}
+    explorer.locator("#scenario-file").set_input_files(file)
+    explorer.wait_for_function("history.length > entries || document.getElementById('link-note').textContent")
+
+
+def download(explorer: Any, button: str) -> str:
+    with explorer.expect_download() as download_info:
+        explorer.locator(f"#{button}").click()
+    return Path(download_info.value.path()).read_text(encoding="utf-8-sig")
+
+
+def read_alignments(explorer: Any) -> list[float]:
+    """Return the mean alignments on the page by scenario, country and year."""
+    wait_until_refined(explorer)
+    assert explorer.locator("#problems").text_content() == ""
+    scenarios = evaluate(explorer, "data.series.scenarios")
+    return [value for one in scenarios for name in sorted(one) if name.startswith("alignment.") for value in one[name]]
+
+
+def read_exported_changes(explorer: Any) -> list[str]:
+    rows = csv.DictReader(download(explorer, "numbers").splitlines())
+    return [row["text"] for row in rows if row["record"] == "change"]
+
+
+def run_first_line(text: str) -> list[float]:
+    """Run the command of a saved file in the current folder, and return what `read_alignments` should."""
+    Path("my_asia.yaml").write_text(text, encoding="utf-8")
+    _, _, *arguments = shlex.split(text.splitlines()[0])
+    assert run_cli_app([*arguments, "--no-figures", "--workers", "1", "--results", "results"]) == 0
+    rows = pd.read_parquet(next(Path("results").rglob("paths.parquet")))
+    rows = rows[(rows["quantity"] == "countries.alignment") & rows["scope"].str.fullmatch("[A-Z]{3}")]
+    rows = rows.assign(is_scenario=rows["scenario"] == "my_asia", scope=rows["scope"].astype(str))
+    return list(rows.sort_values(["is_scenario", "scope", "year"])["mean"])
+
+
+@pytest.mark.parametrize("seed", [pytest.param(1, marks=pytest.mark.smoke), 2, 3])
+def test_file_link_and_command_agree_with_the_page(
+    seed: int, address: str, page: Open, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.chdir(tmp_path)
+    generator = random.Random(seed)
+    actions = generator.sample(list(INDEPENDENT_ACTIONS), 7)
+    explorer = load_explorer(page(), address)
+    for action in actions:
+        INDEPENDENT_ACTIONS[action](explorer)
+    shown = read_alignments(explorer)
+    assert len(shown) == N_ALIGNMENTS
+    expected = pytest.approx(shown, abs=1e-4)
+    saved = download(explorer, "save")
+    assert run_first_line(saved) == expected
+    assert read_alignments(load_explorer(page(), explorer.url)) == expected
+
+    reopened = load_explorer(page(), address)
+    open_file(reopened, saved)
+    assert read_alignments(reopened) == expected
+    assert download(reopened, "save").splitlines()[0] == saved.splitlines()[0]
+    assert read_exported_changes(reopened) == read_exported_changes(explorer)
+    assert read_alignments(load_explorer(page(), reopened.url)) == expected
+
+    # Another order, with a refused file in between.
+    steps = [*actions, generator.choice(list(REFUSED_FILES))]
+    generator.shuffle(steps)
+    shuffled = load_explorer(page(), address)
+    for step in steps:
+        if step in actions:
+            INDEPENDENT_ACTIONS[step](shuffled)
+        else:
+            open_file(shuffled, REFUSED_FILES[step])
+    assert read_alignments(shuffled) == expected, steps
+
+
+def test_refused_file_changes_nothing(address: str, page: Open) -> None:
+    def read_page() -> list[Any]:
+        texts = [explorer.locator(part).text_content() for part in ("#change-list", "#question", "#failure")]
+        return [read_alignments(explorer), texts, explorer.url, download(explorer, "save")]
+
+    explorer = load_explorer(page(), address)
+    move_trust(explorer, "JPN", "0.3")
+    explorer.locator("#slider-challenger-tariff").fill("60")
+    wait_until_refined(explorer)
+    assert "“US tariff on China” changed from 22.8% to 60%." in explorer.locator("#change-list").text_content()
+    before = read_page()
+    for problem, text in REFUSED_FILES.items():
+        open_file(explorer, text)
+        assert problem in explorer.locator("#link-note").inner_text()
+        assert read_page() == before
+
+
+def test_file_of_0_17_opens_with_what_its_first_line_records(address: str, page: Open) -> None:
+    explorer = load_explorer(page(), address)
+    open_file(explorer, FILE_OF_0_17)
+    request = evaluate(explorer, "currentSetting()")
+    assert request["against"] == "hub_exit"
+    assert request["assume"] == {"countries.JPN.hub_trust": {"low": 0.17, "value": 0.5, "high": 0.67}}
+
+    changes = " ".join(read_exported_changes(explorer))
+    assert "offers Australia, Japan and the Philippines a pact" in changes
+    assert "Baseline: From 2029 the United States withdraws its troops" in changes
+    assert "South Korea, trust in the US: 0.50 → 0.20" in changes
+    assert "Japan, trust in the US: 0.48 → 0.50 (0.17 to 0.67) (in both scenarios)" in changes
+
+    for country in ("Australia", "South Korea"):
+        toggle_invitation(explorer, country)
+    (pact,) = evaluate(explorer, "currentScenario().policies")
+    assert (pact["invited"], pact.get("quorum", 3)) == (["JPN", "KOR", "PHL"], 3)
+
+
+def test_pact_keeps_its_terms_by_way_of_one_country(address: str, page: Open) -> None:
+    explorer = load_explorer(page(), address)
+    (original,) = evaluate(explorer, "currentScenario().policies")
+    for country in ("Australia", "Philippines", "South Korea"):
+        toggle_invitation(explorer, country)
+    assert evaluate(explorer, "currentScenario().policies") == [original | {"invited": ["JPN", "KOR"]}]
+
+
+def test_baseline_that_has_no_name_reopens_from_the_scenario_file(address: str, page: Open) -> None:
+    scenario = {"extends": "status_quo", "title": "My Asia"}
+    baseline = scenario | {"title": "Tariff", "policies": [{"type": "tariff", "start": 2027, "change": 20}]}
+    link = urlencode({"change": json.dumps(scenario), "against": json.dumps(baseline), "format": 4})
+    explorer = load_explorer(page(), f"{address}#{link}")
+    reopened = load_explorer(page(), address)
+    open_file(reopened, evaluate(explorer, "formatScenarioFiles().then((files) => files.get('my_asia.yaml'))"))
+    assert evaluate(reopened, "currentSetting().against") == baseline
+
+
+def test_earlier_link_does_not_add_a_country_that_it_names(address: str, page: Open) -> None:
+    tariff = {"type": "tariff", "start": 2027, "change": 20, "countries": ["KHM", "VNM"]}
+    scenario = {"extends": "status_quo", "policies": [tariff]}
+    explorer = load_explorer(page(), f"{address}#{urlencode({'change': json.dumps(scenario), 'format': 2})}")
+    assert len(read_alignments(explorer)) == N_ALIGNMENTS
+    assert evaluate(explorer, "data.live.current.file.policies") == [tariff]
