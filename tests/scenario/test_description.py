@@ -12,7 +12,7 @@ from sim.common.parsing.yaml_reader import parse_yaml
 from sim.evidence.loader import Evidence
 from sim.policy.builtin import registry
 from sim.scenario.loader import load_scenario, scenario_from_resolved_dict
-from sim.scenario.wording.description import ScenarioDescription, get_or_generate_scenario_texts
+from sim.scenario.wording.description import ScenarioDescription, describe_policies, get_or_generate_scenario_texts
 
 Write = Callable[[str, str], Path]
 Refusal = Callable[..., list[str]]
@@ -171,3 +171,10 @@ def test_sentence_says_when_a_temporary_policy_ends():
     tariff = {"type": "tariff", "start": 2027, "end": 2029, "change": 15}
     sentence = get_or_generate_scenario_texts(load_scenario({"policies": [tariff]}).resolved()).sentence
     assert sentence == "From 2027 to 2029 the United States raises its tariffs on the region by 15 points."
+
+
+@pytest.mark.parametrize(("count", "sentences"), [(12, 1), (13, 13)])
+def test_each_period_of_a_long_scenario_has_its_own_sentence(count: int, sentences: int) -> None:
+    policies = [{"type": "tariff", "start": 2027 + index, "rate": 20 + index} for index in range(count)]
+    scenario = load_scenario({"name": "long", "extends": "status_quo", "policies": policies})
+    assert describe_policies(scenario.resolved()).count("In 20") == sentences
