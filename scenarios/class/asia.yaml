@@ -6,7 +6,7 @@
 #   posture, effort, quarrel - For countries: the new posture; added defence spending, % of GDP; the remaining share of the dispute with China
 #   only_if: partner - The card counts only if the partner also signs. Texts refer to it as {partner}; write {{ for a brace
 #   with: {USA: usa_trade} - The card works only if that team plays that card in the same round
-#   unless: signed - The card works only if nobody signs in that round
+#   unless: signed - The card works only if no team plays a card that signs the pact in that round
 #   opens - Countries that may join the pact from then on
 #   home - Domestic points for a power; a rule of the game, not of the model
 #   does, fails - The projector's text on success and failure
@@ -112,7 +112,7 @@ cards:
     stands: [pact, ally, network, hedge]
     rounds: [2, 3, 4, 5]
     title: Arm with America's help
-    text: Half a per cent of GDP more for defence. It buys a third more if the United States shares its technology.
+    text: Half a per cent of GDP more for defence, for one round. It buys a third more if the United States shares its technology.
     effort: 0.5
     with: {USA: usa_arms}
     policies:
@@ -123,7 +123,7 @@ cards:
     stands: [pact, ally, network, hedge]
     rounds: [1, 3, 4, 5]
     title: Ask America for trade
-    text: Works only if the United States opens its market this round.
+    text: More trade for one round, but only if the United States opens its market now.
     with: {USA: usa_trade}
     policies:
       - {type: trade_access, power: hub, change: 0.3}
@@ -133,7 +133,7 @@ cards:
     stands: [pact, ally, network, hedge, accommodate]
     rounds: [1, 2, 3, 4]
     title: Ask China for trade
-    text: Works only if China opens its market this round.
+    text: More trade for one round, but only if China opens its market now.
     with: {CHN: chn_trade}
     policies:
       - {type: trade_access, power: challenger, change: 0.3}
@@ -171,13 +171,13 @@ cards:
   usa_trade:
     seat: USA
     title: Open your market
-    text: Whoever asks for it this round may sell you a third more.
+    text: Whoever asks for it now may sell you a third more, for one round.
     does: opens its market to those who ask
   usa_ships:
     seat: USA
     rounds: [1, 4]
     title: Send ships and troops
-    text: A third more forces in Asia.
+    text: A third more forces in Asia, for one round.
     policies:
       - {type: commitment, change: 0.33}
       - {type: troop_change, change: 0.33}
@@ -186,7 +186,7 @@ cards:
     seat: USA
     rounds: [2]
     title: Bring ships home
-    text: A third of your forces leave Asia.
+    text: A third of your forces leave Asia for one round.
     policies:
       - {type: commitment, change: -0.33}
       - {type: troop_change, change: -0.33}
@@ -195,7 +195,7 @@ cards:
     seat: USA
     rounds: [2, 3, 4, 5]
     title: Share your technology
-    text: Whoever arms this round gets a third more for its money.
+    text: Whoever arms now gets a third more for its money, for one round.
     does: shares technology with those who arm
   usa_open:
     seat: USA
@@ -203,19 +203,19 @@ cards:
     title: Let Taiwan in
     text: From now on it may join the pact, if there is one.
     opens: [TWN]
-    does: lets Taiwan into the pact
+    does: would let Taiwan into a pact
   usa_command:
     seat: USA
     rounds: [5]
     title: One command
-    text: Members plan and lead together, as NATO does.
+    text: Members plan and lead together for one round, as NATO does.
     policies:
       - {type: set_parameter, parameter: parameters.pact_preparedness, value: 0.9}
-    does: shares command with the members of the pact
+    does: offers one command to the members of a pact
   usa_talk:
     seat: USA
     title: Talk to China
-    text: Works only if China talks, too.
+    text: Fewer crises for one round, but only if China talks, too.
     with: {CHN: chn_talk}
     policies:
       - {type: dialogue, strength: 0.5}
@@ -232,7 +232,7 @@ cards:
     seat: CHN
     rounds: [1, 4]
     title: Press your claims
-    text: Half as many ships and planes again around your neighbours.
+    text: Half as many ships and planes again around your neighbours, for one round.
     policies:
       - {type: assertiveness, strength: 1.5}
     home: 1
@@ -240,18 +240,20 @@ cards:
   chn_ease:
     seat: CHN
     rounds: [1, 2, 3, 4]
-    title: Ease off if nobody signs
-    text: A third fewer ships and planes around your neighbours. If anybody signs the pact now, all stays as it is.
+    title: Ease off if no team would sign
+    text: >-
+      A third fewer ships and planes around your neighbours, for one round. If any team chooses to sign the pact now,
+      even in vain, all stays as it is.
     unless: signed
     policies:
       - {type: assertiveness, strength: 0.67}
-    does: eases off, as nobody signs
-    fails: does not ease off, as somebody signs
+    does: eases off, as no team chose to sign
+    fails: does not ease off, as a team was willing to sign
   chn_punish:
     seat: CHN
     rounds: [3, 5]
     title: Punish who sides with America
-    text: They sell less to you. Tell them first!
+    text: They sell less to you for one round. Tell them first!
     policies:
       - {type: coercion, strength: 3}
     home: 1
@@ -259,19 +261,19 @@ cards:
   chn_trade:
     seat: CHN
     title: Open your market
-    text: Whoever asks for it this round may sell you a third more.
+    text: Whoever asks for it now may sell you a third more, for one round.
     does: opens its market to those who ask
   chn_peace:
     seat: CHN
     rounds: [2, 5]
     title: Shelve your quarrels
-    text: Half of your quarrel with whoever steps back from America this round is forgotten.
+    text: Half of your quarrel with whoever steps back from America now is forgotten for one round.
     home: -1
     does: shelves its quarrels with those who step back from America
   chn_talk:
     seat: CHN
     title: Talk to America
-    text: Works only if the United States talks, too.
+    text: Fewer crises for one round, but only if the United States talks, too.
     with: {USA: usa_talk}
     does: talks to the United States, and is answered
     fails: wants to talk, but the United States does not answer

@@ -115,7 +115,7 @@ def test_five_round_game_survives_network_and_server_failures(
         if number == 1:  # A phone plays while it is offline.
             phones["KOR"].context.set_offline(True)
             cards["KOR"] = play_card(phones["KOR"], 1)
-            phones["KOR"].locator("#lost", has_text="safe on this phone").wait_for()
+            phones["KOR"].locator("#lost", has_text="waits on this phone").wait_for()
             phones["KOR"].context.set_offline(False)
         if number == 3:  # the teacher frees a seat, and the group takes it again
             teacher.locator("#free-AUS").click()
@@ -137,7 +137,7 @@ def test_five_round_game_survives_network_and_server_failures(
         if number == 2:  # The server crashes during a round, and a group plays before it restarts.
             kill_process_group(server.process)
             cards["PHL"] = play_card(phones["PHL"], 1)
-            phones["PHL"].locator("#lost", has_text="safe on this phone").wait_for()
+            phones["PHL"].locator("#lost", has_text="waits on this phone").wait_for()
             server.start()
             wait_until_played(phones["PHL"])
         teacher.locator("h1 + .headline", has_text="All groups have decided").wait_for()

@@ -34,6 +34,7 @@ def test_game_keeps_its_cards_and_is_a_scenario(name, pactsim, tmp_path):
 
     game, _, scenes = save_file.load_saved_game(path)
 
+    stored.pop("cards_checksum", None)  # The built-in cards may have been reworded since.
     assert stored.items() <= game.model_dump(mode="json").items()
     assert len(scenes) == len(stored["played"]) + 1
     pactsim("check", path.name)

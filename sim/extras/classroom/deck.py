@@ -103,7 +103,7 @@ class ActionCard:
         effort: Additional defence spending, in per cent of GDP.
         quarrel: The fraction of the country's dispute with China that remains.
         required_cards: The seats and cards that must be played in the same round.
-        only_if_unsigned: Whether it works only if nobody signs the pact in that round.
+        only_if_unsigned: Whether it works only if no team plays a card that signs the pact in that round.
         opens: The countries that may join the pact from then on.
         policies: Its policies, without start and end.
         home: The points that it brings a power at home.

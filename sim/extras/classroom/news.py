@@ -274,9 +274,10 @@ def _iter_us_headlines(state: ClassroomGameState) -> Iterator[NewsItem]:
         yield 55, f"America elects a president who {outlook}", f"its friends can count on {amount} help"
 
     trust_rose = trust > old_trust
-    if trust_rose and strength > 1.1 * old_strength:
+    # A return to the base year's strength, as when a card expires, is no news of more or fewer ships.
+    if trust_rose and strength > 1.1 * max(old_strength, 1):
         reason = "it has more ships there"
-    elif not trust_rose and strength < 0.9 * old_strength:
+    elif not trust_rose and strength < 0.9 * min(old_strength, 1):
         reason = "it has fewer ships there"
     elif trust_rose == bool(administration):
         if is_new_president:

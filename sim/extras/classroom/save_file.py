@@ -45,7 +45,7 @@ FILE_HEADER = """\
 # This file is also a scenario of the decisions so far: pactsim compare status_quo {name}
 """
 VERSION_LINE = "# Saved by pactsim {version}\n"
-GAME_FORMAT_VERSION = 1
+GAME_FORMAT_VERSION = 2
 """Version of the `game` section. Increase it when an earlier release could not read a new file."""
 STAFF = ("teacher", "projector")
 KEY_LETTERS = "abcdefghjkmnpqrstuvwxyz"
@@ -56,11 +56,12 @@ class SaveFileGameSection(BaseModel):
     """The `game` section of a save file. The rest of the file is derived from it.
 
     Attributes:
-        format_version: Version of this section. A file without one is read as version 1.
+        format_version: Version of this section. Version 1 and files without a version lack `deadline`.
         model_version: Version of the model under which the first round was played. None if the file does not say.
         cards: Path of the deck file, relative to the save file's folder, or None for the built-in deck.
         cards_checksum: Checksum of the deck when the file was saved, which shows whether it has been edited since.
         minutes: Duration of a round.
+        deadline: Unix time at which the round's countdown ends, or 0 if it has not started.
         seats: Codes of the playable seats. If empty, the deck's default seats are used.
         world: Number of the simulated world, starting at 1.
         washington: Scenario that the United States follows while nobody plays it.
@@ -79,6 +80,7 @@ class SaveFileGameSection(BaseModel):
     cards: str | None = None
     cards_checksum: str | None = None
     minutes: float = Field(default=7, ge=0.1, le=1000)
+    deadline: int = Field(default=0, ge=0)
     seats: tuple[str, ...] = ()
     world: int = Field(ge=1)
     washington: str = "status_quo"

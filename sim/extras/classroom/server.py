@@ -143,7 +143,7 @@ class ClassroomHttpHandler(GuardedHttpHandler):
 
     def do_POST(self) -> None:  # noqa: N802
         """Handle an action of a player or the teacher."""
-        if not self.is_trusted_request() or self.path not in ("/join", "/decide", "/teacher"):
+        if not self.is_trusted_request() or self.path not in ("/join", "/leave", "/decide", "/teacher"):
             self.send_refusal(HTTPStatus.FORBIDDEN, WRONG_ADDRESS_MESSAGE)
         elif (body := self.read_json_body()) is not None:
             self.respond(lambda: json.dumps(self.perform_action(ClassroomRequestBody.model_validate(body))))
@@ -171,6 +171,8 @@ class ClassroomHttpHandler(GuardedHttpHandler):
                 return {"key": session.join(request.seat, request.key, request.phone)}
             if self.path == "/decide":
                 session.decide(session.find_seat(request.key), request.round, request.card)
+            elif self.path == "/leave":
+                session.release_seat(session.find_seat(request.key))
             elif request.do == "end":
                 session.skip_to_debrief(request.seen)
             elif request.do == "back":

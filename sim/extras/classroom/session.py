@@ -16,6 +16,7 @@ from sim.extras.classroom.debrief import build_game_debrief_data
 from sim.extras.classroom.deck import ActionCard
 from sim.extras.classroom.game import CardChoices, ClassroomGameState
 from sim.extras.classroom.save_file import (
+    GAME_FORMAT_VERSION,
     RestoredClassroomGame,
     RoundSnapshot,
     generate_access_key,
@@ -59,7 +60,7 @@ class ClassroomGameSession:
     Args:
         path: Save file of the game.
         loaded: Game that was read from the file or newly started.
-        minutes: Duration of a round, which replaces the one in the save file.
+        minutes: Duration of a round, which replaces the one in the save file. A new one restarts the countdown.
 
     Attributes:
         snapshots: Snapshot at the start of the game and after each round played.
@@ -70,7 +71,6 @@ class ClassroomGameSession:
         has_phone_connected: Whether a phone has used a seat since the server started.
         phones: Identifier of the phone that last joined each seat.
         last_seen: Monotonic time of each seat's last request.
-        deadline: Monotonic time at which the round's countdown ends.
         model_lock: Lock held while the model runs.
     """
 
@@ -80,7 +80,12 @@ class ClassroomGameSession:
         self._saved_content = render_game_save_file(path, self.game, self.snapshots[-1])
         self.notices = list_saved_game_replay_warnings(loaded)
         chosen = _select_playable_cards(self.game.chosen, self.snapshots[-1])
-        self.game = self.game.model_copy(update={"chosen": chosen, "minutes": minutes or self.game.minutes})
+        minutes = minutes or self.game.minutes
+        deadline = self.game.deadline
+        if not deadline or minutes != self.game.minutes:
+            deadline = _compute_deadline(minutes)
+        changes = {"format_version": GAME_FORMAT_VERSION, "chosen": chosen, "minutes": minutes, "deadline": deadline}
+        self.game = self.game.model_copy(update=changes)
         self.changed = Condition()
         # Start from the clock, so that a page left open across a restart sees a new version.
         self.change_count = time.time_ns()
@@ -91,7 +96,6 @@ class ClassroomGameSession:
         now = time.monotonic()
         self.started = now
         self.last_seen = dict.fromkeys(self.game.taken, now)
-        self.deadline = now + 60 * self.game.minutes
         self.last_extended = 0.0
         self.model_lock = FairLock()
         self.ended = False
@@ -131,7 +135,7 @@ class ClassroomGameSession:
         Args:
             seat: Code of the seat. Ignored if a key is given.
             key: Key of the seat, if the group has one.
-            phone: Identifier of the phone, which lets it repeat the request if the response was lost.
+            phone: Identifier of the phone. If a response was lost, it can ask again for that seat or for another.
 
         Returns:
             The key of the seat.
@@ -150,6 +154,9 @@ class ClassroomGameSession:
         if keys is not game.keys or seat not in game.taken:
             other_seats = [code for code in game.taken if code != seat]
             self.update_game(keys=keys, taken=(*other_seats, seat))
+        for other, holder in self.phones.items():
+            if phone and holder == phone and other != seat:
+                self.release_seat(other)
         self.record_phone_request(seat)
         self.phones[seat] = phone
         return keys[seat]
@@ -174,7 +181,7 @@ class ClassroomGameSession:
         if game.phase != "decide" or round_index != len(game.played):
             if 0 <= round_index < len(game.played) and game.played[round_index].get(seat) == card:
                 return  # The card arrived in time and only the response was lost.
-            raise ActionRefusedError("This round is closed.")
+            raise ActionRefusedError("Your last card came too late: the round was closed.")
         if card is not None and card not in self.snapshots[-1].hands.get(seat, {}):
             raise ActionRefusedError("You do not have this card.")
         if game.chosen.get(seat) != card:
@@ -211,8 +218,8 @@ class ClassroomGameSession:
                 if seen_step != self.step:
                     return
                 if game.phase != "decide":
-                    self.deadline = time.monotonic() + 60 * game.minutes
-                    self.update_game(phase="debrief" if snapshot.is_final else "decide")
+                    phase = "debrief" if snapshot.is_final else "decide"
+                    self.update_game(phase=phase, deadline=_compute_deadline(game.minutes))
                     return
             with self.model_lock:
                 next_snapshot = RoundSnapshot(snapshot.state.play_round(game.chosen), self.deck)
@@ -236,9 +243,14 @@ class ClassroomGameSession:
         if game.phase == "debrief":
             self.update_game(phase="result")
         elif game.phase == "result":
-            self.deadline = time.monotonic() + 60
             chosen = _select_playable_cards(game.played[-1], self.snapshots[-2])
-            self.update_game(self.snapshots[:-1], phase="decide", played=game.played[:-1], chosen=chosen)
+            self.update_game(
+                self.snapshots[:-1],
+                phase="decide",
+                played=game.played[:-1],
+                chosen=chosen,
+                deadline=_compute_deadline(1),
+            )
         elif game.phase == "decide":
             self.update_game(phase="result" if game.played else "lobby")  # Chosen cards are kept.
 
@@ -246,9 +258,8 @@ class ClassroomGameSession:
         """Extend the countdown by a minute. Two requests within a second count as one."""
         now = time.monotonic()
         if now - self.last_extended > 1:
-            self.deadline = max(self.deadline, now) + 60
+            self.update_game(deadline=max(self.game.deadline + 60, _compute_deadline(1)))
             self.last_extended = now
-            self.notify_pages()
 
     def release_seat(self, seat: str) -> None:
         """Free a seat and replace its key, which sends its phone back to the start page."""
@@ -295,7 +306,7 @@ class ClassroomGameSession:
             "round": round_index,
             "rounds": len(self.deck.rounds),
             "years": [current_round.first, current_round.last],
-            "left": round(max(0.0, self.deadline - time.monotonic())) if game.phase == "decide" else None,
+            "left": max(0, round(game.deadline - time.time())) if game.phase == "decide" else None,
             "event": {"title": current_round.title, "text": current_round.text},
             **news,
             "seats": [
@@ -412,6 +423,11 @@ class ClassroomGameSession:
             if not snapshot.analyses.get(name):
                 snapshot.analyses[name] = ANALYSES[name](snapshot.state)
             return snapshot.analyses[name]
+
+
+def _compute_deadline(minutes: float) -> int:
+    """Return the Unix time at which a countdown ends that starts now."""
+    return round(time.time() + 60 * minutes)
 
 
 def _select_playable_cards(chosen: CardChoices, snapshot: RoundSnapshot) -> dict[str, str]:

@@ -221,6 +221,33 @@ def test_growth_of_the_us_economy_is_no_news_of_more_ships(initial_state: Classr
     assert [reason for *_, reason in _iter_us_headlines(state)] == ["it has more ships there"]
 
 
+@pytest.mark.parametrize(("before", "after", "trust_change"), [(1.33, 1.0, -0.3), (0.67, 1.0, 0.3)])
+def test_end_of_a_card_is_no_news_of_ships(
+    initial_state: ClassroomGameState, before: float, after: float, trust_change: float
+) -> None:
+    state = create_initial_game_state(initial_state.deck, 7).play_round({})
+    rollout = state.rollout
+    rollout.theatre_column("administration")[:] = 0
+    rollout.theatre_column("mean_trust")[-1] += trust_change
+    rollout.hub_strength[[0, -1], 0] = before, after
+    ((*_, reason),) = _iter_us_headlines(state)
+    assert "ships" not in reason
+
+
+def test_cards_with_a_passing_effect_say_so(initial_state: ClassroomGameState) -> None:
+    passing = [card for card in initial_state.deck.cards.values() if card.policies or card.effort]
+    assert passing
+    assert [card.key for card in passing if "for one round" not in card.text] == []
+
+
+def test_china_answers_a_team_that_signs_in_vain(initial_state: ClassroomGameState) -> None:
+    state = initial_state.play_round({"PHL": "sign", "JPN": "stay_ally", "KOR": "stay_ally", "CHN": "chn_ease"})
+    said = {entry["seat"]: entry["said"] for entry in describe_round_actions(state)}
+    assert "There is no pact" in [headline["text"] for headline in list_round_headlines(state)]
+    assert said["PHL"] == "is willing to sign, but too few others are"
+    assert said["CHN"] == "does not ease off, as a team was willing to sign"
+
+
 def test_pact_requires_ratification(initial_state: ClassroomGameState) -> None:
     state = initial_state.play_round(dict.fromkeys(initial_state.deck.countries, "sign"))
     assert [state.rollout.country_column(code, "member")[-1, 0] for code in ("JPN", "KOR")] == [1, 0]  # in this world

@@ -165,6 +165,22 @@ def test_second_phone_needs_the_seat_key(game: ClassroomGameSession) -> None:
         game.join("", "wrong")
 
 
+def test_phone_holds_one_seat(game: ClassroomGameSession) -> None:
+    """A phone that missed the answer to its first request asks for another seat."""
+    game.join("AUS", phone="other")
+    game.join("JPN", phone="first")
+    game.join("KOR", phone="first")
+    assert game.game.taken == ("AUS", "KOR")
+
+
+def test_countdown_continues_after_a_restart(
+    game: ClassroomGameSession, restart_session: Callable[[], ClassroomGameSession]
+) -> None:
+    game.update_game(deadline=game.game.deadline - 300)  # Five of the seven minutes have passed.
+    game.add_minute()
+    assert restart_session().public_view()["left"] == pytest.approx(180, abs=20)
+
+
 def test_locked_phone_keeps_its_seat(game: ClassroomGameSession) -> None:
     key = game.join("JPN", phone="first")
     game.last_seen["JPN"] -= 600
@@ -276,7 +292,7 @@ def read_edited_file(file: Path, old: str, new: str) -> str:
         ("JPN: sign", "JPN: sing", r"game\.played\[0\]\.JPN: .*did you mean 'sign'"),
         ("JPN: sign", "JNP: sign", r"game\.played\[0\]\.JNP: .*did you mean 'JPN'"),
         ("JPN: sign", "JPN: usa_trade", r"game\.played\[0\]\.JPN: JPN cannot play 'usa_trade'"),
-        ("format_version: 1", "format_version: 2\n  teams: 3", r"game\.format_version: .*format 2.*upgrade pactsim"),
+        ("format_version: 2", "format_version: 3\n  teams: 3", r"game\.format_version: .*format 3.*upgrade pactsim"),
         ("phase: result", "phase: resullt", r"game\.phase: .*"),
         ("phase: result", "phases: result", r"game\.phases: .*did you mean 'phase'"),
         ("world: 7", "world: x", r"game\.world: .*whole number"),
@@ -298,7 +314,7 @@ def test_save_file_records_its_format_and_model(
     game: ClassroomGameSession, file: Path, restart_session: Callable[[], ClassroomGameSession]
 ) -> None:
     close_round(game)
-    assert f"format_version: 1\n  model_version: {MODEL_VERSION}\n" in file.read_text()
+    assert f"format_version: 2\n  model_version: {MODEL_VERSION}\n" in file.read_text()
     assert restart_session().notices == []
 
 

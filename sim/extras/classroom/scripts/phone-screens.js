@@ -89,13 +89,15 @@ function secondPhoneNote(role) {
 /**
  * Create the screen that a seated group sees before the game begins.
  * @param {OwnRole} role
+ * @param {() => void} onLeave
  */
-export function lobbyScreen(role) {
+export function lobbyScreen(role, onLeave) {
   return [
     element("h1", { class: "headline" }, element("small", {}, "You are"), " ", element("b", {}, role.name)),
     goalSection(role),
     element("p", { class: "more" }, "Your teacher will begin soon."),
     secondPhoneNote(role),
+    element("p", {}, element("button", { id: "leave", onclick: onLeave }, "Choose another seat")),
   ];
 }
 
@@ -280,7 +282,7 @@ export function resultScreen({ headlines, said, lead, round, rounds }, role) {
         {},
         element("h2", {}, "What you did"),
         element("p", {}, toSentence(`${role.name} ${move.said}`)),
-        !move.played && element("p", {}, element("b", {}, "You sent no card, so the model played for you.")),
+        !move.played && element("p", {}, element("b", {}, "No card arrived in time, so the model played for you.")),
       ),
     lead != null && scoreSection(role, lead),
     element("p", { class: "small" }, round + 1 < rounds ? "The next round begins soon." : "That was the last round."),

@@ -13,6 +13,7 @@ const phoneId = getPhoneId();
 let seatKey = loadSeatKey();
 let unsentDecision = loadUnsentDecision();
 let isDelivering = false;
+let isJoining = false;
 let notice = "";
 
 /** @type {PhoneView | null} */
@@ -38,7 +39,7 @@ function setUnsentDecision(decision) {
 
 function getOfflineNotice() {
   if (!unsentDecision) return OFFLINE_NOTICE;
-  return "No connection. Your card is safe on this phone, and is sent as soon as the connection is back.";
+  return "No connection. Your card waits on this phone, and counts if it arrives before the round closes.";
 }
 
 /**
@@ -47,10 +48,10 @@ function getOfflineNotice() {
  * @param {ServerResponse} response
  */
 function handleDecisionResponse(decision, { refused }) {
-  setUnsentDecision(null);
-  const view = currentView?.round === decision.round ? currentView : null;
-  if (refused) notice = view?.phase === "decide" ? refused : "Your last card came too late: the round was closed.";
-  else if (view) view.chosen = decision.card;
+  // The group may have played another card in the meantime, which is sent next.
+  if (decision === unsentDecision) setUnsentDecision(null);
+  if (refused) notice = refused;
+  else if (currentView?.round === decision.round) currentView.chosen = decision.card;
 }
 
 /** Send the pending decision until the server accepts or refuses it. */
@@ -61,9 +62,8 @@ async function deliverDecision() {
     const decision = unsentDecision;
     const response = await post("/decide", decision);
     showConnectionNotice(response ? "" : getOfflineNotice());
-    if (!response) await sleep(1);
-    // The group may have played another card in the meantime; the next iteration sends it.
-    else if (decision === unsentDecision) handleDecisionResponse(decision, response);
+    if (response) handleDecisionResponse(decision, response);
+    else await sleep(1);
   }
   isDelivering = false;
   render();
@@ -92,11 +92,14 @@ function playCard(round, card) {
 }
 
 /**
- * Ask for a free seat, or for the seat that a key belongs to.
+ * Ask for a free seat, or for the seat that a key belongs to. Further taps are ignored until the server answers.
  * @param {{seat: string, phone?: string, key?: string}} request
  */
 async function joinGame(request) {
+  if (isJoining) return;
+  isJoining = true;
   const response = await post("/join", request);
+  isJoining = false;
   notice = response ? (response.refused ?? "") : "No connection. Try again.";
   if (response?.key) {
     setSeatKey(response.key);
@@ -105,6 +108,13 @@ async function joinGame(request) {
   } else {
     render();
   }
+}
+
+/** Give the seat back. If the request is lost, the server frees the seat when this phone takes another. */
+function leaveSeat() {
+  post("/leave", { key: seatKey });
+  setSeatKey("");
+  restartPoll();
 }
 
 /**
@@ -120,7 +130,7 @@ function currentScreen(view) {
       (key) => joinGame({ seat: "", key }),
     );
   }
-  if (view.phase === "lobby") return lobbyScreen(role);
+  if (view.phase === "lobby") return lobbyScreen(role, leaveSeat);
   if (view.phase === "result") return resultScreen(view, role);
   if (view.phase === "debrief") return debriefScreen(view);
 
@@ -187,13 +197,8 @@ function handleView(view) {
   const isNewScreen =
     previous &&
     (previous.phase !== view.phase || previous.round !== view.round || Boolean(previous.own) !== Boolean(view.own));
-  if (isNewScreen) {
-    selectedCard = null;
-    // A group that has lost its seat keeps the explanation.
-    if (view.own) notice = "";
-    // Find out whether a decision from a closed round arrived in time.
-    if (unsentDecision && (unsentDecision.round !== view.round || view.phase !== "decide")) deliverDecision();
-  }
+  // A notice stays until the group acts on it, by taking a seat or selecting a card.
+  if (isNewScreen) selectedCard = null;
   render(view.left);
   if (isNewScreen) focusHeading();
 }

@@ -25,7 +25,7 @@ function paragraph(content) {
 }
 
 /** @param {ProjectorView} view */
-function lobbyScreen({ address, qr, years: [firstYear] }) {
+function lobbyScreen({ qr, years: [firstYear] }) {
   return [
     element("h1", {}, `It is ${firstYear - 1}`),
     headline("Who will you be?"),
@@ -36,7 +36,6 @@ function lobbyScreen({ address, qr, years: [firstYear] }) {
       qr && element("img", { src: `data:image/svg+xml,${encodeURIComponent(qr)}`, alt: "QR code of the address" }),
       element("p", {}, "Join the Wi-Fi of this room.", element("br"), "Then scan, or type:"),
     ),
-    element("p", { class: "address" }, address.replace(/^http:\/\/|\/$/g, "")),
   ];
 }
 
@@ -133,7 +132,11 @@ function handleView(view) {
     return;
   }
   currentView = view;
-  patchChildren(byId("room"), SCREENS[view.phase](view));
+  // A group may need the address at any time, to replace its phone.
+  const address = view.address.replace(/^http:\/\/|\/$/g, "");
+  const addressLine = element("p", { class: "address" }, view.phase !== "lobby" && "Phones: ", address);
+  byId("room").className = view.phase;
+  patchChildren(byId("room"), SCREENS[view.phase](view), addressLine);
   const seatItems = view.seats.map((seat) => seatItem(seat, view));
   patchChildren(byId("seats"), seatItems);
   byId("seats").className = view.seats.length > MAX_LARGE_SEATS ? "many" : "";

@@ -69,6 +69,10 @@ function describeNextStep({ phase, seats, left, round, rounds }) {
     return "Wait for the others, or begin without them.";
   }
   if (phase === "decide") {
+    if (!seats.some(({ taken }) => taken) && !seats.every(({ chosen }) => chosen)) {
+      const hasCards = seats.some(({ chosen }) => chosen);
+      return hasCards ? "Enter any other cards below. Then close the round." : "Nobody has decided. Enter cards below.";
+    }
     const undecided = joinNames(seats.filter(({ chosen, taken }) => taken && !chosen).map(({ name }) => name));
     if (!undecided) return "All groups have decided. Close the round.";
     if (left) return `Let them negotiate. Still to decide: ${undecided}.`;
