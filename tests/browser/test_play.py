@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import re
 import signal
 import subprocess
 import sys
@@ -97,11 +98,70 @@ def test_each_decision_is_followed_by_its_result(game: str, page: Callable[..., 
 def test_saved_link_opens_and_an_uninvited_country_changes_no_terms(game: str, page: Callable[..., Any]) -> None:
     explorer = load_explorer(page(), game.replace("seat=JPN", "seat=VNM&did=s"))
     explorer.set_default_timeout(120_000)
-    explorer.get_by_role("heading", name="shuts out a quarter").wait_for()
+    explorer.get_by_role("heading", name="shut out a quarter").wait_for()
     explorer.get_by_role("button", name="Take it back").click()
     explorer.get_by_text("The scenario does not invite you").wait_for()
     original, played = evaluate(explorer, "[currentScenario().policies[0], seatScenario('VNM', 's').policies[0]]")
     assert played == {**original, "open_to": ["VNM"]}
+
+
+def open_game(page: Any, game: str, fragment: str) -> Any:
+    """Load the game with another URL fragment, and return its panel once it shows a screen."""
+    page.set_default_timeout(120_000)
+    load_explorer(page, game.replace("seat=JPN", fragment))
+    page.locator("#seat .moments").wait_for()
+    return page.locator("#seat")
+
+
+def go_to(seat: Any, country: str, choices: str, *, result: bool = False) -> str:
+    """Show another point of the game without loading the page again, and return its text."""
+    point = {"country": country, "choices": choices, "showsResult": result}
+    evaluate(seat.page, "(state.seat = arg, renderSeat())", point)
+    return str(seat.inner_text())
+
+
+@pytest.mark.release
+def test_cards_fit_every_country(game: str, page: Callable[..., Any]) -> None:
+    seat = open_game(page(), game, "seat=JPN")
+    countries = evaluate(seat.page, "Object.keys(countryNames())")
+    assert len(countries) == 12
+    for country in countries:
+        hedges = country in ("IDN", "MYS", "THA", "VNM")
+        boycott = go_to(seat, country, "r")
+        assert ("threatens" in boycott, "You bear the loss" in boycott) == (hedges, not hedges), country
+        assert ("ties to America" in boycott) != hedges, country
+
+        result = go_to(seat, country, "rh", result=True)
+        (share,) = re.findall(r"The boycott hits you in \D?(\d+)%", result)
+        assert (int(share) < 50) == hedges, country
+        assert hedges or "0.00% of GDP" not in result, country
+
+        assert ("troops on your soil" in go_to(seat, country, "rh")) == (country in ("JPN", "KOR")), country
+
+
+@pytest.mark.release
+def test_result_survives_a_reload_and_counts_members_as_allies(game: str, page: Callable[..., Any]) -> None:
+    seat = open_game(page(), game, "seat=JPN&did=s")
+    seat.get_by_role("button", name="Hold").click()
+    seat.get_by_role("heading", name="In 2032").wait_for()
+    seat.page.reload()
+    seat.get_by_role("heading", name="In 2032").wait_for()
+    assert int(read_rows(seat.locator(".result"))["Pact in force, share of runs"][1].rstrip("%")) > 10
+    (share,) = re.findall(r"Japan is a US ally in \D?(\d+)%", seat.inner_text())
+    assert int(share) > 95
+
+
+@pytest.mark.release
+def test_screens_fit_a_phone_in_every_language_and_name_no_setting(game: str, page: Callable[..., Any]) -> None:
+    seat = open_game(page(width=360, height=740), game, "seat=JPN")
+    points = [("", False), ("r", True), ("r", False), ("rh", True), ("rh", False), ("rha", True), ("rha", False)]
+    for language in ("en", "ja", "ko", "zh"):
+        seat.page.locator("#language").select_option(language)
+        for choices, result in points:
+            go_to(seat, "JPN", choices, result=result)
+            assert seat.page.evaluate("document.documentElement.scrollWidth") == 360, (language, choices)
+            assert "policies." not in seat.page.locator("body").inner_text()
+    seat.page.close()
 
 
 def test_game_continues_after_a_failed_request(game: str, chromium: Any) -> None:
@@ -109,6 +169,7 @@ def test_game_continues_after_a_failed_request(game: str, chromium: Any) -> None
     explorer.route("**/*", lambda route: route.abort() if route.request.method == "POST" else route.continue_())
     load_explorer(explorer, game)
     explorer.locator("#seat").get_by_text("The server of this page has stopped.").wait_for()
+    assert "dashboard" not in explorer.locator("#seat").inner_text()
     explorer.unroute("**/*")
     explorer.locator("#seat").get_by_role("button", name="Try again").click()
     explorer.locator(".choices [data-did=s]").wait_for(timeout=120_000)

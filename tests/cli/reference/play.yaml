@@ -12,3 +12,6 @@ takes:
 pactsim play asian_nato Jappan --no-browser:
   exit: 2
   names: [COUNTRY, Jappan, Japan]
+pactsim play Jappan --no-browser:
+  exit: 2
+  names: [COUNTRY, Jappan, Japan]

@@ -5,7 +5,7 @@ import { element } from "./dom.js";
 import { seatScenario } from "./live-results.js";
 import { joinSentences, message, toMessage } from "./messages.js";
 import { findPolicy } from "./scenario.js";
-import { findYear, getMean, getPactShare, getRatifiedShare } from "./seat-runs.js";
+import { countRunsWithHub, findYear, getMean, getPactShare, getRatifiedShare } from "./seat-runs.js";
 import { explainHoldingOut, explainRuns, seatHeadline } from "./seat-screens.js";
 import { DECISIONS } from "./seat-script.js";
 import { countPostures } from "./worlds.js";
@@ -121,13 +121,16 @@ function pactResult(seat, response) {
 }
 
 /**
- * Say which posture a country most often has in a year of the results on display.
+ * Say which posture a country most often has in a year of the results on display. Pact members count as allies.
  * @param {string} code
  * @param {number} year
  */
 function describeUsualPosture(code, year) {
   const country = findCountry(code);
-  const counts = countPostures(1, country)[findYear(year)];
+  const counts = [...countPostures(1, country)[findYear(year)]];
+  const { pactPosture } = data.reasons;
+  counts[pactPosture - 1] += counts[pactPosture];
+  counts[pactPosture] = 0;
   const count = Math.max(...counts);
 
   // Subject and predicate form one template, because other languages order them differently.
@@ -146,12 +149,14 @@ function eventResult({ country, choices }, response) {
   const years = [eventYear - 1, year];
 
   /** @type {(variable: string, at: number) => string} */
-  const formatCost = (variable, at) => getMean(response, variable, country, at).toFixed(1);
+  const formatCost = (variable, at) => getMean(response, variable, country, at).toFixed(2);
   const headline =
     choices.length === 2
       ? message("In {year}, lost trade costs you *{cost}% of GDP*.", { year, cost: formatCost("trade_loss", year) })
       : message("In {year}, defence costs you *{cost}% of GDP*.", { year, cost: formatCost("effort", year) });
   const delay = choices[2] === "a" ? "Spending takes several years to reach your target." : "";
+  const runs = describeShare(countRunsWithHub(country, year), data.worlds);
+  const boycott = choices[1] === "h" && !choices[2] ? message("The boycott hits you in {runs}.", { runs }) : "";
   const rows = [
     ["Chance of holding out", ...years.map((at) => formatShare(getMean(response, "deterrence", country, at)))],
     ["Defence spending, % of GDP", ...years.map((at) => formatCost("effort", at))],
@@ -160,7 +165,7 @@ function eventResult({ country, choices }, response) {
   ];
   return [
     seatHeadline(headline),
-    element("p", { class: "more" }, joinSentences(delay, describeUsualPosture(country, year))),
+    element("p", { class: "more" }, joinSentences(delay, boycott, describeUsualPosture(country, year))),
     resultTable(["Mean of all runs", ...years.map(String)], rows),
     element("p", { class: "note" }, joinSentences(explainHoldingOut(), explainRuns(response))),
   ];

@@ -5,6 +5,7 @@ import { decodeBase64, seatScenario } from "./live-results.js";
 import { runModel } from "./model.js";
 import { DECISIONS, FIRST_SCORED_YEAR } from "./seat-script.js";
 import { state } from "./state.js";
+import { countPostures } from "./worlds.js";
 
 /** @import { ModelResponse } from "./types.js" */
 
@@ -78,6 +79,16 @@ export function getRatifiedShare({ scenarios: [, results] }, country, year) {
  */
 export function getPactShare({ series }, year) {
   return series.scenarios[1].pact_in_force?.[findYear(year)] ?? NaN;
+}
+
+/**
+ * Count the runs on display in which a country sides with the US.
+ * @param {string} country
+ * @param {number} year
+ */
+export function countRunsWithHub(country, year) {
+  const counts = countPostures(1, findCountry(country))[findYear(year)];
+  return counts.filter((_, posture) => data.postures[posture].side > 0).reduce((sum, count) => sum + count, 0);
 }
 
 /**

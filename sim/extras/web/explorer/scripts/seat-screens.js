@@ -2,18 +2,10 @@
 
 import { countryNames, data, describeShare, lastYear } from "./data.js";
 import { element } from "./dom.js";
-import { currentScenario, describeNotes } from "./live-results.js";
+import { currentScenario } from "./live-results.js";
 import { joinSentences, joinWithCommas, message } from "./messages.js";
-import { runChoices, summarizeOutcome } from "./seat-runs.js";
-import {
-  ALL_PATHS,
-  DECISIONS,
-  describePactOffer,
-  FIRST_SCORED_YEAR,
-  getCapital,
-  getRemark,
-  LIST_LABELS,
-} from "./seat-script.js";
+import { countRunsWithHub, runChoices, summarizeOutcome } from "./seat-runs.js";
+import { ALL_PATHS, DECISIONS, describeCard, FIRST_SCORED_YEAR, getCapital, LIST_LABELS } from "./seat-script.js";
 import { state } from "./state.js";
 import { translate } from "./translation.js";
 
@@ -144,21 +136,21 @@ function adviceSection(vote, response) {
 /**
  * Create the screen of the next decision.
  * @param {Seat} seat
- * @param {ModelResponse} response The run for the choices so far.
+ * @param {ModelResponse} response The run for the choices so far, which the page must be showing.
  */
 export function decisionScreen(seat, response) {
   const decisionIndex = seat.choices.length;
   const isFirst = decisionIndex === 0;
-  const { headline, description, options } = DECISIONS[decisionIndex];
-  const offer = isFirst ? describePactOffer(currentScenario(), seat.country) : undefined;
+  const sidesWithHub = countRunsWithHub(seat.country, DECISIONS[decisionIndex].year - 1) >= data.worlds / 2;
+  const { headline, text, options } = describeCard(currentScenario(), seat.country, decisionIndex, sidesWithHub);
 
   const buttons = Object.entries(options).map(([letter, { label, detail }]) =>
     resultButton(seat.choices + letter, element("b", {}, label), element("small", {}, detail)),
   );
   const vote = response.votes.find(({ country }) => country === seat.country);
   return [
-    seatHeadline(offer ? joinSentences(describeRole(seat), offer.headline) : headline),
-    element("p", { class: "more" }, joinSentences(offer?.terms ?? description, getRemark(seat.country, decisionIndex))),
+    seatHeadline(isFirst ? joinSentences(describeRole(seat), headline) : headline),
+    element("p", { class: "more" }, text),
     element("div", { class: "choices" }, ...buttons),
     ...(isFirst && vote ? adviceSection(vote, response) : []),
   ];
@@ -221,7 +213,6 @@ export function endingScreen(seat, response) {
   const note = joinSentences(
     "Each row shows the same three results for other decisions, with the same random draws.",
     explainRuns(response),
-    describeNotes(response),
   );
   return [
     seatHeadline(headline),

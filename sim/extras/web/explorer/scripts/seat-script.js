@@ -2,7 +2,7 @@
 
 import { countryNames, data, lastYear } from "./data.js";
 import { joinNames, joinSentences, message } from "./messages.js";
-import { createDraft, ensurePact, findCondition, findPolicy } from "./scenario.js";
+import { createDraft, ensurePact, findCondition, findPolicy, getSimulatedValue } from "./scenario.js";
 import { toTranslatableString } from "./translation.js";
 
 /** @import { Phrase, Policy, Scenario, ScenarioDraft } from "./types.js" */
@@ -13,7 +13,7 @@ import { toTranslatableString } from "./translation.js";
  * @property {number} resultYear The year up to which its result is reported.
  * @property {string} title
  * @property {string} headline Text between asterisks is emphasised.
- * @property {string} description Empty for the pact, whose terms come from the scenario.
+ * @property {string} description Empty if it depends on the scenario or the country.
  * @property {Record<string, {label: string, detail: Phrase}>} options By the letter that stands for it in links.
  */
 
@@ -27,7 +27,7 @@ export const DECISIONS = [
     description: "",
     options: {
       s: { label: "Sign", detail: "Your parliament still has to agree." },
-      r: { label: "Refuse", detail: "You stay what you are." },
+      r: { label: "Refuse", detail: "You stay outside the pact." },
     },
   },
   {
@@ -37,8 +37,8 @@ export const DECISIONS = [
     headline: "Beijing *shuts out a quarter* of what you sell to China.",
     description: "It will open again in 2035, or as soon as you stand between the two powers.",
     options: {
-      h: { label: "Hold", detail: "You bear the loss." },
-      b: { label: "Step back", detail: joinSentences("Trade returns.", "The ties to America go.") },
+      h: { label: "Hold", detail: "You bear the loss while you side with the US." },
+      b: { label: "Give in", detail: joinSentences("Trade returns.", "The ties to America go.") },
     },
   },
   {
@@ -46,13 +46,30 @@ export const DECISIONS = [
     resultYear: 2035,
     title: "The retreat",
     headline: "America takes *half of its forces* out of Asia.",
-    description: "Half of its troops on your soil go home too.",
+    description: "",
     options: {
       a: { label: "Arm", detail: "Defence is to take 3.5% of GDP." },
       t: { label: "Save", detail: "You set no new target for defence." },
     },
   },
 ];
+
+/**
+ * The card of the boycott for a country that does not side with the US. An embargo hits only those that do.
+ * @type {Decision}
+ */
+const BOYCOTT_THREAT = {
+  ...DECISIONS[1],
+  headline: "Beijing *threatens to shut out a quarter* of what you sell to China.",
+  description: "Until 2035, it does so whenever you side with the US.",
+  options: {
+    h: { label: "Hold", detail: "You stay free to turn to the US." },
+    b: { label: "Give in", detail: "You stand between the two powers for good." },
+  },
+};
+
+/** A country hosts US forces if it has this many thousand troops. Most have only a few dozen guards and advisers. */
+const MIN_HOSTED_TROOPS = 1;
 
 /** The final chance of holding out is the mean from this year on, when all decisions have taken effect. */
 export const FIRST_SCORED_YEAR = 2035;
@@ -67,7 +84,7 @@ export const ALL_PATHS = ["sha", "sht", "sba", "sbt", "rha", "rht", "rba", "rbt"
  * The label of each choice within a list such as "Sign, hold, arm".
  * @type {Record<string, string>}
  */
-export const LIST_LABELS = { s: "Sign", r: "Refuse", h: "hold", b: "step back", a: "arm", t: "save" };
+export const LIST_LABELS = { s: "Sign", r: "Refuse", h: "hold", b: "give in", a: "arm", t: "save" };
 
 /**
  * The capital of some countries, and a remark for each decision.
@@ -125,28 +142,42 @@ export function getCapital(country) {
 }
 
 /**
- * Return the remark on a decision. Countries without a briefing get one that is based on the evidence.
+ * Return the card of a decision, with a remark. Countries without a briefing get one from the scenario's values.
+ * @param {Scenario} base
  * @param {string} country
  * @param {number} decisionIndex
- * @returns {Phrase}
+ * @param {boolean} sidesWithHub Whether the country sides with the US before the decision, in most runs.
+ * @returns {{headline: Phrase, text: Phrase, options: Decision["options"]}}
  */
-export function getRemark(country, decisionIndex) {
-  const briefing = BRIEFINGS[country];
-  if (briefing) return briefing.remarks[decisionIndex];
-
+export function describeCard(base, country, decisionIndex, sidesWithHub) {
   /** @param {string} name */
-  const getValue = (name) => data.controls.numbers[`countries.${country}.${name}`]?.[1];
-  const opinion = message(
-    "{share}% of your people see China unfavourably, and you think it {trust}% likely that the US keeps its promises.",
-    {
-      share: Math.round(getValue("challenger_unfavourable") ?? 50),
-      trust: Math.round(100 * (getValue("hub_trust") ?? 0.5)),
-    },
-  );
-  const exports = message("{share}% of your exports go there.", {
-    share: Math.round(getValue("export_share_challenger") ?? 15),
-  });
-  return [opinion, exports, ""][decisionIndex];
+  const getValue = (name) => {
+    const path = `countries.${country}.${name}`;
+    return path in data.controls.numbers ? getSimulatedValue(base, path) : undefined;
+  };
+  const { headline, description, options } =
+    decisionIndex === 1 && !sidesWithHub ? BOYCOTT_THREAT : DECISIONS[decisionIndex];
+  // The briefings are written for a country on the US side.
+  const remark = sidesWithHub ? BRIEFINGS[country]?.remarks[decisionIndex] : undefined;
+
+  if (decisionIndex === 0) {
+    const offer = describePactOffer(base, country);
+    const opinion = message(
+      "{share}% of your people see China unfavourably, and you think it {trust}% likely that the US keeps its promises.",
+      { share: Math.round(getValue("challenger_unfavourable") ?? 50), trust: Math.round(100 * getValue("hub_trust")) },
+    );
+    return { headline: offer.headline, text: joinSentences(offer.terms, remark ?? opinion), options };
+  }
+  if (decisionIndex === 1) {
+    const share = Math.round(getValue("export_share_challenger"));
+    const exports = message("{share}% of your exports go to China.", { share });
+    return { headline, text: joinSentences(description, remark ?? exports), options };
+  }
+  const consequence =
+    getValue("hub_troops") >= MIN_HOSTED_TROOPS
+      ? "Half of its troops on your soil go home too."
+      : "It has less with which to deter China.";
+  return { headline, text: joinSentences(consequence, remark ?? ""), options };
 }
 
 /**
@@ -195,7 +226,7 @@ function offerPact(draft, country) {
  * @param {string} country
  * @returns {{headline: Phrase, terms: Phrase}}
  */
-export function describePactOffer(base, country) {
+function describePactOffer(base, country) {
   const basePact = findPolicy(base, "formal_pact");
   const pact = offerPact(createDraft(base), country);
   /** @type {string[]} */

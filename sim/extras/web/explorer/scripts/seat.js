@@ -35,8 +35,8 @@ export function readSeatFromUrl() {
   const choices = params.get("did") ?? "";
   state.seat = undefined;
   if (findCountry(country) >= 0) {
-    const areValid = ALL_PATHS.some((path) => path.startsWith(choices));
-    state.seat = { country, choices: areValid ? choices : "" };
+    const areValid = choices !== "" && ALL_PATHS.some((path) => path.startsWith(choices));
+    state.seat = { country, choices: areValid ? choices : "", showsResult: areValid && params.has("result") };
   } else if (country) {
     setText(byId("problems"), message("There is no country '{country}' to play.", { country }));
   }
@@ -170,11 +170,9 @@ function leaveSeat() {
  * @param {Seat | undefined} seat Undefined to leave the game.
  */
 function navigate(seat) {
-  // A result and the decision after it share one link.
-  const isSameLink = seat && seat.choices === state.seat?.choices;
   state.seat = seat;
   if (!seat) leaveSeat();
-  if (!isSameLink) pushUrl();
+  pushUrl();
   renderSeat();
   // The button that had the focus is about to be removed.
   panel.focus({ preventScroll: true });
