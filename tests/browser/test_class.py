@@ -56,7 +56,7 @@ def device(chromium: Any) -> Iterator[Callable[..., Any]]:
     problems: list[str] = []
     contexts: list[Any] = []
 
-    def open_page(address: str, width: int = 390, height: int = 740) -> Any:
+    def open_page(address: str, width: int = 360, height: int = 740) -> Any:
         contexts.append(chromium.new_context(viewport={"width": width, "height": height}))
         page = contexts[-1].new_page()
         page.set_default_timeout(TIMEOUT_MS)
@@ -155,3 +155,4 @@ def test_five_round_game_survives_network_and_server_failures(
     phones["JPN"].locator("a.play").click()
     phones["JPN"].locator("article").nth(5).wait_for()
     assert phones["JPN"].locator("tbody tr").count() == 30
+    assert phones["JPN"].evaluate("document.documentElement.scrollWidth") == 360
