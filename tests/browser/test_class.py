@@ -56,7 +56,7 @@ def device(chromium: Any) -> Iterator[Callable[..., Any]]:
     problems: list[str] = []
     contexts: list[Any] = []
 
-    def open_page(address: str, width: int = 390, height: int = 740) -> Any:
+    def open_page(address: str, width: int = 360, height: int = 740) -> Any:
         contexts.append(chromium.new_context(viewport={"width": width, "height": height}))
         page = contexts[-1].new_page()
         page.set_default_timeout(TIMEOUT_MS)
@@ -115,7 +115,7 @@ def test_five_round_game_survives_network_and_server_failures(
         if number == 1:  # A phone plays while it is offline.
             phones["KOR"].context.set_offline(True)
             cards["KOR"] = play_card(phones["KOR"], 1)
-            phones["KOR"].locator("#lost", has_text="safe on this phone").wait_for()
+            phones["KOR"].locator("#lost", has_text="waits on this phone").wait_for()
             phones["KOR"].context.set_offline(False)
         if number == 3:  # the teacher frees a seat, and the group takes it again
             teacher.locator("#free-AUS").click()
@@ -137,7 +137,7 @@ def test_five_round_game_survives_network_and_server_failures(
         if number == 2:  # The server crashes during a round, and a group plays before it restarts.
             kill_process_group(server.process)
             cards["PHL"] = play_card(phones["PHL"], 1)
-            phones["PHL"].locator("#lost", has_text="safe on this phone").wait_for()
+            phones["PHL"].locator("#lost", has_text="waits on this phone").wait_for()
             server.start()
             wait_until_played(phones["PHL"])
         teacher.locator("h1 + .headline", has_text="All groups have decided").wait_for()
@@ -155,3 +155,4 @@ def test_five_round_game_survives_network_and_server_failures(
     phones["JPN"].locator("a.play").click()
     phones["JPN"].locator("article").nth(5).wait_for()
     assert phones["JPN"].locator("tbody tr").count() == 30
+    assert phones["JPN"].evaluate("document.documentElement.scrollWidth") == 360
