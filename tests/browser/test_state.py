@@ -205,6 +205,15 @@ def test_pact_keeps_its_terms_by_way_of_one_country(address: str, page: Open) ->
     assert evaluate(explorer, "currentScenario().policies") == [original | {"invited": ["JPN", "KOR"]}]
 
 
+def test_quorum_of_a_file_returns_with_enough_invitees(address: str, page: Open) -> None:
+    explorer = load_explorer(page(), address)
+    open_file(explorer, f"{HEADER}policies: [{{type: formal_pact, invited: [AUS, JPN, KOR, PHL], quorum: 3}}]")
+    for country in ("Australia", "Philippines", "India", "Vietnam"):
+        toggle_invitation(explorer, country)
+    (pact,) = evaluate(explorer, "currentScenario().policies")
+    assert (len(pact["invited"]), pact["quorum"]) == (4, 3)
+
+
 def test_baseline_that_has_no_name_reopens_from_the_scenario_file(address: str, page: Open) -> None:
     scenario = {"extends": "status_quo", "title": "My Asia"}
     baseline = scenario | {"title": "Tariff", "policies": [{"type": "tariff", "start": 2027, "change": 20}]}

@@ -165,6 +165,9 @@ class ComparisonBrief:
         write_output_file(path, self.markdown(picture_path.name).encode())
         return [path, picture_path]
 
+    def __str__(self) -> str:
+        return self.markdown()
+
     def _repr_html_(self) -> str:
         return f'<iframe style="width: 100%; height: 60em; border: 0" srcdoc="{escape(self.html())}"></iframe>'
 

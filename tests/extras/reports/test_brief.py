@@ -38,6 +38,11 @@ def count_words(text: str) -> int:
     return len(re.findall(r"\S*\w\S*", text))
 
 
+def test_printed_brief_is_its_text(brief: ComparisonBrief) -> None:
+    assert str(brief).startswith("# ")
+    assert "ComparisonBrief(" not in str(brief)
+
+
 def test_brief_shows_the_summary_in_order(before_after: sim.Comparison) -> None:
     brief = build_brief(before_after.material)
     assert brief.question == "Asian NATO: what is the effect of this change?"
