@@ -86,13 +86,36 @@ def conform_to_schema(name: str, table: pa.Table, *, is_stored: bool = False) ->
     return result.combine_chunks()
 
 
+def conform_stored_column(name: str, column: str, table: pa.Table) -> pa.ChunkedArray:
+    """Return one column as `conform_to_schema` would, but in the order of `table`, which may lack the other columns.
+
+    Raises:
+        KeyError: If neither the schema nor the table has the column.
+        TableSchemaError: If the column does not match its schema.
+    """
+    schema = add_retired_columns(get_table_schema(name), table.column_names)
+    schema = _allow_missing_values(_add_extra_columns_to_schema(schema, table))
+    spec = {spec.name: spec for spec in schema.columns}[column]
+    values = _cast_column(
+        spec, table[column] if column in table.column_names else _make_absent_column(spec, len(table))
+    )
+    if errors := _find_invalid_column_values(spec, values):
+        raise TableSchemaError(f"table {name}: {errors[0]}")
+    return values
+
+
+def _make_absent_column(column: ColumnSpec, n_rows: int) -> pa.ChunkedArray:
+    """Return a column without values. A missing text is empty, as in a CSV file."""
+    value = pa.scalar("" if column.kind == "text" else None, arrow_type(column))
+    return pa.chunked_array([pa.repeat(value, n_rows)])
+
+
 def _fill_absent_columns(schema: TableSpec, table: pa.Table) -> pa.Table:
-    """Return a table with each column outside the key that it lacks. A missing text is empty, as in a CSV file."""
+    """Return a table with each column outside the key that it lacks."""
     present = set(table.column_names)
     for column in schema.columns:
         if column.name not in present and column.name not in schema.key:
-            value = pa.scalar("" if column.kind == "text" else None, arrow_type(column))
-            table = table.append_column(column.name, pa.repeat(value, len(table)))
+            table = table.append_column(column.name, _make_absent_column(column, len(table)))
     return table
 
 

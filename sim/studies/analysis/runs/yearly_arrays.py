@@ -20,6 +20,8 @@ from sim.errors import InputError, InputProblem, SourceLocation
 if TYPE_CHECKING:
     import pandas as pd
 
+    from sim.common.storage.tables import ParquetColumns
+
 
 @dataclass(frozen=True)
 class YearlyStudyTableArrays:
@@ -39,7 +41,7 @@ class YearlyStudyTableArrays:
 
     @classmethod
     def from_frame(
-        cls, frame: pd.DataFrame, scenarios: Sequence[str], unit_column: str | None, file: str
+        cls, frame: pd.DataFrame | ParquetColumns, scenarios: Sequence[str], unit_column: str | None, file: str
     ) -> YearlyStudyTableArrays:
         """Create a panel from a stored table.
 
@@ -113,11 +115,12 @@ class YearlyStudyTableArrays:
 
 
 class _DataFrameBackedArrays(YearlyTableArrays):
-    """Columns of a DataFrame in long format, scattered into dense arrays when they are requested."""
+    """Columns of a table in long format, scattered into dense arrays when they are requested."""
 
-    def __init__(self, frame: pd.DataFrame, scenarios: Sequence[str], unit_column: str | None) -> None:
+    def __init__(self, frame: pd.DataFrame | ParquetColumns, scenarios: Sequence[str], unit_column: str | None) -> None:
         super().__init__()
         self._frame = frame
+        self._has_values: dict[str, bool] = {}
 
         codes, names = _factorize(frame["scenario"])
         positions = {name: index for index, name in enumerate(scenarios)}
@@ -125,7 +128,7 @@ class _DataFrameBackedArrays(YearlyTableArrays):
         world_index, self.replicates = _factorize(frame["replicate"])
         year_index, self.years = _factorize(frame["year"])
         if unit_column is None:
-            unit_index = np.zeros(len(frame), np.int64)
+            unit_index = np.zeros_like(year_index)
             self.units = (ALL,)
         else:
             unit_index, units = _factorize(frame[unit_column])
@@ -142,7 +145,9 @@ class _DataFrameBackedArrays(YearlyTableArrays):
         return np.bincount(self._flat_index, minlength=self._size).reshape(self._shape)
 
     def has_values(self, column: str) -> bool:
-        return bool(self._frame[column].notna().any())
+        if column not in self._has_values:
+            self._has_values[column] = bool(self._frame[column].notna().any())
+        return self._has_values[column]
 
     def get_column(self, column: str) -> Array:
         return self._scatter(self._frame[column].to_numpy(dtype=np.float64))
