@@ -271,7 +271,7 @@ def _serialize_results_per_view(
         summaries: list[Any] = [None]
         cells: list[Any] = [None]
         for scenario, whole in zip(scenarios, stored, strict=True):
-            summaries.append(serialize_results(results, build_summary(results, scenario), whole))
+            summaries.append(serialize_results(results, build_summary(results, scenario, is_view=True), whole))
             cell = build_belief_table_cell(results, scenario, measures[scenario])
             cells.append([cell.text, cell.beside, round(cell.size, 2)])
         data[view.key] = {"count": int(view.chosen.sum()), "say": summaries, "cells": cells}
