@@ -39,14 +39,14 @@ def check_method_keywords(cls: Class) -> Class:
     return cls
 
 
-def rename_runs(keywords: Mapping[str, Any], name: str = "replicates") -> dict[str, Any]:
-    """Return keyword arguments with the value of `runs` under another name. None stands for "not given"."""
+def rename_runs(keywords: Mapping[str, Any]) -> dict[str, Any]:
+    """Return keyword arguments with the value of `runs` under `replicates`. None stands for "not given"."""
     renamed = dict(keywords)
     runs = renamed.pop("runs", None)
     if runs is not None:
-        if renamed.get(name) is not None:
-            raise InputError.at("runs", f"is another name for {name}; give only one of them")
-        renamed[name] = runs
+        if renamed.get("replicates") is not None:
+            raise InputError.at("runs", "is another name for replicates; give only one of them")
+        renamed["replicates"] = runs
     return renamed
 
 
