@@ -20,7 +20,15 @@ policies:
 def measure_follow_ups(*, is_trial: bool) -> str:
     """Measure the commands in one folder, and format the results."""
     compare = "compare status_quo five.yaml" + (" --runs 4 --no-figures" if is_trial else "")
-    commands = (compare, f"{compare} --outcome member", "export --table main --format excel", "explain latest Japan")
+    commands = (
+        compare,
+        f"{compare} --outcome member",
+        "export --table main --format excel",
+        "story",
+        "brief",
+        "explore",
+        "explain latest Japan",
+    )
     with tempfile.TemporaryDirectory() as folder:
         (Path(folder) / "five.yaml").write_text(FIVE_CHANGES, encoding="utf-8")
         usage = {command: measure_command(command.split(), folder) for command in commands}

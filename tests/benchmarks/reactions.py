@@ -76,7 +76,7 @@ The CPU time of simulating {runs} runs of `asian_nato` with these policies, rela
 
 {format_table(("Policies", "CPU ratio"), rows)}
 
-The cost grows with the number of different histories. In the last row almost every run has its own, because lost growth lasts.
+The cost grows with the number of different histories. In the last row almost every run has its own history of growth, because lost growth lasts.
 `{command}` peaks at {measure_command(command.split()).memory:,.0f} MB in its largest process.
 """  # noqa: E501
 
