@@ -69,7 +69,7 @@ Each line simulates `{SCENARIO}` and was measured once. The custom rule is `Unfo
 
 {format_table(("Work", "Runs", "CPU per run, ms", "Ratio to the first"), rows)}
 
-`advise` includes its start-up, and kept {advice.cpu / advice.wall:.1f} cores busy on average.
+`sim.run` includes its analysis and saving. `advise` includes its start-up, and kept {advice.cpu / advice.wall:.1f} cores busy on average.
 """  # noqa: E501
 
 
