@@ -211,6 +211,11 @@ def _encode_message(message: Message) -> dict[str, Any]:
     return encoded
 
 
+def format_points(number: str) -> Message:
+    """Add the unit to a formatted number of percentage points, as in "+1 point" or "+1.5 points"."""
+    return Message("{number} point" if number.strip(f"+{MINUS}?") == "1" else "{number} points", number=number)
+
+
 def make_possessive(name: str) -> str:
     """Return a name's possessive form, such as `Japan's`, as a message."""
     return Message("{power}'" if name.endswith("s") else "{power}'s", power=name)
