@@ -18,6 +18,23 @@ RUNS = 110
 LAST_YEAR = 2030
 
 
+LIST_CUT_TEXTS = """[...document.querySelectorAll("main *:not(option, svg *, #pinned-answer, #change-list *)")]
+  .filter((node) => node.checkVisibility({ visibilityProperty: true }))
+  .flatMap((node) => [...node.childNodes].filter((child) => child instanceof Text && child.data.trim()))
+  .filter((text) => {
+    const range = new Range();
+    range.selectNode(text);
+    const { left, right, bottom, height } = range.getBoundingClientRect();
+    for (let box = text.parentElement; box; box = box.parentElement) {
+      if (box !== document.body && getComputedStyle(box).overflowX === "visible") continue;
+      const edges = box.getBoundingClientRect();
+      if (height && (left < edges.left - 1 || right > edges.right + 1 || bottom > edges.bottom + 4)) return true;
+    }
+  })
+  .map((text) => text.data)"""
+"""Lists the texts that extend beyond the page, or beyond a box that clips or scrolls them."""
+
+
 def with_exports(expression: str) -> str:
     """Return a JavaScript function that evaluates an expression with the exports of all of the page's modules in scope.
 

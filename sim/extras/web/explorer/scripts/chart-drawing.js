@@ -231,7 +231,7 @@ export function drawChart(lines, years, width, height) {
   const svg = svgElement(
     "svg",
     { width, height, viewBox: `0 0 ${width} ${height}` },
-    drawText(lines.unit, 0, LINE_HEIGHT / 2),
+    drawText(lines.axisTitle ?? lines.unit, 0, LINE_HEIGHT / 2),
     ...drawValueAxis(panel),
     ...drawYearAxis(panel),
     ...drawLines(panel, years),

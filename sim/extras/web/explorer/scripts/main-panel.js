@@ -11,7 +11,7 @@ import { classifyMove, UNCLEAR_MARK } from "./moves.js";
 import { markIfPreview, previewLabel, showsPreview } from "./preview.js";
 import { state } from "./state.js";
 import { scheduleUrlUpdate } from "./url.js";
-import { currentWillingness, willingnessFigure } from "./willingness.js";
+import { currentWillingness, pactDetails, willingnessFigure } from "./willingness.js";
 
 /** @import { Moves, Phrase } from "./types.js" */
 
@@ -101,6 +101,7 @@ export function renderMainPanel() {
   byId("main-caption").replaceChildren(heading, element("small", {}, compares));
   setText(byId("main-note"), note);
   byId("bars").replaceChildren(...willingnessFigure());
+  byId("pact-details").replaceChildren(...pactDetails());
   byId("main-tabs").hidden = !hasChart();
   for (const input of inputsNamed("tab")) input.checked = input.value === state.tab;
   // The plot is last, because it takes the room that the other parts leave.

@@ -1,15 +1,11 @@
 /** Interaction with the animated map: select a country, follow a world, and adapt to the width. */
 
-import { renderCountryPanel } from "./country-panel.js";
-import { data } from "./data.js";
-import { byId } from "./dom.js";
+import { data, findCountry } from "./data.js";
+import { byId, query } from "./dom.js";
 import { selectCountry } from "./editor.js";
-import { describeError } from "./engine.js";
 import { requestWorldReasons } from "./live-results.js";
-import { arrangeDots, clusterLayer, findWorldAtPointer, highlightWorld, map, paintDots } from "./map.js";
-import { showStatus } from "./model.js";
-import { renderMap, renderSwitches } from "./render.js";
-import { renderStory } from "./run-story.js";
+import { arrangeDots, clusterLayer, findWorldAtPointer, highlightWorld, map } from "./map.js";
+import { renderMap, renderSwitches, renderYear } from "./render.js";
 import { state } from "./state.js";
 import { scheduleUrlUpdate } from "./url.js";
 import { sampleDrawnWorlds, worlds } from "./worlds.js";
@@ -29,13 +25,10 @@ export function followWorld(world) {
   if (world >= 0 && !worlds.drawn.includes(world)) {
     sampleDrawnWorlds(worlds.drawn.length);
     arrangeDots();
-    paintDots();
   }
   renderSwitches();
-  highlightWorld(world);
+  renderYear();
   scheduleUrlUpdate();
-  renderCountryPanel();
-  renderStory();
   requestWorldReasons();
 }
 
@@ -49,20 +42,18 @@ function followNextWorld() {
 }
 
 /**
- * Return the country of the cluster in which an event occurred, or -1.
+ * Return the country on whose land, name or dots an event occurred, or -1.
  * @param {Event} event
  */
 function findEventCountry({ target }) {
-  const cluster = /** @type {Element} */ (target).closest(".cluster");
-  return cluster ? Number(cluster.getAttribute("data-country")) : -1;
+  const place = /** @type {Element} */ (target).closest("[data-code]");
+  return findCountry(place?.getAttribute("data-code") ?? null);
 }
 
 /** @param {MouseEvent} event */
 function handleClick(event) {
   const country = findEventCountry(event);
-  if (country < 0) return;
-  if (state.world >= 0) followWorld(findWorldAtPointer(event));
-  selectCountry(country);
+  if (country >= 0) selectCountry(country);
 }
 
 /** @param {KeyboardEvent} event */
@@ -73,16 +64,6 @@ function handleKey(event) {
   const count = data.countries.length;
   selectCountry((findEventCountry(event) + step + count) % count);
   clusterLayer.querySelectorAll("g")[state.country].focus();
-}
-
-/** Load the model to tell the story of the followed run. */
-async function loadStory() {
-  try {
-    await requestWorldReasons(true);
-    showStatus("");
-  } catch (error) {
-    showStatus(describeError(error));
-  }
 }
 
 /** Lay out the map again when its width changes. */
@@ -99,8 +80,10 @@ function watchMapWidth() {
 /** Set up the map's event listeners. */
 export function initMapEvents() {
   byId("follow").addEventListener("click", followNextWorld);
-  byId("run-story").addEventListener("click", ({ target }) => {
-    if (/** @type {Element} */ (target).id === "tell") loadStory();
+  const runMenu = query("#run", HTMLSelectElement);
+  runMenu.addEventListener("change", () => followWorld(Number(runMenu.value) - 1));
+  query(".region", HTMLElement).addEventListener("click", ({ target }) => {
+    if (/** @type {Element} */ (target).matches(".load-run")) requestWorldReasons(true);
   });
   byId("all").addEventListener("click", () => {
     followWorld(-1);

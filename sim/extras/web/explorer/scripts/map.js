@@ -71,7 +71,7 @@ function leaderLine(cluster, { x, y }) {
 function clusterGroup({ x, y }, country, fontSize) {
   return svgElement(
     "g",
-    { class: "cluster", role: "button", tabindex: -1, "data-country": country },
+    { class: "cluster", role: "button", tabindex: -1, "data-code": data.countries[country].code },
     svgElement("circle", { cx: x, cy: y, r: clusterRadius + 4 * unitsPerPixel }),
     ...data.postures.map((_, posture) => svgElement("path", { style: `stroke: var(--posture-${posture})` })),
     svgElement("text", { x, y: y + clusterRadius + fontSize * 1.15 }, data.countries[country].name),

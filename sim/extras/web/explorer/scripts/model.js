@@ -48,6 +48,7 @@ async function getEngine() {
     return run;
   } catch (error) {
     engine = undefined;
+    showStatus("");
     throw error;
   }
 }

@@ -31,11 +31,30 @@ function describeRecentEvents() {
   return message("{first}: {second}", { first: latestYear, second: joinClauses(texts) });
 }
 
-/** Describe the mean number of crises up to the current year. */
-function describeCrisesSoFar() {
-  const total = worlds.matching.reduce((sum, world) => sum + countCrises(mappedScenario(), world, state.year), 0);
-  const number = (total / worlds.matching.length).toFixed(1);
-  return message(state.year === lastYear() ? "{number} crises in all" : "{number} crises so far", { number });
+/** Show the number of crises up to the current year: that of the followed run, or else the mean. */
+function renderCrisesSoFar() {
+  const runs = state.world < 0 ? worlds.matching : [state.world];
+  const total = runs.reduce((sum, world) => sum + countCrises(mappedScenario(), world, state.year), 0);
+  const number = (total / runs.length).toFixed(runs.length > 1 ? 1 : 0);
+  const [inAll, soFar] =
+    number === "1"
+      ? ["{number} crisis in all", "{number} crisis so far"]
+      : ["{number} crises in all", "{number} crises so far"];
+  setText(byId("crises"), message(state.year === lastYear() ? inAll : soFar, { number }));
+
+  const mean = message("Mean of {number} runs", { number: runs.length.toLocaleString("en") });
+  setText(byId("crises-runs"), runs.length > 1 ? mean : message("Run {number}", { number: runs[0] + 1 }));
+}
+
+/** Update the menu of the runs that can be followed. */
+function renderRunMenu() {
+  const menu = query("#run", HTMLSelectElement);
+  const numbers = worlds.matching.map((world) => String(world + 1));
+  // Replacing the options would interrupt a reader who types a number.
+  if (String(numbers) !== String([...menu.options].map(({ value }) => value))) {
+    menu.replaceChildren(...numbers.map((number) => new Option(number)));
+  }
+  menu.value = String(state.world + 1);
 }
 
 /** Update everything that depends on the year. */
@@ -44,7 +63,7 @@ export function renderYear() {
   slider.value = String(state.year);
   slider.setAttribute("aria-valuetext", data.years[state.year]);
   setText(byId("year"), data.years[state.year]);
-  setText(byId("crises"), describeCrisesSoFar());
+  renderCrisesSoFar();
   setText(byId("event"), describeRecentEvents());
   setText(byId("map-title"), message("Where each country stands in {year}", { year: data.years[state.year] }));
   paintDots();
@@ -58,7 +77,8 @@ export function renderSwitches() {
   for (const input of inputsNamed("scenario")) input.checked = !state.opened && Number(input.value) === scenario;
   for (const input of inputsNamed("side")) input.checked = (input.value === "0") === state.showBaseline;
   setText(byId("follow"), state.world < 0 ? "Follow one run" : "Another run");
-  byId("all").hidden = state.world < 0;
+  for (const id of ["run-menu", "all", "run-status"]) byId(id).hidden = state.world < 0;
+  if (state.world >= 0) renderRunMenu();
 }
 
 /** Lay out and draw the map again, after its width or the language has changed. */

@@ -6,7 +6,7 @@ import { message } from "./messages.js";
 import { isModelAvailable } from "./model.js";
 import { findView, state } from "./state.js";
 
-/** @import { StoryLine } from "./types.js" */
+/** @import { Phrase, StoryLine } from "./types.js" */
 
 /** Return whether the page's model gives the runs on display. A study from another model has no stored reasons. */
 export function canRepeatRuns() {
@@ -19,11 +19,15 @@ function findStory() {
   return known.find((one) => one?.world === state.world)?.story;
 }
 
-/** Create the button that loads the model, and the line that reports on the download. See `map-events.js`. */
-function loadingControls() {
+/**
+ * Create a button that loads the model to repeat the followed run, if that is needed. See `map-events.js`.
+ * @param {Phrase} label
+ */
+export function loadingControls(label) {
+  if (state.world < 0 || isModelAvailable() || !canRepeatRuns()) return [];
   return [
-    element("button", { type: "button", id: "tell" }, "Tell its story"),
-    element("p", { class: "status", role: "status" }, "To answer, the page loads 14 MB, once."),
+    element("button", { type: "button", class: "load-run" }, label),
+    element("p", { class: "note" }, "To answer, the page loads 14 MB, once."),
   ];
 }
 
@@ -45,10 +49,8 @@ export function renderStory() {
   const section = byId("run-story");
   const story = findStory();
   // In a game, the story would reveal the coming events.
-  if (state.world < 0 || state.seat || (!story && (isModelAvailable() || !canRepeatRuns()))) {
-    return section.replaceChildren();
-  }
-  if (!story) return section.replaceChildren(...loadingControls());
+  if (state.world < 0 || state.seat) return section.replaceChildren();
+  if (!story) return section.replaceChildren(...loadingControls("Tell its story"));
 
   const baseline = { scenario: data.scenarios[BASELINE].label };
   const values = { number: state.world + 1, scenario: data.scenarios[state.scenario].label };

@@ -89,8 +89,10 @@ async function downloadUrl(url, transfer) {
   transfer.signal.addEventListener("abort", () => controller.abort());
   const timer = watchForStall(host, transfer, () => controller.abort());
 
-  /** @type {Phrase} */
-  let failure = message("{host} cannot be reached, or does not allow access from this page (CORS).", { host });
+  // Only a host that was given with `--runtime` can lack the CORS header.
+  let failure = document.documentElement.dataset.runtime
+    ? message("{host} cannot be reached, or does not allow access from this page (CORS).", { host })
+    : message("{host} cannot be reached.", { host });
   try {
     const response = await fetch(url, { signal: controller.signal });
     if (response.ok && response.body) {

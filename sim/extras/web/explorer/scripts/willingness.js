@@ -59,6 +59,13 @@ function voteRow(vote) {
   );
 }
 
+/** Create what the first screen may have no room for: the effect if all join, and the largest costs of signing. */
+export function pactDetails() {
+  const costs = currentWillingness().votes.filter(({ cost }) => cost);
+  const items = costs.map((vote) => element("li", {}, element("b", {}, vote.name), new Text(" "), describeCost(vote)));
+  return [element("p", {}, data.preview ? "" : currentSummary().allJoin), element("ul", {}, ...items)];
+}
+
 /** Create the figure of the bars, or nothing unless a pact is on offer. */
 export function willingnessFigure() {
   const { votes } = currentWillingness();
@@ -67,6 +74,6 @@ export function willingnessFigure() {
   const heading = element("b", {}, title, showsPreview() ? previewLabel() : "");
   const caption = element("figcaption", {}, heading, element("small", {}, measure));
   if (votes.some(findUnchangedVote)) caption.append(element("small", { class: "mark-key" }, "Without your changes"));
-  const rows = element("ul", { tabindex: 0 }, ...votes.map(voteRow));
+  const rows = element("ul", {}, ...votes.map(voteRow));
   return [element("figure", { id: "willingness" }, caption, rows)];
 }
