@@ -83,7 +83,9 @@ export function initMapEvents() {
   const runMenu = query("#run", HTMLSelectElement);
   runMenu.addEventListener("change", () => followWorld(Number(runMenu.value) - 1));
   query(".region", HTMLElement).addEventListener("click", ({ target }) => {
-    if (/** @type {Element} */ (target).matches(".load-run")) requestWorldReasons(true);
+    if (!(target instanceof Element && target.matches(".load-run"))) return;
+    requestWorldReasons(true);
+    byId("run-status").scrollIntoView({ block: "nearest" });
   });
   byId("all").addEventListener("click", () => {
     followWorld(-1);
