@@ -4,14 +4,14 @@ import { BASELINE, countryNames, data } from "./data.js";
 import { getParameter } from "./scenario.js";
 import { state } from "./state.js";
 
-/** @import { Edits, Scenario } from "./types.js" */
+/** @import { Scenario } from "./types.js" */
 
 /** Smaller differences are not changes. The editor uses one to show a slider for a parameter at its default. */
 export const TOLERANCE = 1e-8;
 
 /** Return the scenario that the reader started from: one that was opened, or else the page's own. */
 export function startingScenario() {
-  return state.opened?.scenario ?? data.files[state.startingScenario ?? state.scenario];
+  return state.setup.opened?.scenario ?? data.files[state.startingScenario ?? state.scenario];
 }
 
 /**
@@ -63,23 +63,17 @@ export function listTargetedCountries({ policies = [] }) {
   return Object.keys(countryNames()).filter((code) => named.includes(code));
 }
 
-/**
- * List the reader's assumptions.
- * @param {Edits} edits
- */
-export function listAssumptions({ customScenario, scenarioOnlyPaths = [] } = state) {
-  if (typeof customScenario !== "object" || !customScenario) return [];
-  return listChangedParameters(startingScenario(), customScenario)
+/** List the reader's assumptions. */
+export function listAssumptions({ scenario, scenarioOnlyPaths = [] } = state.setup) {
+  if (!scenario) return [];
+  return listChangedParameters(startingScenario(), scenario)
     .filter((path) => !scenarioOnlyPaths.includes(path))
-    .map((path) => ({ path, value: getParameter(customScenario, path) }));
+    .map((path) => ({ path, value: getParameter(scenario, path) }));
 }
 
-/**
- * Return the reader's assumptions in the form of a request's `assume`.
- * @param {Edits} edits
- */
-export function getAssumedValues(edits = state) {
-  return Object.fromEntries(listAssumptions(edits).map(({ path, value }) => [path, value]));
+/** Return the reader's assumptions in the form of a request's `assume`. */
+export function getAssumedValues(setup = state.setup) {
+  return Object.fromEntries(listAssumptions(setup).map(({ path, value }) => [path, value]));
 }
 
 /** Return whether a parameter's slider changes the baseline too. A link with assumptions opens in that mode. */

@@ -34,7 +34,7 @@ async function postToServer(url, request) {
   try {
     response = await fetch(url, options);
   } catch {
-    throw new PhraseError(joinSentences("The server of this page has stopped.", "Start `pactsim dashboard` again."));
+    throw new PhraseError(joinSentences("The server of this page has stopped.", "Run the same command again."));
   }
   if (response.ok) return response.json();
   const reason = await response.text();

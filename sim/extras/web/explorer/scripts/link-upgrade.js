@@ -1,5 +1,7 @@
 /** Keep the meaning of a scenario in a link from before format 4, as `migrations/scenarios.py` does for studies. */
 
+import { countryNames, data } from "./data.js";
+
 /** @import { Policy, Scenario } from "./types.js" */
 
 const STRENGTH_TYPES = ["coercion", "inducement", "assertiveness"];
@@ -57,10 +59,23 @@ function upgradePolicy(policy, policies) {
 }
 
 /**
+ * List the page's countries in a scenario that names another one, because naming a country did not add it.
+ * @param {Scenario} scenario
+ */
+function keepCountries(scenario) {
+  const codes = Object.keys(countryNames());
+  const named = JSON.stringify([scenario.countries, scenario.policies]).match(/\b[A-Z]{3}\b/g) ?? [];
+  if (named.some((code) => !codes.includes(code) && !data.controls.owners[`powers.${code}`]))
+    scenario.include ??= codes;
+}
+
+/**
  * Upgrade a scenario in place.
  * @param {Scenario} scenario
  */
-export function upgradeLinkedScenario({ policies }) {
+export function upgradeLinkedScenario(scenario) {
+  keepCountries(scenario);
+  const { policies } = scenario;
   if (!Array.isArray(policies)) return;
   for (const policy of policies) upgradePolicy(policy, policies);
   const dated = policies.filter(

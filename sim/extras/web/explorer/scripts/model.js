@@ -63,7 +63,7 @@ export function isModelAvailable() {
  * @param {ModelRequest} request
  */
 export async function runModel(request) {
-  const against = state.customBaseline ?? data.files[BASELINE];
+  const against = state.setup.baseline ?? data.files[BASELINE];
   const assume = request.assume ?? getAssumedValues();
   const run = await getEngine();
   return run({ against, assume, ...request });

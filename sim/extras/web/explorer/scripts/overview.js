@@ -50,7 +50,7 @@ function summaryTable({ heading, labels, shownRows, countries }, { cells, levels
  */
 function describeReversal({ reversal, hasReversalAtTop }) {
   if (reversal && (data.live || !answeredBeliefs().length)) return hasReversalAtTop ? [] : [reversal];
-  if (state.opened) return [];
+  if (state.setup.opened) return [];
   const stored = data.storedOverviews[state.startingScenario ?? state.scenario].reversal;
   return stored ? ["In all runs, without your changes:", stored] : [];
 }

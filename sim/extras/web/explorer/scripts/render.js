@@ -74,7 +74,7 @@ export function renderYear() {
 /** Update the switches for the scenario, the map and the followed world. */
 export function renderSwitches() {
   const scenario = state.startingScenario ?? state.scenario;
-  for (const input of inputsNamed("scenario")) input.checked = !state.opened && Number(input.value) === scenario;
+  for (const input of inputsNamed("scenario")) input.checked = !state.setup.opened && Number(input.value) === scenario;
   for (const input of inputsNamed("side")) input.checked = (input.value === "0") === state.showBaseline;
   setText(byId("follow"), state.world < 0 ? "Follow one run" : "Another run");
   for (const id of ["run-menu", "all", "run-status"]) byId(id).hidden = state.world < 0;

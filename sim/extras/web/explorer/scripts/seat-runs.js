@@ -32,7 +32,7 @@ let lastRun = Promise.resolve();
  * @param {string} choices
  */
 export function runChoices(country, choices) {
-  const key = JSON.stringify([country, choices, state.customScenario, state.customBaseline]);
+  const key = JSON.stringify([country, choices, state.setup]);
   const cached = responseCache.get(key);
   if (cached) return cached;
 

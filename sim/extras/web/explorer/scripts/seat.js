@@ -155,13 +155,13 @@ export async function renderSeat() {
 
 /** Return to the results of the reader's scenario, or to the stored ones. */
 function leaveSeat() {
-  const { customScenario, opened, openFile } = state;
+  const { setup } = state;
   restoreOriginal();
-  Object.assign(state, { customScenario, opened, openFile });
+  state.setup = setup;
   resetBeliefs();
   renderResults();
   renderEditor();
-  if (customScenario) requestResults();
+  if (setup.scenario) requestResults();
   else scheduleRefinement();
 }
 
