@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import math
 import re
 from typing import TYPE_CHECKING
 
@@ -35,6 +36,7 @@ def build_point_frame(store: StoredStudy, results: StudyResults, outcome_name: s
         outcomes = [find_swept_outcome(results, f"{name}.{scope}") for name, scope in order]
         means = summary.pivot(index=["scenario", "point"], columns=["outcome", "scope"], values="mean")
         values = means[order].set_axis([outcome.key for outcome in outcomes], axis="columns").reset_index()
+        omitted = [outcome.key for outcome in outcomes if not results.is_modelled(outcome)]
         attrs: dict[str, object] = {
             "labels": {outcome.key: outcome.label for outcome in outcomes},
             "units": {outcome.key: outcome.outcome.unit for outcome in outcomes},
@@ -45,8 +47,10 @@ def build_point_frame(store: StoredStudy, results: StudyResults, outcome_name: s
             log_warning(caveat)
         rows = read_outcome_rows(store, "summary", outcome).astype({"scenario": str})
         values = rows.reindex(columns=["scenario", "point", *_STATISTICS])
+        omitted = [] if results.is_modelled(outcome) else list(_STATISTICS)
         attrs = {"outcome": outcome.key, "label": outcome.label, "unit": outcome.outcome.unit}
 
+    values = values.assign(**dict.fromkeys(omitted, math.nan))
     points = store.table("points").rename(columns=_shorten_path)
     keys = pd.DataFrame({"scenario": results.scenarios}).merge(points, how="cross")
     frame = keys.merge(values, on=["scenario", "point"], how="left").drop(columns="point")

@@ -32,14 +32,9 @@ def read_stored_table(file: Path) -> pd.DataFrame:
 
 
 def assert_table_is_complete(study: sim.Study, file: Path) -> None:
-    """Check that a study gives every row and value of one of its stored tables. Invasions may be blank instead of 0."""
+    """Check that a study gives every row and value of one of its stored tables."""
     stored = read_stored_table(file)
     opened = study.table(file.stem)[list(stored.columns)]
-    if "outcome" in stored:
-        is_invasion = stored["outcome"].astype(str).str.match(r"attack_risk|attacked|conque|expected_conquests")
-        for name in opened.select_dtypes("float"):
-            no_effect = 0.5 if name == "p_better" else 0
-            opened[name] = opened[name].mask(is_invasion & opened[name].isna() & (stored[name] == no_effect), no_effect)
     is_csv = file.suffix == ".csv"
     if is_csv:  # it does not tell missing from empty
         opened, stored = (frame.astype(object).where(frame.notna(), "") for frame in (opened, stored))

@@ -15,9 +15,6 @@ from sim.common.storage.validation import conform_to_schema
 STREAMING_MIN_ROWS = 1 << 20
 """Parquet tables with at least this many rows are read in chunks."""
 
-_LARGE_STATISTICS = ("summary", "overview")
-"""The tables of a sweep that can be that large, and in which `StoredStudy.table` blanks invasions."""
-
 
 class StudyTableExportReader:
     """Reads one table of a study for export.
@@ -37,7 +34,7 @@ class StudyTableExportReader:
         self.name = name
         self._source: pa.Table | pq.ParquetFile
         record = study.manifest.tables.get(name)
-        may_stream = as_recorded or (all(study.manifest.facts.defended.values()) and name not in _LARGE_STATISTICS)
+        may_stream = as_recorded or all(study.manifest.facts.defended.values())
         is_large = record is not None and record.rows >= STREAMING_MIN_ROWS and record.file.endswith(".parquet")
         if record is not None and is_large and may_stream and not find_new_names(study.manifest, record):
             self._source = pq.ParquetFile(verify_table_file(study.path, record))

@@ -14,11 +14,13 @@ from sim.model.batch_model import BatchModel
 from sim.model.inputs import ScenarioArrays
 from sim.studies.simulation.factory import ModelFactory, PerWorldOverrides, WorldIds
 
+OFFER_COLUMNS = ("pact_offered", "hub_willing")
+
 
 def build_paired_model(factory: ModelFactory, baseline_factory: ModelFactory, ids: WorldIds) -> BatchModel | None:
     """Build a model that holds the worlds `ids` twice: first under a scenario, then under its baseline.
 
-    Each half has the results of a separate model, except that the column `pact_offered` is the scenario's in both.
+    Each half has the results of a separate model, except that the `OFFER_COLUMNS` are the scenario's in both.
 
     Args:
         factory: The factory of the scenario.

@@ -33,7 +33,7 @@ pactsim export results/run-* --table countries --table levels --json:
     levels:
       rows: 727
       columns: [scenario, outcome, kind, scope, mean, low, high, worlds]
-      content: c4439c18
+      content: '26852987'
 pactsim export results/run-* --format stata --table levels -o stata --json:
   exit: 0
   json: as in a call above
