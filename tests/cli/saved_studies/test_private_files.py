@@ -152,3 +152,12 @@ def test_every_shipped_scenario_counts_as_built_in() -> None:
 def test_published_command_names_only_files(simulated: CommandStudy, typed: str, published: str) -> None:
     command = format_public_command(read_manifest(simulated.folder), ["pactsim", *shlex.split(typed)])
     assert shlex.split(command) == ["pactsim", *shlex.split(published)]
+
+
+@pytest.mark.usefixtures("with_other_terms")
+def test_summary_of_an_incomplete_study_names_no_folder(run_cli: RunCli, work: Path) -> None:
+    assert run_cli(*f"compare status_quo asian_nato {QUICK} {RESULTS}".split(), cwd=work).code == 0
+    (summary,) = work.parent.glob(f"{MARK}_results/*/summary.md")
+    text = summary.read_text("utf-8")
+    assert "--details --results FOLDER" in text
+    assert MARK not in text
