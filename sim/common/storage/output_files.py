@@ -37,7 +37,9 @@ def check_output_folder(path: Path, what: str) -> Path:
     """
     # Only a trial shows which names and rights a disk accepts. It is made aside, so it leaves nothing behind.
     folder = Path(os.path.normpath(path.absolute()))
-    existing = next(filter(os.path.lexists, (folder, *folder.parents)), Path(folder.anchor))
+    existing = next(filter(os.path.lexists, (folder, *folder.parents)), None)
+    if existing is None:  # only on Windows can the root of a path be absent
+        raise InputError.at(path, f"cannot save {what}: drive {folder.drive} not found")
     trial = existing / f".{secrets.token_hex(4)}"
     try:
         if existing.is_file():
