@@ -133,5 +133,6 @@ def test_old_link_keeps_its_meaning_and_its_download_is_accepted(address, page, 
     assert levers.coercion[:3].tolist() == [1, 2, 6]
     tariff, _, _, troops, first, second, _ = scenario.policies
     assert (tariff.rate, tariff.exempt, troops.change) == (0.5, {"ally": 1, "pact": 0}, 3)
+    assert tariff.exempt_from_cut
     assert (first.change, first.sector) == (0.5, second.sector)
     assert scenario.countries == countries

@@ -81,6 +81,42 @@ def test_saved_sweep_of_an_overlapping_strength_still_multiplies(evidence, tmp_p
     assert model.levers.coercion.ravel() == pytest.approx(coercion)
 
 
+def assert_allies_miss_the_cut(scenario):
+    """Japan pays 13.1% in the base year. The stored rate is 0.5%, and only allies are exempt."""
+    grid = build_time_grid(scenario.evidence, scenario)
+    levers = apply_policies_to_neutral_levers(scenario.policies, grid)
+    japan = grid.countries.index("JPN")
+    rates = dict(zip(grid.postures, 13.1 + levers.tariff[-1, japan] - levers.waiver[-1, :, japan], strict=True))
+    assert (rates["hedge"], rates["ally"], rates["pact"]) == pytest.approx((0.5, 13.1, 0.5))
+
+
+def test_repeated_study_keeps_the_exempt_out_of_a_cut(evidence, tmp_path):
+    manifest = json.loads((FILES / "manifest.json").read_text("utf-8"))
+    (friends,) = [policy for policy in manifest["scenarios"]["old"]["policies"] if policy.get("id") == "friends"]
+    friends["rate"] = 0.5
+    del friends["change"]
+    (tmp_path / "manifest.json").write_text(json.dumps(manifest), "utf-8")
+    request, _ = build_rerun_request(tmp_path, evidence)
+    assert_allies_miss_the_cut(request.scenarios[0])
+
+
+@pytest.mark.parametrize(
+    ("lever", "tariff"),
+    [
+        ("rate: [0.5, 30]", "change: 25.0\n    exempt: {ally: 1.0}"),
+        ("exempt.ally: [1, 0]", "rate: 0.5\n    exempt: {}"),
+    ],
+)
+def test_saved_sweep_keeps_the_exempt_out_of_a_cut(evidence, tmp_path, lever, tariff):
+    text = (FILES / "sweep.yaml").read_text("utf-8").replace("low.rate: [0, 0.5]", f"friends.{lever}")
+    text = text.replace("    change: 25.0\n", "").replace("exempt: {ally: 1.0}", tariff)
+    (tmp_path / "sweep.yaml").write_text(text, "utf-8")
+    sweep = load_sweep_file(tmp_path / "sweep.yaml", evidence, SweepCommandLineOverrides())
+    (base,) = sweep.plan.bases.values()
+    overrides = sweep.plan.dimensions[0].list_overrides(sweep.points.columns[0][0].item(), base)
+    assert_allies_miss_the_cut(override_resolved_scenario(base, overrides, evidence))
+
+
 def test_policy_file_with_imports_is_not_said_to_have_changed(isolated_plugins, tmp_path, monkeypatch):
     monkeypatch.syspath_prepend(tmp_path)
     (tmp_path / "old_settings.py").write_text("COLUMN = 'trust'\n", "utf-8")

@@ -261,6 +261,15 @@ def test_exemption_from_a_rate_never_raises_a_tariff(terms, others, allies):
     assert not levers._part_waiver[..., japan].any()
 
 
+def test_posture_can_be_left_out_of_a_cut():
+    """Japan pays 13.1% in the base year."""
+    scenario = load_text("policies: [{type: tariff, rate: 5%, exempt: {accommodate: 100%}, exempt_from_cut: true}]")
+    grid, levers = build_time_grid(scenario.evidence, scenario), read_levers(scenario)
+    japan = grid.countries.index("JPN")
+    rates = dict(zip(grid.postures, 13.1 + levers.tariff[-1, japan] - levers.waiver[-1, :, japan], strict=True))
+    assert (rates["accommodate"], rates["ally"]) == pytest.approx((13.1, 5))
+
+
 @pytest.mark.parametrize("change", ["Japan.hub_tariff=50", "China.regime=0.9", "powers.PRK.capability=20"])
 def test_value_that_is_only_for_reference_is_refused(change):
     with pytest.raises(sim.InputError, match="for reference"):

@@ -37,6 +37,7 @@ def policies(*entries: str) -> str:
     ("text", "expected"),
     [
         (policies("{type: tariff, rate: 10, exempt: {ally: 1}, countries: [JPN]}"), "the rate raises no tariff"),
+        (policies("{type: tariff, change: 10, exempt: {ally: 1}, exempt_from_cut: true}"), "needs a 'rate'"),
         (policies(f"{{{PACT}, end: 2032}}"), "formal_pact.end ends only the offer"),
         (policies(f"{{{PACT}, end: 2032, in_force: true, open_to: [KOR]}}"), "formal_pact.end ends only the offer"),
         (policies("{type: minilateral, end: 2032, members: [JPN, AUS], depth: 0.5, duty: true}"), "only the offer"),
@@ -73,6 +74,7 @@ def test_one_note_says_what_a_setting_does_instead(text: str, expected: str) -> 
         policies(f"{{{PACT}}}", "{type: tariff, rate: 40, exempt: {ally: 1, pact: 1}}"),
         policies("{type: tariff, rate: 40, exempt: {ally: 1}}"),
         policies("{type: tariff, rate: 10, exempt: {ally: 1}, countries: [AUS, JPN]}"),  # it raises Australia's
+        policies("{type: tariff, rate: 10, exempt: {ally: 1}, countries: [JPN], exempt_from_cut: true}"),
         policies("{type: tariff, change: -5, exempt: {ally: 1}}"),  # which says that allies are left out of a cut
         policies(f"{{{PACT}, end: 2045}}"),
         policies(EXIT, f"{{{PACT}, led: false}}"),

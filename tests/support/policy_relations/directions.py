@@ -195,14 +195,16 @@ def _find_sign_of_size(case: Case, size: str) -> int:
         return int(np.sign(case.entry[size] - case.neutral_sizes[size]))
     if _is_exemption_from_rate(case):
         first_country = case.entry.get("countries", TWELVE)[0]
-        return 1 if _raises_tariff(case, first_country) else 0
+        if _raises_tariff(case, first_country):
+            return 1
+        return -1 if case.entry.get("exempt_from_cut") else 0
     return 0
 
 
 def _split_rises_from_cuts(case: Case) -> list[Case]:
     """Divide an exemption from a `rate` between the countries whose tariff it raises and those whose tariff it cuts.
 
-    An exemption changes nothing for the latter.
+    An exemption changes nothing for the latter, unless they are also exempt from the cut.
     """
     if not _is_exemption_from_rate(case) or case.rivals:
         return [case]

@@ -49,6 +49,9 @@ PREREQUISITES = {
 }
 """A policy for the background of the options that seldom have an effect without it."""
 
+COMPANIONS = {("tariff", "exempt_from_cut"): {"rate": 0, "exempt": {"network": 1, "ally": 1}}}
+"""The same for other fields of the option's own policy."""
+
 
 def draw_cases(kind: str, option: str, seed: int) -> Iterator[Case]:
     """Yield many cases for an option. Each of their policies is valid, but the scenario as a whole may not be."""
@@ -105,7 +108,7 @@ def _draw_policy(rng: random.Random, kind: str, option: str | None, country: str
         for name in list_options(kind):
             if name == option or policy_type.model_fields[name].is_required() or rng.random() < 0.4:
                 entry[name] = _draw_value(rng, entry, name, country)
-        entry |= _draw_timing(rng, entry)
+        entry |= _draw_timing(rng, entry) | COMPANIONS.get((kind, option), {})
         try:
             policy_type.model_validate(entry)
         except ValidationError:

@@ -133,13 +133,15 @@ def any_order(case: Case) -> Iterator[SameRuns]:
 
 # --- Other words for the same -------------------------------------------------------------------------------------
 def rate_or_change(case: Case) -> Iterator[SameRuns]:
-    """A tariff's `rate` equals the `change` that leads to it from the base year. Nobody is exempt from a cut."""
+    """A tariff's `rate` equals the `change` that leads to it from the base year. By default its cuts are for all."""
     overrides_changes = any(entry.get("exclusive") for entry in case.as_drawn.policies)
     if "rate" not in case.entry or case.rivals or overrides_changes:
         return
     code = case.entry.get("countries", COUNTRIES)[0]
     change = case.entry["rate"] - EVIDENCE.base_year_tariffs[code]
-    as_change = {"rate": None, "change": change} | ({"exempt": None} if change < 0 else {})
+    as_change = {"rate": None, "change": change}
+    if change < 0 and not case.entry.get("exempt_from_cut"):
+        as_change["exempt"] = None
     yield SameRuns(case.with_fields(countries=[code]), case.with_fields(countries=[code], **as_change))
 
 

@@ -1,9 +1,7 @@
 """Keep the meaning of the scenarios that were stored before format 3, in studies and in files that Pactsim wrote.
 
-Until then, an exemption for allies did not reach the members of a pact, and overlapping strengths multiplied.
-The page's `link-upgrade.js` does the same for links.
-
-An exemption from a `rate` below the base year's is not restated, because that would need rates that files lack.
+Until then, an exemption for allies did not reach the members of a pact, the exempt missed a cut in a `rate`, and
+overlapping strengths multiplied. The page's `link-upgrade.js` does the same for links.
 """
 
 from __future__ import annotations
@@ -25,6 +23,7 @@ FORMAT_COMMENT = "# Format 3\n"
 _RECORD = re.compile(r"# (To repeat this sweep, run: pactsim sweep|A saved classroom game)")
 _DOWNLOAD = re.compile(r"^# pactsim \d+\.\d+\S*, inputs ", re.MULTILINE)
 _VARIED_FIELD = re.compile(r"([\w-]+)]?\.(strength|start|end|duration)\b")
+_VARIED_TARIFF_TERM = re.compile(r"\.(rate|exempt\.\w+)\b")
 
 Entry = dict[str, Any]
 
@@ -46,9 +45,9 @@ def open_written_file(tree: YamlNode, text: str) -> YamlNode:
 def migrate_scenarios(content: Any) -> Any:
     """Restate every list of policies within a manifest, a plan or a file."""
     text = str(content)
-    varies_exemption = ".exempt.ally" in text  # in a sweep, whose tariffs need not have that key
     is_sweep = isinstance(content, dict) and ("design" in content or content.get("kind") == "sweep")
     varied = set(_VARIED_FIELD.findall(text)) if is_sweep else set()
+    varied_terms = set(_VARIED_TARIFF_TERM.findall(text)) if is_sweep else set()
 
     def migrate(value: Any) -> Any:
         if isinstance(value, list):
@@ -58,7 +57,7 @@ def migrate_scenarios(content: Any) -> Any:
         policies = value.get("policies")
         if not (isinstance(policies, list) and all(isinstance(policy, dict) for policy in policies)):
             return {name: migrate(item) for name, item in value.items()}
-        policies = [_keep_members_paying(policy, varies_exemption) for policy in policies]
+        policies = [_restate_exemption(policy, varied_terms) for policy in policies]
         for policy_type in STRENGTH_TYPES:
             if varied:
                 policies = _separate_varied_strengths(policies, policy_type, varied, value)
@@ -69,10 +68,16 @@ def migrate_scenarios(content: Any) -> Any:
     return migrate(content)
 
 
-def _keep_members_paying(policy: Entry, varies_exemption: bool) -> Entry:
+def _restate_exemption(policy: Entry, varied_terms: set[str]) -> Entry:
+    """Spell out whom a tariff's exemption reached. A sweep can vary terms that its stored tariffs do not have."""
+    if policy.get("type") != "tariff":
+        return policy
     exempt = policy.get("exempt") or {}
-    if policy.get("type") == "tariff" and (varies_exemption or "ally" in exempt):
-        return {**policy, "exempt": {**exempt, "pact": exempt.get("pact", 0.0)}}
+    has_rate = policy.get("rate") is not None or "rate" in varied_terms
+    if has_rate and (exempt or varied_terms - {"rate"}):
+        policy = {**policy, "exempt_from_cut": True}
+    if "ally" in exempt or "exempt.ally" in varied_terms:
+        policy = {**policy, "exempt": {**exempt, "pact": exempt.get("pact", 0.0)}}
     return policy
 
 

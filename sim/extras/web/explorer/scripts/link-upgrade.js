@@ -47,6 +47,7 @@ function restartStrength(policy, dated) {
 function upgradePolicy(policy, policies) {
   if (policy.type === "tariff") {
     if (policy.exempt?.ally !== undefined) policy.exempt.pact ??= 0;
+    if (typeof policy.rate === "number" && Object.keys(policy.exempt ?? {}).length) policy.exempt_from_cut = true;
     // Without a name, the tariffs of one size fell on the same goods.
     const hasTwin = policies.some((other) => other !== policy && other.coverage === policy.coverage);
     if (policy.coverage < 1 && hasTwin) policy.sector ??= `${Number((100 * policy.coverage).toFixed(10))}% of exports`;
