@@ -59,7 +59,7 @@ def upgrade_file(path: Path, file: YamlNode) -> YamlNode:
         case _, "law":
             file = _rename_edition_coefficients(file)
         case "countries", _:
-            file = copy_yaml_tree_without_node(file, ("parameters", RETIRED_PARAMETER))
+            file = copy_yaml_tree_without_node(file.without_keys(RETIRED_PARAMETER), ("parameters", RETIRED_PARAMETER))
         case "law", _:
             file = _remove_from_entries(file, "since", "before")
     return _upgrade_values(file)
