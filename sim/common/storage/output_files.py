@@ -65,7 +65,7 @@ def check_output_file(path: Path, what: str, example: str) -> Path:
     folder = path.absolute().parent
     if not folder.is_dir():
         raise InputError.at(path, f"folder '{display_path(path.parent)}' does not exist")
-    if not path.is_char_device():  # such as /dev/stdout
+    if not (path.is_fifo() or path.is_char_device()):  # such as /dev/stdout
         check_output_folder(folder, what)
     return path
 
