@@ -87,8 +87,8 @@ class _Number(NamedTuple):
 
     @property
     def value(self) -> object:
-        """The number as it was written, or the centre of a range."""
-        return (self.node.child("value") or self.node).value
+        """The number or the centre of a range. `30 000` is a number, and one with a unit stays text."""
+        return coerce_scalar((self.node.child("value") or self.node).value, "float", "")
 
     @property
     def group(self) -> tuple[str, ...]:
