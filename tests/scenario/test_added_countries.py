@@ -58,6 +58,7 @@ INVITES_PNG = [{"id": "pact", "invited": ["AUS", "JPN", "PNG"]}]
         ({"policies": INVITES_PNG}, [], {"PNG"}),
         ({}, ["pact.invited+=PNG"], {"PNG"}),
         ({}, ["B:Cambodia.trust_in_us=0.9"], {"KHM"}),
+        ({}, ["countries={Cambodia: {trust_in_us: 0.9}}"], {"KHM"}),
         ({}, ["Laos.tariff=50", "add+=Brunei"], {"LAO", "BRN"}),
         ({"countries": {"Japan": {"mistrust": {"Mongolia": 0.5}}}}, [], {"MNG"}),
         ({"policies": [{"type": "set_parameter", "parameter": "Laos.dispute", "value": 0.5}]}, [], {"LAO"}),
