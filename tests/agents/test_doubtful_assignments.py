@@ -53,3 +53,23 @@ def test_rule_that_computes_fractions_is_refused() -> None:
 
     with pytest.raises(sim.RunFailed, match="is ambiguous"):
         sim.run("status_quo", country=Decoupling, replicates=3, until=2029, workers=1)
+
+
+def test_rule_may_scale_a_small_percentage_in_every_run() -> None:
+    class Halving(sim.Country):
+        def step(self) -> None:
+            if self.name == "NZL" and self.trust > 0:  # the branch makes it run by run
+                self.working_age_change *= 0.5
+
+    study = sim.run("status_quo", country=Halving, replicates=3, until=2027, workers=1)
+    assert (study.worlds, study.manifest.failures) == (3, 0)
+
+
+def test_fraction_in_some_runs_gives_no_study() -> None:
+    class Decoupling(sim.Country):
+        def step(self) -> None:
+            if self.name == "JPN" and self.trade_dependence > 0.2 and self.random.random() < 0.5:
+                self.trade_dependence = 0.2
+
+    with pytest.raises(sim.RunFailed, match=r"0\.2 is ambiguous.*no study was saved"):
+        sim.run("status_quo", country=Decoupling, replicates=6, until=2027, workers=1)
