@@ -306,15 +306,28 @@ def _load_great_power_policies(scenario: str) -> list[PolicyEntry]:
 def _clip_policies_to_years(policies: Sequence[PolicyEntry], first: int, last: int) -> Iterator[PolicyEntry]:
     """Yield the policies that apply between two years, restricted to those years."""
     for policy in policies:
-        start = int(policy["start"])
-        end = int(policy.get("end") or last)
-        if policy["type"] in STRENGTH_TYPES:  # in this round it would start together with those that have replaced it
-            alike = [other for other in policies if other["type"] == policy["type"]]
-            later = [other for other in alike if start < int(other["start"]) <= first]
-            start = max([start, *(int(other.get("end") or last) + 1 for other in later)])
-        if start > min(last, end) or end < first:
-            continue
-        if start < first and policy["type"] == "credibility_shock":
-            continue  # A shock happens once, in the round in which it starts.
-        settings = {name: value for name, value in policy.items() if name != "id"}
-        yield settings | {"start": max(start, first), "end": min(end, last)}
+        start = policy["start"]
+        if _get_year(start) < first:
+            if policy["type"] == "credibility_shock":
+                continue  # A shock happens once, in the round in which it starts.
+            start = _find_resumption(policy, policies, first, last) if policy["type"] in STRENGTH_TYPES else first
+        end = policy.get("end") or last
+        if _get_year(end) > last:
+            end = last
+        if _get_year(start) <= _get_year(end):
+            yield {name: value for name, value in policy.items() if name != "id"} | {"start": start, "end": end}
+
+
+def _find_resumption(strength: PolicyEntry, policies: Sequence[PolicyEntry], first: int, last: int) -> int:
+    """Return the first year of a round in which no later strength replaces this one. Equal starts would multiply."""
+    year = first
+    # As text, years and days sort in the order of time.
+    for other in sorted(policies, key=lambda policy: str(policy["start"])):
+        if other["type"] == strength["type"] and str(strength["start"]) < str(other["start"]) <= str(year):
+            year = max(year, _get_year(other.get("end") or last) + 1)
+    return year
+
+
+def _get_year(moment: int | str) -> int:
+    """Return the year of a policy's start or end, which may be a day such as "2028-07-01"."""
+    return int(str(moment)[:4])
