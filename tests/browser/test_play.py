@@ -140,6 +140,24 @@ def test_cards_fit_every_country(game: str, page: Callable[..., Any]) -> None:
 
 
 @pytest.mark.release
+def test_retreat_takes_nothing_that_the_scenario_has_withdrawn(game: str, page: Callable[..., Any]) -> None:
+    seat = open_game(page(), game, "seat=JPN")
+    for policy, has_forces, has_troops in [
+        ({"type": "hub_exit", "start": 2029, "years": 4}, False, False),
+        ({"type": "hub_exit", "start": 2029, "years": 10}, True, True),
+        ({"type": "hub_exit", "start": 2029, "share": 0.5}, True, True),
+        ({"type": "hub_exit", "start": 2029, "end": 2031}, True, True),
+        ({"type": "hub_exit", "start": 2029, "duration": 2}, True, True),
+        ({"type": "commitment", "start": 2027, "change": -1}, False, True),
+        ({"type": "troop_change", "start": "2028-07-01", "change": -1, "countries": ["JPN"]}, True, False),
+        ({"type": "troop_change", "start": 2029, "change": -1, "countries": ["KOR"]}, True, True),
+    ]:
+        card = str(evaluate(seat.page, "describeCard({ policies: [arg] }, 'JPN', 2, true)", policy))
+        assert ("half of its forces" in card, "no forces left" in card) == (has_forces, not has_forces), policy
+        assert ("troops on your soil" in card, "Okinawa" in card) == (has_troops, has_troops), policy
+
+
+@pytest.mark.release
 def test_result_survives_a_reload_and_counts_members_as_allies(game: str, page: Callable[..., Any]) -> None:
     seat = open_game(page(), game, "seat=JPN&did=s")
     seat.get_by_role("button", name="Hold").click()

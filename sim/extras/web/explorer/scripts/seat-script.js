@@ -173,11 +173,35 @@ export function describeCard(base, country, decisionIndex, sidesWithHub) {
     const exports = message("{share}% of your exports go to China.", { share });
     return { headline, text: joinSentences(description, remark ?? exports), options };
   }
-  const consequence =
-    getValue("hub_troops") >= MIN_HOSTED_TROOPS
-      ? "Half of its troops on your soil go home too."
-      : "It has less with which to deter China.";
-  return { headline, text: joinSentences(consequence, remark ?? ""), options };
+  const hasForces = !isWithdrawn(base, "commitment", country);
+  const hasLostTroops = isWithdrawn(base, "troop_change", country);
+  let consequence = hasForces ? "It has less with which to deter China." : "";
+  if (!hasLostTroops && getValue("hub_troops") >= MIN_HOSTED_TROOPS) {
+    consequence = "Half of its troops on your soil go home too.";
+  }
+  return {
+    headline: hasForces ? headline : "America has *no forces left* for Asia.",
+    text: joinSentences(consequence, hasLostTroops ? "" : (remark ?? "")),
+    options,
+  };
+}
+
+/**
+ * Return whether a scenario leaves no US forces for the region, or no troops in a country, at the time of the retreat.
+ * @param {Scenario} base
+ * @param {"commitment" | "troop_change"} type The policy that cuts them.
+ * @param {string} country
+ */
+function isWithdrawn({ policies = [] }, type, country) {
+  const { year } = DECISIONS[2];
+  return policies.some((policy) => {
+    const { start, end, duration = Infinity, years = 0, share = 1, change, countries = [country] } = policy;
+    const isComplete = policy.type === "hub_exit" ? share === 1 : policy.type === type && change === -1;
+    // A start or an end may be a day, such as "2028-07-01".
+    const first = parseInt(start);
+    const last = end ? parseInt(end) : first + duration - 1;
+    return isComplete && countries.includes(country) && first + years <= year && year <= last;
+  });
 }
 
 /**
