@@ -161,3 +161,13 @@ def test_summary_of_an_incomplete_study_names_no_folder(run_cli: RunCli, work: P
     text = summary.read_text("utf-8")
     assert "--details --results FOLDER" in text
     assert MARK not in text
+
+
+@pytest.mark.parametrize("typed", ["--seeds Acme", "--seeds=Acme"])
+def test_earlier_name_of_the_evidence_option_hides_its_folder(
+    simulated: CommandStudy, tmp_path: Path, typed: str
+) -> None:
+    manifest = read_manifest(simulated.folder).model_copy(update={"command": ("pactsim", "run", *typed.split())})
+    (tmp_path / "manifest.json").write_text(manifest.to_json(), "utf-8")
+    command = format_public_command(read_manifest(tmp_path))
+    assert command.replace("=", " ") == "pactsim run --evidence FOLDER"
