@@ -15,7 +15,8 @@ import numpy as np
 from sim.common.utils.formatting import format_percent, format_signed
 from sim.common.utils.messages import capitalize_first
 from sim.common.utils.statistics import mean_with_confidence_interval
-from sim.extras.classroom.game import ClassroomGameState, PolicyEntry
+from sim.extras.classroom.game import ClassroomGameState
+from sim.extras.classroom.power_scenarios import PolicyEntry
 from sim.extras.classroom.rollout import ScoredClassroomSimulation, simulate_classroom_game_points
 from sim.extras.essays.speakers import get_claim_author_and_text
 from sim.extras.essays.verdicts import VERDICT_CONFIDENCE

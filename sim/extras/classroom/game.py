@@ -6,27 +6,27 @@ rounds played so far.
 
 from __future__ import annotations
 
-import math
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from functools import cache, cached_property
+from functools import cached_property
 from typing import Any
 
-from sim.common.schema.migrations.scenarios import STRENGTH_TYPES
+from pydantic import ValidationError
+
 from sim.common.schema.tables import CONQUERED
-from sim.extras.classroom.deck import ROUNDS_SET_DATES, ActionCard, ClassroomGameMaterials, policy_has_countries_field
+from sim.errors import InputError
+from sim.extras.classroom.deck import ActionCard, ClassroomGameMaterials, policy_has_countries_field
+from sim.extras.classroom.power_scenarios import PolicyEntry, cut_round, join_rounds, load_power_policies
 from sim.extras.classroom.rollout import ScoredClassroomSimulation, simulate_classroom_game_points
 from sim.extras.web.endpoint import drop_policy_defaults
 from sim.policy.builtin import registry
 from sim.scenario.loader import load_scenario
 from sim.scenario.models import Scenario
-from sim.scenario.reactions import reject_conditions
 from sim.scenario.validation.file_schema import build_policy_pydantic_context
 
 LOOKAHEAD_YEARS = 6
 """Number of years for which a card is assumed to stay in effect when advice is computed."""
 
-PolicyEntry = Mapping[str, Any]
 CardChoices = Mapping[str, str]
 """Card keys by seat. The model plays a country that is missing, and a missing power follows its scenario."""
 
@@ -85,7 +85,8 @@ class ClassroomGameState:
         evidence = self.base.evidence
         policy_types = registry()
         context = build_policy_pydantic_context(evidence)
-        validated = tuple(policy_types[str(entry["type"])].model_validate(entry, context=context) for entry in policies)
+        entries = join_rounds(policies)
+        validated = [policy_types[str(entry["type"])].model_validate(entry, context=context) for entry in entries]
         inherited = [policy for policy in self.base.policies if pact or policy.type != "formal_pact"]
         return self.base.model_copy(update={"policies": (*inherited, *validated)}).on(evidence)
 
@@ -169,7 +170,7 @@ class ClassroomGameState:
 
         for power, scenario in self.power_scenarios.items():
             if power not in cards:
-                policies += _clip_policies_to_years(_load_great_power_policies(scenario), first, last)
+                policies += cut_round(load_power_policies(scenario), power, first, last)
 
         admitted: set[str] = set()
         for play in plays.values():
@@ -281,53 +282,15 @@ def create_initial_game_state(
 
     scenario_names = {code: "status_quo" for code, seat in deck.seats.items() if seat.is_power}
     scenario_names.update(power_scenarios or {})
+    state = ClassroomGameState(deck, world, scenario_names, load_scenario(base), barred=deck.outside)
     for name in scenario_names.values():
-        _load_great_power_policies(name)  # Report an invalid scenario before the game starts.
-    return ClassroomGameState(deck, world, scenario_names, load_scenario(base), barred=deck.outside)
+        try:
+            state.build_scenario(load_power_policies(name))
+        except ValidationError as error:
+            raise InputError.at(name, "has a policy on a country or place that is not in the game") from error
+    return state
 
 
 def make_decision_override_policy(country: str, first: int, last: int, **settings: Any) -> PolicyEntry:
     """Return a policy that overrides a country's own decision from year `first` to year `last`."""
     return {"type": "decision", "start": first, "end": last, "country": country, **settings}
-
-
-@cache
-def _load_great_power_policies(scenario: str) -> list[PolicyEntry]:
-    """Load the policies of a power's scenario, except pacts, because the game has its own."""
-    loaded = load_scenario(scenario)
-    reject_conditions(loaded, ROUNDS_SET_DATES)
-    policies: list[dict[str, Any]] = loaded.resolved()["policies"]
-    for entry, policy in zip(policies, loaded.policies, strict=True):
-        if policy.duration:  # rounds consist of whole years
-            entry.update(duration=None, end=math.ceil(policy.span[1]) - 1)
-    return [policy for policy in policies if policy["type"] != "formal_pact"]
-
-
-def _clip_policies_to_years(policies: Sequence[PolicyEntry], first: int, last: int) -> Iterator[PolicyEntry]:
-    """Yield the policies that apply between two years, restricted to those years."""
-    for policy in policies:
-        start = policy["start"]
-        if _get_year(start) < first:
-            if policy["type"] == "credibility_shock":
-                continue  # A shock happens once, in the round in which it starts.
-            start = _find_resumption(policy, policies, first, last) if policy["type"] in STRENGTH_TYPES else first
-        end = policy.get("end") or last
-        if _get_year(end) > last:
-            end = last
-        if _get_year(start) <= _get_year(end):
-            yield {name: value for name, value in policy.items() if name != "id"} | {"start": start, "end": end}
-
-
-def _find_resumption(strength: PolicyEntry, policies: Sequence[PolicyEntry], first: int, last: int) -> int:
-    """Return the first year of a round in which no later strength replaces this one. Equal starts would multiply."""
-    year = first
-    # As text, years and days sort in the order of time.
-    for other in sorted(policies, key=lambda policy: str(policy["start"])):
-        if other["type"] == strength["type"] and str(strength["start"]) < str(other["start"]) <= str(year):
-            year = max(year, _get_year(other.get("end") or last) + 1)
-    return year
-
-
-def _get_year(moment: int | str) -> int:
-    """Return the year of a policy's start or end, which may be a day such as "2028-07-01"."""
-    return int(str(moment)[:4])
