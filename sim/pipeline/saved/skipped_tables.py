@@ -7,6 +7,7 @@ import shutil
 import tempfile
 import weakref
 from collections.abc import Collection, Iterable, Mapping, Sequence
+from contextlib import suppress
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -101,7 +102,8 @@ def _save_in_study(folder: Path, tables: Mapping[str, TableData]) -> None:
             results = load_stored_study_results(extension.study)
             write_summary_markdown(extension.staging_dir, results, _list_saved_figures(folder, manifest))
     for path, status in dates.items():  # these dates decide which study is the `latest`
-        os.utime(path, ns=(status.st_atime_ns, status.st_mtime_ns))
+        with suppress(OSError):  # a shared folder may belong to someone else
+            os.utime(path, ns=(status.st_atime_ns, status.st_mtime_ns))
 
 
 def _list_saved_figures(folder: Path, manifest: Manifest) -> list[Path]:
