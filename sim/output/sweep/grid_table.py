@@ -123,9 +123,12 @@ def _stack_blocks(
 
     def fits(columns: Sequence[_Column]) -> bool:
         widths = _measure_columns(summary, rows, columns)
+        room = _MIN_LABEL_WIDTH
         if columns[0].is_baseline:  # long labels wrap to make room for it
             del widths[0]
-        return _MIN_LABEL_WIDTH + sum(widths) + len(widths) <= SCREEN_WIDTH
+            if columns[-1].factor == 1:  # but not for the differences between two lines, which can stand below
+                room = max(room, *(len(f"{row.label} {columns[0].format(row)}") for row in rows))
+        return room + sum(widths) + len(widths) <= SCREEN_WIDTH
 
     tables: list[list[_Column]] = []
     for block in blocks:

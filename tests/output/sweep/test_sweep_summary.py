@@ -141,7 +141,6 @@ def test_screen_page_and_figure_show_the_stored_means(one_way: sim.Sweep) -> Non
 
 
 @pytest.mark.slow
-@pytest.mark.slow
 def test_effect_of_two_changes_names_both() -> None:
     vary = {"Japan.trust_in_us": [0.2, 0.8], "tariff": [0, 50]}
     sweep = sim.sweep("status_quo", vary=vary, replicates=4, sets=SHORT, workers=1)
@@ -167,6 +166,7 @@ def test_title_separates_its_two_sentences(one_way: sim.Sweep) -> None:
     assert re.match(r"US tariff: 0% to 50% \(baseline \S+\)\. [A-Z]", title)
 
 
+@pytest.mark.slow
 def test_summary_shows_the_picture_if_it_was_drawn(one_way: sim.Sweep) -> None:
     assert "](figures/response.png)" in render_sweep_summary(one_way.material, [Path("figures/response.png")])
     assert "response.png" not in render_sweep_summary(one_way.material)
@@ -350,3 +350,19 @@ def test_sweep_opens_with_what_its_scenario_does(path: str, label: str) -> None:
 def test_sweep_that_adds_a_policy_does_not_deny_it() -> None:
     sweep = sim.sweep("status_quo", vary={"tariff": [0, 30]}, replicates=2, until=2028, workers=1)
     assert "Before varying: No new policy begins." in str(sweep).splitlines()
+
+
+@pytest.mark.slow
+def test_labels_do_not_wrap_to_make_room_for_the_differences_between_scenarios() -> None:
+    vary = {"Japan.tariff": [35, 50]}
+    screen = lay_out(sim.sweep("status_quo", "asian_nato", vary=vary, replicates=4, sets=SHORT, workers=1).material)
+    assert len(read_cells(screen, "Holds out if challenged, %")) == 8
+    assert max(map(len, screen)) <= 80
+
+
+@pytest.mark.slow
+def test_pact_that_is_open_to_all_gets_one_sentence_on_membership() -> None:
+    pact = {"type": "formal_pact", "start": 2027, "invited": ["AUS", "JPN"], "open_to": ["all"]}
+    scenario = {"extends": "status_quo", "policies": [pact]}
+    sweep = sim.sweep(scenario, vary={"tariff": [0, 50]}, replicates=RUNS, sets=SHORT, workers=1)
+    assert " ".join(lay_out(sweep.material)).count("chance of being a pact member") == 1
