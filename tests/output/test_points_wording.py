@@ -1,11 +1,16 @@
-"""An explanation words its points and its main change plainly."""
+"""Screens word their points and their main change plainly."""
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 import pytest
 
+import sim
 from sim.common.utils.messages import format_points
 from sim.extras.web.endpoint import answer_explorer_request
+from sim.output.sweep.page import render_sweep_summary
+from sim.studies.sweeps.overview import CHANGES_TABLE
 
 
 @pytest.mark.parametrize(
@@ -25,3 +30,14 @@ def test_finding_names_the_main_change_after_a_colon() -> None:
     finding = answer["split"]["finding"]
     assert "offered" in str(finding["args"]["change"])
     assert finding["template"] == "{finding}. Main reason: {change}."
+
+
+@pytest.mark.slow
+def test_sweep_writes_one_point_in_the_singular() -> None:
+    size = {"replicates": 30, "until": 2028, "workers": 1}
+    results = sim.sweep("status_quo", "asian_nato", vary={"tariff": [0, 50]}, outcome="pact", **size).material
+    one_point = {"difference": 0.01, "ci_low": 0.009, "ci_high": 0.011}
+    tables = {name: results.frame(name).assign(**one_point) for name in (CHANGES_TABLE, "effects")}
+    text = render_sweep_summary(replace(results, tables={**results.tables, **tables}))
+    assert "by +1 point at 0%" in text
+    assert "1 points" not in text

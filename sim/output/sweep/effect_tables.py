@@ -54,7 +54,7 @@ def tabulate_main_effects(results: StudyResults, outcome: SweptOutcome, max_rows
         for effect in effects[:max_rows]:
             means = [effect.format_mean(end).removesuffix("%") for end in ("from", "to")]
             ends = [effect.levels[end].replace(" to ", "..") for end in ("from", "to")]
-            change = effect.format_difference(unit="")
+            change = effect.format_difference(with_unit=False)
             rows.append([f"{capitalize_first(effect.name)}: {ends[0]} vs. {ends[1]}", *means, change])
 
         notes = []

@@ -14,6 +14,7 @@ from sim.common.utils.formatting import (
     format_outcome_difference,
     format_outcome_value_pair,
 )
+from sim.common.utils.messages import format_points
 from sim.output.compare.answer.parts import UNCLEAR_MARK
 from sim.output.shared.phrases import is_identical_row
 from sim.output.sweep.labels import relabel_outcome
@@ -62,8 +63,8 @@ class SweepDimensionEffect:
         )
         return mean_from if end == "from" else mean_to
 
-    def format_difference(self, unit: str = " points") -> str:
-        """Format the effect and its interval, with enough decimals to tell it from zero. A percentage gets `unit`."""
+    def format_difference(self, *, with_unit: bool = True) -> str:
+        """Format the effect and its interval, with enough decimals to tell it from zero."""
         if is_identical_row(self.row):
             return IDENTICAL
         outcome = self.outcome
@@ -76,9 +77,9 @@ class SweepDimensionEffect:
                 break
             extra_decimals += 1
         mark = "" if self.row["clear"] else UNCLEAR_MARK
-        unit = unit if outcome.display == "percent" else ""
+        text = format_outcome_difference(outcome, difference, extra_decimals) + mark
         interval = format_interval(outcome, float(self.row["ci_low"]), float(self.row["ci_high"]), extra_decimals)
-        return f"{format_outcome_difference(outcome, difference, extra_decimals)}{mark}{unit} ({interval})"
+        return f"{format_points(text) if with_unit and outcome.display == 'percent' else text} ({interval})"
 
 
 def rank_effect_rows(results: StudyResults, rows: Sequence[Row]) -> list[SweepDimensionEffect]:

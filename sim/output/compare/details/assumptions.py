@@ -20,7 +20,7 @@ from sim.common.utils.formatting import (
     humanize_unit,
 )
 from sim.common.utils.markdown import Markdown, escape_markdown
-from sim.common.utils.messages import capitalize_first
+from sim.common.utils.messages import capitalize_first, format_points
 from sim.common.utils.page import Block
 from sim.common.utils.text_table import TextTable
 from sim.errors import SourceLocation
@@ -141,8 +141,8 @@ class KeyAssumptions:
         """Format a value of the result: a level, or a signed difference."""
         if self.is_level:
             return format_outcome_value(self.selected.outcome, value, self._extra_decimals)
-        unit = " points" if self.is_percentage and with_unit else ""
-        return format_outcome_difference(self.selected.outcome, value, self._extra_decimals) + unit
+        text = format_outcome_difference(self.selected.outcome, value, self._extra_decimals)
+        return format_points(text) if self.is_percentage and with_unit else text
 
     @property
     def _extra_decimals(self) -> int:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from sim.common.utils.formatting import MISSING_VALUE, format_count, format_percent, format_year
-from sim.common.utils.messages import capitalize_first
+from sim.common.utils.messages import capitalize_first, format_points
 from sim.common.utils.text_table import TextTable
 from sim.studies.analysis.results import Row, StudyResults
 
@@ -37,9 +37,10 @@ def tabulate_side_changes(results: StudyResults, scenario: str) -> TextTable:
     for towards in directions:
         headers += [results.insert_power_names(f"Towards {{{towards}}}"), "Median year"]
     margin = max(max(row["high"] - row["share"], row["share"] - row["low"]) for row in own_rows)
+    points = format_points(f"{100 * margin:.0f}")
     note = (
         f"Share of {format_count(int(own_rows[0]['worlds']), 'run')} in which the country ever holds a posture closer "
-        f"to that power than its first, to within {100 * margin:.0f} points (90% CI). The year is that of the first "
+        f"to that power than its first, to within {points} (90% CI). The year is that of the first "
         "such move. Conquests, and allies that join a pact, do not count."
     )
     title = " \N{RIGHTWARDS ARROW} ".join(map(results.scenario_title, shown))
