@@ -90,7 +90,8 @@ class SweptOutcome(ScopedOutcome):
     def rank_effects(self, results: StudyResults) -> list[SweepDimensionEffect]:
         """Return the effects of all dimensions that have a meaning: significant ones first, and then by size."""
         rows = [row for row in self.select_rows(results, "effects") if not self.is_void(results, row["scenario"])]
-        return rank_effect_rows(results, rows)
+        # A count of countries is a percentage of runs for one country.
+        return [replace(effect, outcome=self.outcome) for effect in rank_effect_rows(results, rows)]
 
     def list_scenarios(self, results: StudyResults) -> Sequence[str]:
         """Return the scenarios to show. An outcome of the pact omits those without a pact, unless all are."""

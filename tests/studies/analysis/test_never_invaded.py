@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import re
 from dataclasses import replace
 
 import pytest
@@ -26,7 +27,7 @@ def test_sweep_that_measures_the_risk_of_attack_keeps_the_conquest(tmp_path, cap
     assert run_cli_app(["results", str(study.path), "--outcome", "conquered.VNM"]) == 0
     screen = capsys.readouterr().out
     assert "Not modelled" not in screen
-    assert "100" in screen
+    assert re.search(r"0 vs. 10 +100 +100 ", screen)
 
 
 def test_study_from_before_expected_conquests_keeps_the_conquest():
