@@ -15,6 +15,9 @@ from sim.errors import SourceLocation
 from sim.extras.analyses.advice.lever_files import read_lever_file
 from sim.extras.analyses.advice.objectives import parse_goals_and_costs
 from sim.extras.analyses.tipping.parameters import parse_varied_parameter
+from sim.extras.classroom.deck_schema import GameRoundSchema
+from sim.extras.essays.loader import load_claim_experiments
+from sim.extras.web.explorer.publish import _build_published_urls
 from sim.policy.builtin import BUILTIN_TYPES
 from sim.scenario.comparison.input_warnings import describe_scenario_warnings
 from sim.scenario.comparison.study import load_and_harmonise_scenarios
@@ -65,7 +68,7 @@ def list_override_examples():
 
 def test_every_override_in_a_message_sets_its_number(evidence):
     examples = list_override_examples()
-    assert {"Japan.trust_in_us=0.4", "Japan.tariff=25", "tariff=0:50"} <= set(examples)
+    assert {"Japan.trust_in_us=0.3", "Japan.trust_in_us=0.4", "Japan.tariff=25", "tariff=0:50"} <= set(examples)
     for example in examples:
         numbers = [float(number) for number in example.partition("=")[2].split(":")]
         if len(numbers) == 1:
@@ -87,7 +90,7 @@ def test_example_of_a_policy_has_an_effect(policy_class):
 def test_example_of_a_new_country_starts_as_the_country_that_it_is_like():
     with pytest.raises(sim.InputError) as caught:
         load_scenario("status_quo", ["add+=France"])
-    definition = yaml.safe_load(str(caught.value).partition("as in ")[2].splitlines()[0])
+    definition = yaml.safe_load(str(caught.value).partition("posture, as in ")[2].splitlines()[0])
     values = EffectiveValues(load_scenario({"extends": "status_quo", **definition}))
     assert values.find_status("FRA") == values.find_status("AUS")
 
@@ -102,6 +105,8 @@ def test_example_of_a_new_country_starts_as_the_country_that_it_is_like():
         ("{start: 2026, end: 2045}", "horizon: %s", "horizon.end", 2045),
         ("1/12", "step: %s", "step", 1 / 12),
         ("[[country, trust_in_us], [Japan, 0.4]]", "country_table: %s", "countries.JPN.hub_trust", 0.4),
+        ("gdp", "country_table: [[country, %s], [Japan, 4000]]", "countries.JPN.gdp", 4000),
+        ("median_age", "country_table: [[country, %s], [Japan, 40]]", "countries.JPN.median_age", 40),
         ("0.3..0.5", "country_table: [[country, trust_in_us], [Japan, %s]]", "countries.JPN.hub_trust", 0.4),
     ],
 )
@@ -197,3 +202,38 @@ def test_goals_and_costs_are_understood(resolver):
         "lower trade_loss.mean of JPN",
         "lower effort.mean of JPN",
     ]
+
+
+@pytest.mark.parametrize(("example", "path"), [("law.heed", "heed"), ("law.deterrence", "deterrence")])
+def test_name_in_a_codebook_sets_its_coefficient(example, path):
+    scenario = load_scenario("status_quo", [f"{quote(example)}=1.5"])
+    assert get_numeric_scenario_setting(scenario, f"parameters.{path}") == 1.5
+
+
+def test_year_of_an_outcome_is_its_last(resolver):
+    with pytest.raises(sim.InputError) as caught:
+        resolver.resolve("crises@soon", SourceLocation("--outcome"))
+    example = str(caught.value).partition("year, as in ")[2]
+    assert resolver.resolve(example, SourceLocation("--outcome")).key == "crises.sum@2030"
+
+
+def test_years_of_a_round_are_its_first_and_last():
+    assert GameRoundSchema(years=yaml.safe_load(quote("[2027, 2029]")), title="A", text="B").years == [2027, 2029]
+
+
+@pytest.mark.slow
+def test_name_of_a_theory_is_accepted(evidence):
+    assert quote("T01") in load_claim_experiments(evidence)
+
+
+def test_address_of_a_page_places_its_picture():
+    urls = _build_published_urls(quote("https://example.org/explorer.html"), Path("explorer.png"))
+    assert "https://example.org/explorer.png" in str(urls)
+
+
+@pytest.mark.slow
+def test_address_of_a_scheduler_has_a_host_and_a_port():
+    """The address is only parsed."""
+    from distributed.comm.addressing import get_address_host_port
+
+    assert get_address_host_port(quote("tcp://10.0.0.1:8786")) == ("10.0.0.1", 8786)
