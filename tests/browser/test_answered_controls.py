@@ -83,6 +83,16 @@ def test_search_leads_with_the_tariff_on_the_named_country(explorer, language, w
     assert explorer.locator(".found button").first.text_content() == label
 
 
+def test_every_example_in_the_search_box_finds_something(explorer):
+    open_tab(explorer, "More")
+    box = explorer.get_by_role("searchbox")
+    examples = box.get_attribute("placeholder").rstrip("…").split(", ")
+    assert len(examples) == 3
+    for example in examples:
+        box.fill(example)
+        assert explorer.locator(".found button").count(), example
+
+
 def test_tariff_from_the_search_is_levied_on_that_country_alone(explorer):
     open_tab(explorer, "More")
     explorer.get_by_role("searchbox").fill("India tariff")

@@ -120,7 +120,7 @@ Refusal = Callable[..., list[str]]
         ("countries: {JPN: {gdp: '4,000'}}", "1:24: countries.JPN.gdp", "write 4000, or 4.000"),
         ("countries: {JPN: {hub_trust: '12,5 %'}}", "1:30: countries.JPN.hub_trust", "write 0.125"),
         ("flashpoints: {korea: {hazard: 10 %}}", "1:31: flashpoints.korea.hazard", "per year, not %"),
-        ("policies: [{type: tariff, start: 2027, change: 15 %}]", "1:48: policies[0].change", "15 for points"),
+        ("policies: [{type: tariff, start: 2027, change: 15 %}]", "1:48: policies[0].change", "write 15 points"),
         ("countries: {JPN: {hub_trust: '0,4'}}", "1:30: countries.JPN.hub_trust", "write 0.4"),
     ],
 )  # fmt: skip

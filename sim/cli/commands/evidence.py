@@ -14,6 +14,7 @@ from sim.cli.terminal import print_json, print_page, print_warnings, stdout_cons
 from sim.common.parsing.files import display_path
 from sim.common.schema.parameter_names import to_display_parameter_name
 from sim.common.utils.page import Block
+from sim.common.utils.quoting import format_shell_command
 from sim.common.utils.text_table import TextTable
 from sim.errors import EXIT_OK, InputError
 from sim.evidence.provenance import PROVENANCE_LEGEND, count_provenances, format_provenance_counts
@@ -159,8 +160,8 @@ def _copy_evidence_folder(seeds: Path | None, target: Path) -> tuple[dict[str, A
     except OSError as error:
         raise InputError.at(target, f"cannot be written: {describe_os_error(error)}") from None
     shown_path = display_path(target)
-    message = f"Created {shown_path}. Edit it, then run: pactsim --evidence {shown_path} run status_quo"
-    return {"ok": True, "folder": shown_path}, message
+    command = format_shell_command(["pactsim", "--evidence", shown_path, "run", "status_quo"])
+    return {"ok": True, "folder": shown_path}, f"Created {shown_path}. Edit it, then run: {command}"
 
 
 def _validate_evidence_editions(seeds: Path | None) -> tuple[dict[str, Any], str]:

@@ -137,9 +137,9 @@ def suggest_value_notation(value: Any, kind: ScalarKind, unit: str) -> str:
     if match := _DECIMAL_COMMA.fullmatch(text):
         before, after, percent_sign = match.groups()
         number = coerce_scalar(f"{before}.{after}{percent_sign}", kind, unit)
-        return f"write {number}"
+        return f"write {number}{percent_sign if is_percent_unit(unit) else ''}"
     if unit and (match := _PERCENTAGE.fullmatch(text)):
         if "points" in unit:
-            return f"write {match[1]} for points"
+            return f"write {match[1]} points"
         return f"its unit is {unit.replace('_', ' ')}, not %"
     return ""

@@ -106,8 +106,9 @@ def _is_year_within_year(test: ValueTest, condition: Condition, setting: Conditi
         "<=": f"year < {year + 1:g}",
         ">": f"year >= {year + 1:g}",
     }
+    meant = whole_year[symbol] if condition is test or symbol in ("<=", ">") else f"({whole_year[symbol]})"
     reading = f"year is {year:g} only in that year's first step, and {year + setting.step:g} in the next"
-    return Doubt(reading, f"for the whole year, write '{whole_year[symbol]}' instead of '{test}'")
+    return Doubt(reading, f"for the whole year, write '{meant}' instead of '{test}'")
 
 
 # --- Names ---
@@ -176,6 +177,8 @@ def _is_ally_without_members(test: ValueTest, condition: Condition, setting: Con
             return None
     member = ".".join(["member", *test.value.units])
     meant = f"{test} or {member}" if test.comparison.operator == "==" else f"{test} and not {member}"
+    if condition is not test:
+        meant = f"({meant})"
     return Doubt(
         "an ally that joins the pact has the posture pact, not ally", f"to count it as an ally, write '{meant}'"
     )

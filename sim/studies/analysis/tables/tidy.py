@@ -12,6 +12,7 @@ from sim.common.schema.tables import list_custom_country_columns
 from sim.common.storage.codebook import describe_parameter_column
 from sim.common.storage.studies import StoredStudy
 from sim.common.utils.formatting import format_count
+from sim.common.utils.quoting import format_shell_command
 from sim.studies.analysis.runs.samples import iter_outcome_samples
 from sim.studies.analysis.runs.stored_worlds import StoredWorldTrajectories
 from sim.studies.simulation.parameter_table import (
@@ -186,7 +187,7 @@ def _warn_of_missing_outcomes(study: StoredStudy) -> list[str]:
     if not missing:
         return []
     files = [record.file for record in study.manifest.levers if not set(missing).isdisjoint(record.types)]
-    options = " ".join(f"--levers {file}" for file in files)
+    options = " ".join(format_shell_command(["--levers", file]) for file in files)
     return [f"{', '.join(missing)}: omitted from the table {TIDY_TABLE}; to include it, add {options}"]
 
 

@@ -9,6 +9,7 @@ from typing import NamedTuple
 
 import numpy as np
 
+from sim.common.utils.quoting import format_shell_command
 from sim.extras.analyses.networks.io.context import NetworkReadContext, format_truncated_name_list
 from sim.extras.analyses.networks.io.pairs import (
     NetworkInputPairRecord,
@@ -98,7 +99,7 @@ def _choose_distance_or_propensity(context: NetworkReadContext, table: NetworkIn
         return "distance"
     column = table.columns.get("propensity", "")
     if "distan" in column.casefold():
-        advice = f"if they mean further apart, use --columns distance={column}"
+        advice = f"if they mean further apart, use {format_shell_command(['--columns', f'distance={column}'])}"
         context.add_note(table, f"higher values of '{column}' are read as closer; {advice}")
     return "propensity"
 
