@@ -6,6 +6,7 @@ The file is a scenario of the decisions made so far, with an extra `game` sectio
 from __future__ import annotations
 
 import os
+import re
 import secrets
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
@@ -163,8 +164,10 @@ def initialize_classroom_game(path: Path, game: SaveFileGameSection) -> Restored
 
 def render_game_save_file(path: Path, game: SaveFileGameSection, snapshot: RoundSnapshot) -> bytes:
     """Return the content of a game's save file."""
+    # The file moves between computers, and every shell reads double quotes.
+    name = path.name if re.fullmatch(r"[\w.-]+", path.name) else f'"{path.name}"'
     text = (
-        FILE_HEADER.format(name=path.name)
+        FILE_HEADER.format(name=name)
         + VERSION_LINE.format(version=program_version())
         + FORMAT_COMMENT
         + snapshot.scenario

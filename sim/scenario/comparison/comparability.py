@@ -17,12 +17,15 @@ def check_scenarios_comparable(scenarios: Sequence[Scenario]) -> None:
         raise InputError(InputProblem(SourceLocation(name), "", message) for name in repeated)
 
 
-def check_same_scope(scenarios: Sequence[Scenario], *, allow_other_steps: bool = False) -> None:
-    """Raise `InputError` unless the scenarios have the same years, time step, great powers and countries."""
+def check_same_scope(scenarios: Sequence[Scenario], *, allow_other_steps: bool = False, in_file: bool = False) -> None:
+    """Raise `InputError` unless the scenarios have the same years, time step, great powers and countries.
+
+    With `in_file`, the advice is what to write in the second scenario's file, for callers without `--until` or `--set`.
+    """
     have_same_years = len({(scenario.start, scenario.end) for scenario in scenarios}) == 1
-    if not (allow_other_steps and have_same_years) and (problem := _find_period_mismatch(scenarios)):
+    if not (allow_other_steps and have_same_years) and (problem := _find_period_mismatch(scenarios, in_file)):
         raise InputError([problem])
-    if problems := list(_iter_actor_mismatches(scenarios)):
+    if problems := list(_iter_actor_mismatches(scenarios, in_file)):
         raise InputError(problems)
 
 
@@ -53,8 +56,11 @@ def check_same_flashpoints(scenarios: Sequence[Scenario]) -> None:
         raise InputError(problems)
 
 
-def _iter_actor_mismatches(scenarios: Sequence[Scenario]) -> Iterator[InputProblem]:
+def _iter_actor_mismatches(scenarios: Sequence[Scenario], in_file: bool) -> Iterator[InputProblem]:
     baseline = scenarios[0]
+    advice = "use --set add+=CODE or --set drop+=CODE"
+    if in_file:
+        advice = f"write include: [{', '.join(baseline.include)}] in place of its own choice"
     for scenario in scenarios[1:]:
         location = SourceLocation(scenario.name)
         if scenario.roles != baseline.roles:
@@ -63,12 +69,12 @@ def _iter_actor_mismatches(scenarios: Sequence[Scenario]) -> Iterator[InputProbl
         elif unmatched := set(scenario.include) ^ set(baseline.include):
             message = (
                 f"has different countries from '{baseline.name}' ({', '.join(sorted(unmatched))}); compared scenarios "
-                "must have the same countries: use --set add+=CODE or --set drop+=CODE"
+                f"must have the same countries: {advice}"
             )
             yield InputProblem(location, "include", message)
 
 
-def _find_period_mismatch(scenarios: Sequence[Scenario]) -> InputProblem | None:
+def _find_period_mismatch(scenarios: Sequence[Scenario], in_file: bool) -> InputProblem | None:
     """Return a problem that lists each scenario's period, or None if all have the same years and time step."""
     names_by_period: dict[str, list[str]] = {}
     for scenario in scenarios:
@@ -86,10 +92,14 @@ def _find_period_mismatch(scenarios: Sequence[Scenario]) -> InputProblem | None:
     if len({scenario.start for scenario in scenarios}) == 1:
         ends = {scenario.end for scenario in scenarios}
         steps = {scenario.step for scenario in scenarios}
-        if len(ends) > 1:
+        if len(ends) > 1 and in_file:
+            message += f"; write horizon: {scenarios[0].end} in the scenario's file"
+        elif len(ends) > 1:
             message += (
                 f"; use --until {max(ends)} to lengthen the shorter, or --until {min(ends)} to shorten the longer"
             )
-        if len(steps) > 1:
+        if len(steps) > 1 and in_file:
+            message += f"; write step: {scenarios[0].step:g} in the scenario's file"
+        elif len(steps) > 1:
             message += f"; use --set step={min(steps):g} to give all the same step"
     return InputProblem(SourceLocation("scenarios"), "", message)
