@@ -83,14 +83,19 @@ def test_search_leads_with_the_tariff_on_the_named_country(explorer, language, w
     assert explorer.locator(".found button").first.text_content() == label
 
 
-def test_every_example_in_the_search_box_finds_something(explorer):
+@pytest.mark.parametrize("language", ["en", "ja", "ko", "zh"])
+def test_every_example_in_the_search_box_finds_something(explorer, language):
+    meanings = ["embargo", "nuclear", "countries.VNM.hub_trust"]
     open_tab(explorer, "More")
+    explorer.locator("#language").select_option(language)
     box = explorer.get_by_role("searchbox")
-    examples = box.get_attribute("placeholder").rstrip("…").split(", ")
-    assert len(examples) == 3
-    for example in examples:
+    examples = re.split(", |、", box.get_attribute("placeholder").rstrip("…"))
+    assert (language == "en") == examples[0].isascii()
+    for example, meaning in zip(examples, meanings, strict=True):
+        box.fill(meaning)  # English names are found in every language
+        meant = explorer.locator(".found button").all_text_contents()
         box.fill(example)
-        assert explorer.locator(".found button").count(), example
+        assert explorer.locator(".found button").first.text_content() in meant, example
 
 
 def test_tariff_from_the_search_is_levied_on_that_country_alone(explorer):

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import math
 import re
 from datetime import date
 from pathlib import Path
@@ -9,9 +10,15 @@ from pathlib import Path
 import pytest
 
 import sim
+from sim.common.parsing.csv_reader import InputTable
+from sim.evidence.retired import load_retired_coefficients
 from sim.scenario.comparison.collection import describe_unread_subfolders, expand_collection
+from sim.scenario.comparison.comparability import check_same_scope
 from sim.scenario.comparison.input_warnings import describe_scenario_warnings
+from sim.scenario.comparison.study import load_and_harmonise_scenarios
+from sim.scenario.effective import EffectiveValues
 from sim.scenario.loader import load_scenario
+from sim.scenario.names.country_resolvers import build_scenario_resolver
 from sim.scenario.names.lookup import get_numeric_scenario_setting
 from sim.scenario.reactions import build_reaction_schedule
 from sim.scenario.schedule import build_time_grid
@@ -22,6 +29,7 @@ from sim.studies.sweeps.reading.loader import load_scenario_sweep
 JAPAN = "countries:\n  Japan:\n    %s"
 TARIFF = "policies:\n  - type: tariff\n    change: 25\n    %s"
 TABLE = "country_table:\n  - [country, trust_in_us]\n  %s"
+TABLE_OF = "country_table: [[country, %s], [Japan, %s]]"
 TRUST = "countries.JPN.hub_trust"
 EXPORTS = "countries.JPN.export_share_challenger"
 
@@ -173,6 +181,9 @@ def test_override_includes_the_country_of_a_row():
         ("war.South Korea", "war.South Korea", r"write '(war\.\w+)'", "war.korea"),
         ("war.KOR", "war.KOR", r"this meaning, '(.*)'", "war.KOR >= 1"),
         ("nuclear.allies", "nuclear.allies", r"all of them, write '(.*?)'", "nuclear.allies == 100%"),
+        ("nuclear.allies", "nuclear.allies", r"for any, '(.*?)'", "nuclear.allies > 0%"),
+        ("posture == ally or pact", "pact", r"this meaning, '(.*?)'", "posture == ally or pact_in_force"),
+        ("year > 2030", "year > 2030", r"write '(.*?)'", "year >= 2031"),
         ("posture == ally or pact", "pact", r"write '(member)'", "posture == ally or member"),
         ("posture == ally", "posture == ally", r"an ally, write '(.*)'", "posture == ally or member"),
         ("posture == ally and war", "posture == ally", r"write '(.*)'", "(posture == ally or member) and war"),
@@ -252,3 +263,157 @@ def test_sizes_of_a_sobol_design_are_accepted():
         SweepDesign(type="sobol", points=100)
     sizes = re.search(r"as 'points', such as (\d+) or (\d+)", str(caught.value)).groups()
     assert [SweepDesign(type="sobol", points=int(size)).points for size in sizes] == [64, 128]
+
+
+def test_range_in_place_of_a_date_has_its_ends():
+    (spelling,) = find_advice(r"write a range as (\S+),", TABLE_OF % ("defence_effort", "1-Feb"))
+    written = JAPAN % "what_if: {defence_effort: {low: 1, value: 1.5, high: 2}}"
+    assert load(TABLE_OF % ("defence_effort", spelling)).countries == load(written).countries
+
+
+@pytest.mark.parametrize(
+    ("typed", "pattern", "numbers"),
+    [
+        ("1.250", r"may mean .*; write (\S+), or (\S+)", [1250, 1.25]),
+        ("1,250", r"may mean .*; write (\S+), or (\S+)", [1250, 1.25]),
+        ("25%", r"may mean (\S+) or (\S+); write one", [0.25, 25]),
+    ],
+)
+def test_readings_of_a_cell_give_their_numbers(typed, pattern, numbers):
+    def read_cell(cell):
+        Path("table.csv").write_text(f"name;change\nJapan;{cell}\n", encoding="utf-8")
+        table = InputTable(Path("table.csv"))
+        (text,) = table.read_column("change", "percentage_points")
+        table.raise_if_invalid()
+        return float(text)
+
+    with pytest.raises(sim.InputError) as caught:
+        read_cell(typed)
+    assert [read_cell(spelling) for spelling in re.search(pattern, str(caught.value)).groups()] == numbers
+
+
+@pytest.mark.parametrize(("header", "pattern"), [("year", r"call it ('#year')"), ("''", r"call it ('notes')")])
+def test_header_turns_a_column_into_a_remark(header, pattern):
+    entry = TABLE_OF % ("trust_in_us, %s", "0.4, 2030")
+    scenario = load(entry % find_advice(pattern, entry % header))
+    assert scenario.countries == load(JAPAN % "trust_in_us: 0.4").countries
+
+
+def test_override_in_place_of_a_cell_adds_to_the_value():
+    (override,) = find_advice(r"and --set (\S+) adds", TABLE_OF % ("trust_in_us", "+=0.1"))
+    override = override.replace("COUNTRY", "Japan").replace("NUMBER", "0.1")
+    assert get_numeric_scenario_setting(load(JAPAN % "trust_in_us: 0.3", [override]), TRUST) == pytest.approx(0.4)
+
+
+def test_spellings_of_a_small_change_give_their_numbers():
+    text, override = JAPAN % "working_age_change: -10", "Japan.working_age_change-=%s"
+    spellings = find_advice(r"write (\S+) for 30 points, or (\S+)", text, [override % 0.3])
+    path = "countries.JPN.working_age_change"
+    pasted = [get_numeric_scenario_setting(load(text, [override % spelling]), path) for spelling in spellings]
+    assert pasted == pytest.approx([-40, -10.3])
+
+
+def test_entry_with_an_id_changes_the_inherited_strength():
+    parent = "chinese_coercion"
+    (entry,) = find_advice(r"change it with ({.*})", "policies: [{type: coercion, strength: 2}]", parent=parent)
+    (coercion,) = load(f"policies: [{entry.replace('...', '2')}]", parent=parent).policies
+    assert (coercion.type, coercion.start, coercion.strength) == ("coercion", 2027, 2)
+
+
+def test_entry_with_an_id_changes_the_inherited_pact():
+    second = "policies: [{type: formal_pact, id: wider, invited: [JPN, KOR]}]"
+    entry, field = find_advice(r"change it with ({.*}), and list .* under '(\w+)'", second)
+    (pact,) = load(f"policies: [{entry.replace('...', f'{field}: [KOR]')}]").policies
+    assert (pact.invited, pact.open_to, pact.preparedness) == (("AUS", "JPN", "PHL"), ("KOR",), 0.6)
+
+
+def test_entry_removes_the_inherited_pact():
+    (field,) = find_advice(r"only its 'id' and '(.*)'", "policies: [{id: pact, remove: true, quorum: 2}]")
+    assert not load(f"policies: [{{id: pact, {field}}}]").policies
+
+
+def test_last_year_of_a_step_keeps_two_tariffs_apart():
+    entry = "policies: [{type: tariff, change: 10, start: 2027, end: %s}, {type: tariff, change: 20, start: 2030}]"
+    scenario = load(entry % find_advice(r"let the earlier policy end in (\d+)", entry % 2030))
+    assert [policy.span[:2] for policy in scenario.policies[1:]] == [(2027, 2030), (2030, math.inf)]
+    assert list_notes(scenario) == []
+
+
+def test_switch_gives_a_coefficient_its_effect():
+    entry = "parameters: {member_trust: 0.9, %s: %s}"
+    setting = find_advice(r"to change that, set (\w+) to (\d)", entry % ("mutual_defence", 0))
+    assert list_notes(load(entry % setting)) == []
+
+
+def test_key_selects_the_countries():
+    (key,) = find_advice(r"simulated, write '(\w+)' instead", "countries: [AUS, JPN, PHL]")
+    assert list(load(f"{key}: [AUS, JPN, PHL]").include) == ["AUS", "JPN", "PHL"]
+
+
+@pytest.mark.slow
+def test_editions_start_in_their_years():
+    key, years = find_advice(r"write '(\w+)' \((.*?)\)", "horizon: {start: 1990, end: 2010}", parent="status_quo")
+    assert load(f"{key}: 1990\nhorizon: {{start: 1990, end: 2010}}", parent="status_quo").data_year == 1990
+    assert [load_scenario({key: int(year)}).start for year in years.split(", ")] == [1951, 1970, 1990, 2000, 2015]
+
+
+def test_postures_in_place_of_membership_are_taken():
+    entry = JAPAN % "posture: %s"
+    (names,) = find_advice(r"has no pact; use (.*)", entry % "pact", parent="status_quo")
+    scenarios = [load(entry % name, parent="status_quo") for name in names.split(", ")]
+    postures = [EffectiveValues(scenario).find_status("JPN")[0] for scenario in scenarios]
+    assert postures == ["accommodate", "hedge", "network", "ally"]
+
+
+def test_postures_without_a_treaty_can_be_decided():
+    entry = "policies: [{type: decision, start: 2035, country: JPN, posture: %s}]"
+    (names,) = find_advice(r"has ended; use (.*)", entry % "ally", parent="hub_exit")
+    postures = [load(entry % name, parent="hub_exit").policies[-1].posture for name in names.split(", ")]
+    assert postures == ["accommodate", "hedge", "network"]
+
+
+def test_replacements_of_retired_coefficients_can_be_set():
+    advice = " ".join(retired.advice for retired in load_retired_coefficients().values())
+    paths = set(re.findall(r"use (parameters\.\w+)", advice))
+    assert "parameters.gifts" in paths
+    scenario = load(sets=[f"{path}*=0.9" for path in paths])
+    assert {f"parameters.{name}" for name in scenario.parameters} == paths
+
+
+@pytest.mark.parametrize(
+    ("other", "pattern"),
+    [("status_quo", r"give (\S+) in place of status_quo"), ("hub_exit", r"a file beside it that has '(.*?)'")],
+)
+def test_own_file_is_used_on_both_sides(evidence, other, pattern):
+    Path("own").mkdir()
+    Path("own/status_quo.yaml").write_text(JAPAN % "trust_in_us: 0.2", encoding="utf-8")
+    Path("own/idea.yaml").write_text(f"extends: status_quo\n{TARIFF % ''}", encoding="utf-8")
+    with pytest.raises(sim.InputError) as caught:
+        load_and_harmonise_scenarios([other, "own/idea.yaml"], (), evidence)
+    baseline = re.search(pattern, str(caught.value))[1]
+    if baseline.startswith("extends:"):
+        Path("own/base.yaml").write_text(baseline, encoding="utf-8")
+        baseline = "own/base.yaml"
+    scenarios = load_and_harmonise_scenarios([baseline, "own/idea.yaml"], (), evidence)
+    assert [get_numeric_scenario_setting(scenario, TRUST) for scenario in scenarios] == [0.2, 0.2]
+    assert len(scenarios[0].policies) == len(load(parent=other).policies)
+
+
+@pytest.mark.parametrize(("pattern", "count"), [(r"use --set (\S+) or", 3), (r"or --set (\S+)", 2)])
+def test_override_gives_two_scenarios_the_same_countries(evidence, pattern, count):
+    def load_both(*sets):
+        files = [{"extends": "status_quo", "include": codes} for codes in (["JPN", "KOR"], ["JPN", "KOR", "AUS"])]
+        scenarios = load_and_harmonise_scenarios(files, sets, evidence)
+        check_same_scope(scenarios)
+        return scenarios
+
+    with pytest.raises(sim.InputError) as caught:
+        load_both()
+    override = re.search(pattern, str(caught.value))[1].replace("CODE", "AUS")
+    assert [len(scenario.include) for scenario in load_both(override)] == [count, count]
+
+
+def test_override_makes_a_country_known():
+    reason, _ = build_scenario_resolver(load()).explain("Mongolia")
+    override = re.search(r"add it with --set (\S+)", reason)[1]
+    assert build_scenario_resolver(load(sets=[override])).find_country("Mongolia") == "MNG"

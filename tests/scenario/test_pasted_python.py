@@ -4,12 +4,14 @@ from __future__ import annotations
 
 import re
 import textwrap
+from pathlib import Path
 
 import mesa
 import numpy as np
 import pytest
 
 import sim
+from sim.cli import main
 from sim.common.schema.outcomes.catalogue import get_custom_outcomes
 from sim.extras.web.endpoint import _format_assumptions_as_overrides
 from sim.model.country import CountryRules
@@ -26,7 +28,7 @@ pytestmark = pytest.mark.usefixtures("without_summaries")
 
 def find_advice(pattern, function, *arguments, **options):
     """Return the parts of a call's error that a pattern captures."""
-    with pytest.raises((sim.InputError, sim.RunFailed, AttributeError, TypeError, ValueError)) as caught:
+    with pytest.raises((sim.InputError, sim.RunFailed, AttributeError, RuntimeError, TypeError, ValueError)) as caught:
         function(*arguments, **options)
     match = re.search(pattern, str(caught.value))
     assert match, caught.value
@@ -107,6 +109,45 @@ def test_calls_compare_scenarios_or_rules():
     assert eval(call, {"sim": sim, "study": compared}).axes
 
 
+@pytest.fixture
+def ideas(tmp_path, monkeypatch):
+    """Work beside a folder of two scenarios, and return a pattern for them."""
+    monkeypatch.chdir(tmp_path)
+    Path("my ideas").mkdir()
+    for name, change in (("low", 10), ("high", 30)):
+        text = f"extends: status_quo\npolicies: [{{type: tariff, change: {change}}}]"
+        Path(f"my ideas/{name}.yaml").write_text(text, encoding="utf-8")
+    return "my ideas/*.yaml"
+
+
+@pytest.mark.slow
+def test_call_simulates_every_scenario_of_a_pattern(ideas):
+    (call,) = find_advice(r"to simulate them, call (sim.compare\(.*)\)", sim.run, ideas)
+    assert sorted(eval(f"{call}, **QUICK)").scenarios) == ["high", "low", "status_quo"]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("function", "scenarios"),
+    [("run", ["status_quo"]), ("compare", ["status_quo", "my ideas/*.yaml"])],
+)
+def test_call_repeats_a_study_with_a_custom_rule(ideas, capsys, function, scenarios):
+    study = getattr(sim, function)(*scenarios, country=Hedging, **QUICK)
+    assert main(["run", "--from", str(study.to_folder(figures=False))]) == 2
+    call = re.search(r"repeat it from Python: (.*\))", " ".join(capsys.readouterr().err.split()))[1]
+    repeated = eval(call.replace("...", "*scenarios, **QUICK"))
+    assert repeated.table("countries").equals(study.table("countries"))
+    assert set(repeated.table("countries").query("year == 2028 and country == 'JPN'")["posture"]) == {"hedge"}
+
+
+def test_argument_keeps_the_seed_of_a_scenario(tmp_path, caplog):
+    scenario = tmp_path / "mine.yaml"
+    scenario.write_text("extends: status_quo\nseed: 5", encoding="utf-8")
+    sim.PactModel(scenario)
+    argument = re.search(r"pass (\S+) to keep it", caplog.text)[1]
+    assert sim.PactModel(scenario, **read_keywords(argument)).seed == 5
+
+
 @pytest.mark.slow
 def test_scenario_in_a_list_is_not_taken_apart():
     scenario = sim.load_scenario("status_quo", SHORT)
@@ -171,6 +212,58 @@ def test_assignment_moves_the_computed_value(unchanged, computed, example, value
     find_advice(f"`{example}`", setattr, japan, computed, 1)
     setattr(japan, example, value)
     assert np.sign(float(read_last_year(model, computed)) - float(getattr(unchanged, computed))) == sign
+
+
+@pytest.mark.parametrize(
+    ("name", "example", "value", "column", "sign"),
+    [
+        ("added_age", "median_age", 70, "median_age", 1),
+        ("challenger_share", "export_share_challenger", 50, "exports_challenger", 1),
+        ("reputation", "trust", 0.05, "trust", -1),
+        ("troops", "hub_troops", 0, "hub_forces", -1),
+        ("defence_spending", "defence_effort", 10, "effort", 1),
+        ("population", "working_age_change", -50, "workforce", -1),
+        ("trade", "trade_dependence", 50, "exports_challenger", 1),
+        ("trade", "trade_dependence_us", 50, "exports_hub", 1),
+    ],
+)
+def test_assignment_in_place_of_another_moves_its_column(unchanged, name, example, value, column, sign):
+    model = make_model()
+    find_advice(f"`{example}`", setattr, model.country("Japan"), name, 1)
+    setattr(model.country("Japan"), example, value)
+    assert np.sign(read_last_year(model, column) - getattr(unchanged, column)) == sign
+
+
+def test_every_state_that_is_offered_can_be_assigned():
+    values = {"trust": 0.1, "effort": 5, "alarm": 0.9, "government": -0.5, "armed": True, "breach": 0.5}
+    values |= {"posture": "hedge", "treaty": False, "fallen": True}
+    japan = make_model().country("Japan")
+    (names,) = find_advice(r"assign a parameter or one of (.*?)\.", setattr, japan, "sanction", 1)
+    assert set(names.split(", ")) == set(values)
+    for name, value in values.items():
+        setattr(japan, name, value)
+        assert getattr(japan, name) == value
+
+
+def test_assignment_in_place_of_a_removal_conquers_the_country():
+    model = make_model()
+    (statement,) = find_advice(r"assign `(fallen = True)`", model.country("Japan").remove)
+    exec(f"model.country('Japan').{statement}")
+    assert read_last_year(model, "posture") == "conquered"
+
+
+def test_assignment_in_place_of_a_class_attribute_sets_the_parameter():
+    (target,) = find_advice(r"assign `(self.\w+)` in", make_model, country=define_rule("hub_troops = 0"))
+    for method in ("__init__(self, *args): super().__init__(*args);", "step(self):"):
+        assert read_last_year(make_model(country=define_rule(f"def {method} {target} = 7")), "hub_troops") == 7
+
+
+def test_calls_double_the_output(unchanged):
+    model = make_model()
+    japan = model.country("Japan")
+    for call in find_advice(r"call (set_parameter\(.*?\)) and (set_parameter\(.*?\))", setattr, japan, "output", 1):
+        eval(f"japan.{call}", {"japan": japan, "value": 2 * japan.get_parameter(call.split('"')[1])})
+    assert read_last_year(model, "output") == pytest.approx(2 * unchanged.output, rel=0.02)
 
 
 def test_trust_moves_deterrence(unchanged):
