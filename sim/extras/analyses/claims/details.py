@@ -11,6 +11,7 @@ import yaml
 
 from sim.common.schema.labels import replace_roles_with_power_names
 from sim.common.utils.formatting import format_outcome_value, format_percent, format_signed
+from sim.common.utils.quoting import format_shell_command
 from sim.common.utils.text_table import TextTable
 from sim.evidence.loader import Evidence
 from sim.evidence.records import EssayClaim
@@ -25,6 +26,7 @@ from sim.extras.essays.speakers import get_claim_author_and_text
 from sim.output.shared.holds import describe_scenario_holds
 from sim.scenario.names.power_metadata import build_great_power_metadata
 from sim.studies.analysis.uncertainty.correlations import centred_unit_length_ranks, min_significant_correlation
+from sim.studies.simulation.provenance import list_evidence_option
 
 _MAX_CORRELATIONS = 5
 
@@ -64,9 +66,10 @@ def describe_tested_claim(judged: ExperimentWithVerdict, scoreboard: ClaimScoreb
 
     names = [arm.scenario_name or "" for arm in experiment.arms]
     if all(names):
-        command = "compare" if experiment.without else "run"
-        options = f"--replicates {scoreboard.runs.replicates} --seed {scoreboard.seed}"
-        blocks.append(f"To repeat it by hand: pactsim {command} {' '.join(names)} {options}")
+        command = ["pactsim", "compare" if experiment.without else "run", *names]
+        command += ["--replicates", str(scoreboard.runs.replicates), "--seed", str(scoreboard.seed)]
+        command += list_evidence_option(scoreboard.evidence)
+        blocks.append(f"To repeat it by hand: {format_shell_command(command)}")
     return [*blocks, f"Stated in {experiment.address}"]
 
 
