@@ -2,26 +2,37 @@
 
 from __future__ import annotations
 
+import html
 import json
 import re
 import shlex
+import shutil
+import signal
 from pathlib import Path
 
 import pandas as pd
 import pytest
 import yaml
 
+import sim
+from sim.api.reporter import LoggingProgressReporter
 from sim.cli.app import load_cli_command
 from sim.errors import InputError
 from sim.extras.analyses.advice.lever_files import read_lever_file
 from sim.extras.analyses.advice.objectives import parse_goals_and_costs
 from sim.extras.analyses.networks.io.loader import NetworkFileLoader
 from sim.extras.analyses.tipping.experiment import build_experiment
+from sim.output.sweep.page import render_sweep_summary
+from sim.pipeline.commands.selection import select_scenarios
+from sim.pipeline.question import QuestionSession
 from sim.policy.builtin import BUILTIN_TYPES
 from sim.scenario.loader import load_scenario
+from sim.studies.analysis.loader import load_stored_study_results
 from sim.studies.analysis.outcome_resolvers import build_scenario_outcome_resolver
+from sim.studies.sweeps.execution.checkpoint import SweepCheckpoint
 
 QUICK = "--runs 2 --until 2028 --workers 1 --no-figures"
+SERIAL = "--workers 1 --no-figures"
 
 pytestmark = pytest.mark.usefixtures("run_cli", "without_summaries")
 
@@ -48,8 +59,8 @@ def write(name, *lines):
 def run(run_cli):
     """A function that runs a line as a shell splits it, and checks its exit code."""
 
-    def run_line(line, code=0):
-        result = run_cli(*shlex.split(line.removeprefix("pactsim ")))
+    def run_line(line, code=0, **options):
+        result = run_cli(*shlex.split(line.removeprefix("pactsim ")), **options)
         assert result.code == code, f"{line}\n{result.err}"
         return result
 
@@ -58,6 +69,10 @@ def run(run_cli):
 
 def read_manifest(result):
     return json.loads(Path(json.loads(result.out)["path"], "manifest.json").read_text("utf-8"))
+
+
+def open_study(result):
+    return sim.open_study(json.loads(result.out)["path"])
 
 
 # --- Networks ---
@@ -223,7 +238,7 @@ def test_option_makes_two_scenarios_comparable(run, first, second, pattern, sett
 @pytest.mark.parametrize(
     ("line", "pattern"),
     [
-        ("add: [MNG]", r"other countries: add (--set add\+=\w+)"),
+        ("add: [MNG, LAO]", r"other countries: add (--set add\+=[\w,]+)"),
         ("horizon: 2028", r"not 2027: add (--until \d+)"),
         ("step: 1/3", r"another time step: add (--set step=[\d./]*\d)"),
     ],
@@ -237,6 +252,17 @@ def test_option_brings_a_skipped_scenario_into_a_ranking(run, line, pattern):
     first = run(command)
     manifest = read_manifest(run(f"{command} {find(pattern, first.err + first.out)} --json"))
     assert sorted(manifest["scenarios"]) == ["base", "odd", "usual"]
+
+
+@pytest.mark.release
+@pytest.mark.parametrize(("setting", "value"), [("seed", 5), ("draws", "central"), ("replicates", 3)])
+def test_option_brings_a_file_with_other_runs_into_the_ranking_of_all(run, setting, value):
+    Path("scenarios").mkdir()
+    write("scenarios/mine.yaml", "extends: asian_nato", f"{setting}: {value}")
+    _, skipped = select_scenarios(QuestionSession(LoggingProgressReporter(False)), [], include_all=True)
+    option = find(r"other runs: add (.*)", skipped["mine"])
+    scenarios = read_manifest(run(f"compare --all --runs 2 --until 2027 {SERIAL} {option} --json"))["scenarios"]
+    assert [scenarios[name][setting] for name in ("status_quo", "mine")] == [value, value]
 
 
 @pytest.mark.parametrize("kind", BUILTIN_TYPES, ids=lambda kind: kind.__name__)
@@ -310,3 +336,317 @@ def test_option_explains_one_flashpoint(run):
 @pytest.mark.slow
 def test_quantity_in_the_codebook_is_in_its_table(compared):
     assert "theatre.pact_in_force" in set(pd.read_parquet(compared.folder / "tables" / "paths.parquet")["quantity"])
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("command", "code", "pattern"),
+    [
+        ("explain status_quo Laos", 2, r"add it with (--set \S+)"),
+        ("sweep uncertain.yaml", 2, r"add it with (--set \S+)"),
+        ("compare status_quo dropped.yaml", 0, r"to include LAO, use (--set \S+)"),
+        ("run status_quo --set Laos.trust_in_us=0.9 --set drop+=Laos", 0, r"To simulate LAO, add (--set \S+)\."),
+        ("sweep status_quo --vary Laos.tariff=0,50 --set drop+=Laos", 0, r"To simulate LAO, add (--set \S+)\."),
+    ],
+)
+def test_option_adds_the_missing_country(run, command, code, pattern):
+    design = "design: {type: latin_hypercube, points: 2}"
+    write("uncertain.yaml", "base: status_quo", "uncertainties: {countries.LAO.hub_trust: evidence}", design)
+    write("dropped.yaml", "extends: status_quo", "countries: {LAO: {trust_in_us: 0.9}}", "drop: [LAO]")
+    first = run(f"{command} {QUICK}", code)
+    result = run(f"{command} {QUICK} {find(pattern, first.err + first.out)} --json")
+    assert {"LAO" in scenario["include"] for scenario in read_manifest(result)["scenarios"].values()} == {True}
+    assert "not included" not in result.err
+
+
+def test_option_adds_a_country_to_the_list(run):
+    screen = run("countries").out
+    assert "Brunei" not in screen
+    assert "Brunei" in run(f"countries {find(r'Not in this scenario: .*? [(](--set add.=BRN)', screen)}").out
+
+
+@pytest.mark.slow
+def test_option_selects_countries_in_place_of_a_table(run):
+    option = find(r"outcomes, use (.*)", run(f"run status_quo --countries 'Japan,South Korea' {QUICK}", code=2).err)
+    screen = run(f"run status_quo {option} {QUICK}").out
+    assert [name for name in ("Japan", "South Korea", "Thailand") if name in screen] == ["Japan", "South Korea"]
+
+
+@pytest.mark.slow
+def test_command_compares_an_edited_table(run):
+    command = find(r"before and after: (.*)", run("countries -o 'my table.csv'").out)
+    write("my table.csv", "country,trust_in_us", "Japan,0.9")
+    before, after = read_manifest(run(f"{command} {QUICK} --json"))["scenarios"].values()
+    assert ("JPN" in before["countries"], after["countries"]["JPN"]["hub_trust"]) == (False, 0.9)
+
+
+def test_commands_check_a_copy_and_a_plugin(run):
+    assert "Asian NATO" in run(find(r"then run: (.*)", run("new 'my copy.yaml' --copy asian_nato").out)).out
+    write("my outcomes.py", "raise ValueError('it was loaded')")
+    command = find(r"uses it: (.*)", run("check 'my outcomes.py'", code=2).err)
+    assert "it was loaded" in run(command.replace("SCENARIO", "status_quo"), code=2).err
+
+
+@pytest.mark.slow
+def test_sweep_on_the_page_of_a_policy_runs_from_zero_to_its_example(run):
+    n_sweeps = 0
+    for kind in BUILTIN_TYPES:
+        example = yaml.safe_load(kind.example)
+        for command in re.findall(r"pactsim sweep .*", run(f"levers {example['type']}").out):
+            ((path, values),) = open_study(run(f"{command} {QUICK} --json")).table("points").filter(like=".").items()
+            (written,) = load_scenario({"extends": "status_quo", "policies": [example]}).policies
+            assert list(values) == [0, getattr(written, path.rpartition(".")[2])], command
+            n_sweeps += 1
+    assert n_sweeps
+
+
+@pytest.mark.slow
+def test_intervention_gives_its_share_of_runs(run):
+    command = f"explain asian_nato Japan --runs 20 --until 2028 {SERIAL}"
+    rows = re.findall(r"(\d+%)\n +(--set .*)", run(command).out)
+    assert rows
+    for share, options in rows:
+        assert find(r"willing to sign the pact in (\S+) of runs", run(f"{command} {options}").out) == share
+
+
+@pytest.mark.slow
+def test_options_make_a_sweep_measure_an_outcome(run):
+    command = f"sweep status_quo --vary tariff=0,50 {QUICK}"
+    run(command)
+    option = find(r"run it again with (--outcome [\w.@]+)", run("results latest --outcome 'trust of India'", 2).err)
+    run(f"{command} {option}")
+    screen = run("results latest --outcome 'trust of India'").out
+    assert "India" in screen
+    option = find(r"For a single year, sweep with (--outcome \S+)", screen)
+    assert "trust.end" in option
+    run(f"{command} {option}")
+    assert re.search(r"trust\.end.* in 2028", " ".join(run(f"results latest {option}").out.split()))
+
+
+@pytest.mark.slow
+def test_option_gives_a_ranking_its_yearly_tables(run):
+    Path("ideas").mkdir()
+    for change in (10, 20):
+        write(f"ideas/plus_{change}.yaml", "extends: status_quo", f"policies: [{{type: tariff, change: {change}}}]")
+    command = f"compare ideas {QUICK}"
+    run(command)
+    option = find(r"compare again with (--keep \d+)", run("results latest --country Korea").out)
+    assert "paths" in open_study(run(f"{command} {option} --json")).tables
+    assert "no yearly tables" not in run("results latest --country Korea").out
+
+
+@pytest.mark.slow
+def test_commands_under_the_list_of_scenarios_take_a_name(run):
+    screen = run("scenarios").out.replace("NAME", "hub_exit")
+    compare, copy = re.findall(r"(?m)^(?:Run|Edit): +(.*)", screen)
+    assert list(read_manifest(run(f"{compare} {QUICK} --json"))["scenarios"]) == ["status_quo", "hub_exit"]
+    run(copy)
+    assert load_scenario("mine.yaml").policies == load_scenario("hub_exit").policies
+
+
+@pytest.mark.slow
+def test_commands_lead_from_a_sweep_to_a_claim_and_its_experiment(run):
+    study = open_study(run("sweep tariff_and_commitment --runs 1 --until 2027 --workers 1 --no-figures --json"))
+    claim = find(r"Related claims: .*? \(`(.*?)`\)", render_sweep_summary(load_stored_study_results(study.store), []))
+    assert "C002" in run(claim).out.splitlines()[0]
+    command = re.search(r"Test this claim: +(.*)", run("evidence C011").out)[1]
+    assert [row["claim"] for row in json.loads(run(f"{command} --runs 2 {SERIAL} --json").out)["claims"]] == ["C011"]
+
+
+@pytest.mark.slow
+def test_command_reverses_a_comparison(run):
+    command = re.search(r"Reverse: (.*)", run(f"compare asian_nato status_quo {QUICK} --details").out)[1]
+    assert list(read_manifest(run(f"{command} {QUICK} --json"))["scenarios"]) == ["status_quo", "asian_nato"]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("command", ["compare status_quo tariffs_rise", "sweep status_quo --vary tariff=0,50"])
+def test_command_varies_a_study_before_it_is_explained(run, inputs, command):
+    run(f"{command} {QUICK} {EVIDENCE}")
+    advice = find(r"vary it first: (.*)", run(f"explain latest --seed 7 {EVIDENCE}", code=2).err)
+    manifest = read_manifest(run(f"{advice} {SERIAL} --json"))
+    assert_uses_inputs(manifest, has_plugin=False)
+    assert (manifest["kind"], manifest["seed"]) == (command.split()[0], 7)
+
+
+@pytest.mark.slow
+def test_option_explains_the_effect_of_the_varied_values(run):
+    study = open_study(run(f"sweep status_quo --vary tariff=0,50 {QUICK} --json"))
+    command = f"explain {study.path.name} Japan --scenario status_quo {SERIAL}"
+    option = find(r"for their effect, add (--outcome \w+)", run(command).err)
+    assert "effect_parts" in open_study(run(f"{command} {option} --json")).tables
+
+
+# --- Figures ---
+
+
+def read_figure(result):
+    """Return the texts of the SVG file that a command has written."""
+    (file,) = Path().rglob("*.svg")
+    assert file.name in result.out
+    return html.unescape(file.read_text("utf-8"))
+
+
+@pytest.mark.slow
+def test_command_plots_the_assumptions_of_a_comparison(run):
+    run(f"compare status_quo us_retreat --runs 60 --until 2029 {SERIAL} --results 'my results'")
+    command = find(r"matter in this study, use: (.*)", run("sensitivity latest --results 'my results'", code=2).err)
+    assert "crises" in read_figure(run(f"{command} --format svg")).lower()
+
+
+@pytest.mark.slow
+def test_command_plots_the_years_of_a_mean(run):
+    outcome = 'sim.Outcome("worry.mean", "Worry", "share", "countries", "trust", "mean", "mean")'
+    write("worry.py", "import sim", f"worry = {outcome}")
+    run(f"run status_quo --levers worry.py {QUICK}")
+    command = find(r"For single years: (pactsim plot STUDY --outcome \S+)", run("results latest --outcome worry").out)
+    figure = read_figure(run(f"{command.replace('STUDY', 'latest')} --format svg"))
+    assert [text for text in ("Worry", "2028") if text not in figure] == []
+
+
+@pytest.mark.release
+def test_command_draws_figures_in_the_format_that_tables_lack(run):
+    command = find(r"For figures, run '(.*)'", run("run status_quo --format pdf", code=2).err)
+    run(f"run status_quo {QUICK}")
+    run(command)
+    assert {file.read_bytes()[:4] for file in Path("results").rglob("*.pdf")} == {b"%PDF"}
+
+
+# --- Commands that repeat a study ---
+
+EVIDENCE = "--evidence 'my seeds'"
+PLUGIN = [
+    "import sim",
+    "from pathlib import Path",
+    "label = Path('label.txt').read_text('utf-8')",
+    'worry = sim.Outcome("worry.end", label, "share", "countries", "trust", "end", "mean")',
+]
+
+
+@pytest.fixture
+def inputs(run):
+    """The options that load edited evidence, and a plugin that reads a file."""
+    run("evidence --copy 'my seeds'")
+    file = Path("my seeds/countries/JPN.yaml")
+    write(file, file.read_text("utf-8").replace("name: Japan", "name: Nippon"))
+    write("label.txt", "Worry")
+    write("my outcomes.py", *PLUGIN)
+    return f"{EVIDENCE} --levers 'my outcomes.py'"
+
+
+def assert_uses_inputs(manifest, *, has_plugin=True):
+    assert "Nippon" in json.dumps(manifest)
+    assert ("my outcomes.py" in [record["file"] for record in manifest["levers"]]) == has_plugin
+
+
+def interrupt(run, command):
+    """Run a sweep until it has saved two runs, and return its message."""
+    write_unit = SweepCheckpoint.write_unit
+
+    def write_and_interrupt(*arguments):
+        write_unit(*arguments)
+        signal.raise_signal(signal.SIGINT)
+
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr("sim.studies.sweeps.reading.loader.choose_worlds_per_unit", lambda *_: 2)
+        patch.setattr(SweepCheckpoint, "write_unit", write_and_interrupt)
+        return run(f"{command} {QUICK}", code=130).err
+
+
+@pytest.mark.slow
+def test_commands_repeat_the_experiment_of_a_claim(run, inputs):
+    command = f"claims C011 --why --runs 20 --seed 3 {SERIAL} {EVIDENCE}"
+    screen = run(command).out
+    (claimed,) = json.loads(run(f"{command} --json").out)["claims"]
+    result = run(f"{find(r'To repeat it by hand: (.*?) Stated in', screen)} {SERIAL} --quick --json")
+    assert_uses_inputs(read_manifest(result), has_plugin=False)
+    rows = open_study(result).table("comparison").query("outcome == 'pact_in_force.ten_years' and scope == 'all'")
+    assert list(rows[["level_a", "level_b"]].iloc[0]) == pytest.approx(
+        [claimed["level_without"], claimed["level_with"]]
+    )
+    assert json.loads(run(f"{find(r'Again: (.*)', screen)} {SERIAL} --json").out)["claims"] == [claimed]
+    assert len(list(Path("results").glob("claims-*"))) == 1
+
+
+@pytest.mark.release
+def test_commands_in_a_report_repeat_and_explain_its_study(run):
+    study = open_study(run(f"compare status_quo tariffs_rise {QUICK} --seed 3 --json"))
+    run("report latest -o report.html")
+    page = html.unescape(Path("report.html").read_text("utf-8"))
+    why = re.search(r"Why: <code>(pactsim explain \w+ Japan)</code>", page)[1]
+    assert "Japan" in run(f"{why} {SERIAL}").out.splitlines()[0]
+    commands = re.findall(r"pactsim (?:compare status_quo|run --from) [^<\n]*", page)
+    assert {command.split()[1] for command in commands} == {"compare", "run"}
+    expected = study.table("comparison")
+    for command in commands:
+        repeated = open_study(run(f"{command} {SERIAL} --json"))
+        pd.testing.assert_frame_equal(repeated.table("comparison"), expected)
+
+
+@pytest.mark.slow
+def test_command_keeps_the_run_that_a_story_needs(run, inputs):
+    run(f"run status_quo --keep 1 {QUICK} {inputs}")
+    command = find(r"again with: (.*)", run("story latest --run 2", code=2).err)
+    assert_uses_inputs(read_manifest(run(f"{command} {SERIAL} --json")))
+    assert "run 2 " in run("story latest --run 2 --no-figures").out.lower()
+
+
+@pytest.mark.slow
+def test_command_follows_a_run_of_a_swept_scenario(run):
+    study = open_study(run(f"sweep hub_exit --vary tariff=0,50 {QUICK} --json"))
+    command = find(r"to follow one, use: (.*)", run(f"story {study.path.name}", code=2).err)
+    manifest = read_manifest(run(f"{command} {SERIAL} --json"))
+    assert (list(manifest["scenarios"]), manifest["replicates"]) == (["hub_exit"], 1)
+
+
+@pytest.mark.slow
+def test_command_widens_a_sweep_of_the_same_inputs(run, inputs):
+    note = run(f"sweep status_quo --vary Korea.trade_dependence {QUICK} {inputs}").err
+    result = run(f"{re.search(r'for larger changes, run: (.*)', note)[1]} {SERIAL} --json")
+    assert_uses_inputs(read_manifest(result))
+    assert open_study(result).table("points").filter(like="KOR").iloc[[0, -1], 0].tolist() == [0, 40]
+
+
+@pytest.mark.slow
+def test_commands_continue_and_repeat_an_interrupted_sweep(run, inputs):
+    message = interrupt(run, f"sweep status_quo --vary tariff=0,50 {inputs} --results 'my results'")
+    (folder,) = Path("my results").glob("sweep-*")
+    screen = run(f"{find(r'continue with: (.*)', message)} {SERIAL} --details").out
+    assert list(Path("my results").glob("sweep-*")) == [folder]
+    expected = sim.open_study(folder).table("summary")
+    shutil.rmtree(folder)
+    repeated = run(f"{find(r'Again: (.*)', screen)} {SERIAL} --json")
+    assert_uses_inputs(read_manifest(repeated))
+    pd.testing.assert_frame_equal(open_study(repeated).table("summary"), expected)
+
+
+@pytest.mark.slow
+def test_commands_load_the_plugin_of_an_edited_sweep_and_restart_it(run, inputs):
+    write("my idea.yaml", "extends: status_quo", "seed: 1")
+    interrupt(run, f"sweep 'my idea.yaml' --vary tariff=0,50 {inputs}")
+    write("my idea.yaml", "extends: status_quo", "seed: 2")
+    resume = f"sweep --resume latest {EVIDENCE}"
+    option = find(r"specify their files: (.*)", run(resume, code=2).err)
+    command = find(r"restart with: (.*)", run(f"{resume} {option}", code=2).err)
+    manifest = read_manifest(run(f"{command} {SERIAL} --json"))
+    assert_uses_inputs(manifest)
+    assert (manifest["seed"], manifest["replicates"]) == (2, 2)
+
+
+@pytest.mark.slow
+def test_command_exports_the_finished_runs_of_a_restarted_sweep(run, inputs):
+    sweep = "sweep status_quo --vary tariff=0,50 --results 'my results'"
+    interrupt(run, f"{sweep} {EVIDENCE}")
+    command = re.search(r"can be read with: (.*)", run(f"{sweep} {QUICK}").err)[1]
+    run(f"{command} -o kept")
+    runs = pd.read_csv("kept/worlds.csv")
+    assert runs[["point", "replicate"]].to_numpy().tolist() == [[0, 0], [0, 1]]
+
+
+@pytest.mark.slow
+def test_command_in_a_saved_sweep_repeats_it(run):
+    study = open_study(run(f"sweep status_quo --vary tariff=0,50 {QUICK} --json"))
+    expected, folder = study.table("worlds"), study.path.absolute()
+    command = re.search(r"To repeat this sweep, run: (.*)", (folder / "sweep.yaml").read_text("utf-8"))[1]
+    repeated = run(f"{command} {SERIAL} --json", cwd=folder)
+    pd.testing.assert_frame_equal(sim.open_study(folder / json.loads(repeated.out)["path"]).table("worlds"), expected)

@@ -2,25 +2,48 @@
 
 from __future__ import annotations
 
+import json
 import re
 import shlex
 import shutil
+import socket
+import warnings
 from pathlib import Path
+from urllib.request import urlopen
 
 import pytest
+import yaml
+from explored import decode_explorer_page
+from long_run import kill_process_group, start_pactsim
 
 import sim
 from sim.cli import main
 from sim.cli.app import load_cli_command
 from sim.common.schema.commands import COMMANDS
+from sim.studies.sweeps.execution.dask_runner import start_local_dask_cluster
 
 PACKAGE = Path(sim.__file__).parent
 
-ONLY_PARSED = re.compile(
-    r"pactsim (dashboard|play|class(?! --print)|validate|calibrate|sweep (coefficients|tariff_and_commitment))"
-    r"|--(author|debate|resume|scheduler)"
-)
-"""These start a server, take long, or need a cluster or an interrupted sweep."""
+SERVES = re.compile(r"pactsim (dashboard|play|class(?! --print))")
+
+RUN_ELSEWHERE = {
+    "pactsim validate": "project/test_gallery.py::test_committed_gallery_is_up_to_date",
+    "pactsim calibrate": "project/test_gallery.py::test_committed_gallery_is_up_to_date",
+    "pactsim claims": "project/test_gallery.py::test_committed_gallery_is_up_to_date",
+    "pactsim discover --debate C049 C033": "extras/analyses/discovery/test_debate.py::test_debate_is_saved_as_a_study",
+    "pactsim sweep --resume results/sweep-coefficients-1a2b3c4d": (
+        "cli/main_commands/test_sweep.py::test_killed_sweep_resumes_with_identical_tables"
+    ),
+}
+"""The examples that take long, and the tests that run them."""
+
+THEORIES = "pactsim claims --author theory"
+VALIDATION = "pactsim validate --replicates 50 --json"
+CALIBRATION = "pactsim calibrate --evidence my_seeds --draws 4096"
+GRID = "pactsim sweep tariff_and_commitment"
+SAMPLE = "pactsim sweep coefficients --points 64"
+CLUSTER = "pactsim sweep coefficients --executor dask --scheduler tcp://10.0.0.1:8786"
+HAVE_OWN_TESTS = (THEORIES, VALIDATION, CALIBRATION, GRID, SAMPLE, CLUSTER)
 
 SIMULATE = "--workers 1 --no-figures --runs 2"
 SMALL_OPTIONS = {
@@ -112,7 +135,7 @@ def test_every_example_runs(run_cli, prepared, tmp_path, name):
     studies |= {None: studies["sweep"], "claims": studies["run"]}
 
     for example in list_examples(name):
-        if example in manual or ONLY_PARSED.search(example):
+        if example in manual or example in RUN_ELSEWHERE or SERVES.match(example) or example in HAVE_OWN_TESTS:
             continue
         line = STUDY_NAME.sub(lambda match: studies[match[1]], example.removeprefix("pactsim "))
         options = next((text for start, text in SMALL_OPTIONS.items() if re.match(start, line)), "")
@@ -120,3 +143,124 @@ def test_every_example_runs(run_cli, prepared, tmp_path, name):
         assert result.code == 0, f"{example}\n{result.err}"
         if line == "countries -o mine.csv":  # the next example needs an edit
             (tmp_path / "mine.csv").write_text("country,trust_in_us\nJapan,0.2\n", encoding="utf-8")
+
+
+def test_tables_name_real_examples_and_tests():
+    examples = {example for name in COMMANDS for example in list_examples(name)}
+    assert {*RUN_ELSEWHERE, *HAVE_OWN_TESTS} <= examples
+    assert {*PAGES, *GAMES} == set(filter(SERVES.match, examples))
+    for file, test in (entry.split("::") for entry in RUN_ELSEWHERE.values()):
+        assert f"def {test}(" in (Path(__file__).parents[2] / file).read_text("utf-8")
+
+
+# --- Long simulations, with few runs ---
+
+
+@pytest.fixture
+def ask(run_cli):
+    """A function that runs an example with further options, and returns its JSON."""
+
+    def run(example, options=""):
+        result = run_cli(*shlex.split(f"{example} {options} --no-figures --json")[1:])
+        assert result.code == 0, result.err
+        return json.loads(result.out)
+
+    return run
+
+
+@pytest.mark.release
+def test_theories_are_tested_without_the_claims(ask):
+    assert {row["claim"][0] for row in ask(THEORIES, "--runs 2 --workers 1")["claims"]} == {"T"}
+
+
+@pytest.mark.release
+def test_scorecard_has_the_given_runs(ask):
+    study = sim.open_study(ask(VALIDATION, "--workers 1")["path"])
+    assert (study.manifest.replicates, study.table("scorecard").empty) == (50, False)
+
+
+@pytest.mark.release
+def test_copy_of_the_evidence_is_calibrated(run_cli, ask):
+    run_cli("evidence", "--copy", "my_seeds")
+    study = sim.open_study(ask(CALIBRATION, "--runs 4")["path"])
+    assert (study.manifest.options["draws"], study.table("coefficients").empty) == (4096, False)
+
+
+@pytest.mark.release
+@pytest.mark.parametrize(("example", "n_points"), [(GRID, 9 * 9), (SAMPLE, 64 * (2 * 25 + 2))])
+def test_built_in_sweep_has_its_points(ask, example, n_points):
+    study = sim.open_study(ask(example, "--runs 1 --until 2027 --workers 1")["path"])
+    assert (study.table("worlds")["point"].nunique(), study.manifest.failures) == (n_points, 0)
+
+
+@pytest.mark.release
+@pytest.mark.end_to_end
+def test_cluster_gives_the_local_results(ask):
+    """A scheduler on the loopback interface takes the place of the one in the example."""
+    small = "--points 2 --runs 1 --until 2027"
+    with warnings.catch_warnings():
+        warnings.simplefilter("ignore")  # Dask warns about briefly slow disks
+        cluster = start_local_dask_cluster(1)
+    with cluster:
+        remote = ask(CLUSTER.replace("tcp://10.0.0.1:8786", cluster.scheduler_address), small)
+    local = ask("pactsim sweep coefficients", f"{small} --workers 1 --results local")
+    assert sim.open_study(remote["path"]).table("worlds").equals(sim.open_study(local["path"]).table("worlds"))
+
+
+# --- Servers ---
+
+PAGES = {
+    "pactsim dashboard": ("status_quo", "asian_nato", ""),
+    "pactsim dashboard us_retreat --against asian_nato": ("asian_nato", "us_retreat", ""),
+    "pactsim dashboard my_idea.yaml --no-browser --port 8800": ("status_quo", "my_idea", ""),
+    "pactsim play": ("status_quo", "asian_nato", "seat=JPN"),
+    "pactsim play Vietnam": ("status_quo", "asian_nato", "seat=VNM"),
+    "pactsim play pact_with_korea KOR": ("status_quo", "pact_with_korea", "seat=KOR"),
+}
+"""The baseline, the scenario and the fragment of the address."""
+
+GAMES = {
+    "pactsim class": ("class.yaml", {"phase": "lobby"}),
+    "pactsim class monday.yaml --seats Japan,Vietnam,USA,China --minutes 5": (
+        "monday.yaml",
+        {"seats": ["JPN", "VNM", "USA", "CHN"], "minutes": 5},
+    ),
+    "pactsim class monday.yaml --beijing china_presses": ("monday.yaml", {"beijing": "china_presses"}),
+}
+"""The save file, and some of its settings."""
+
+
+def serve(example, folder):
+    """Start an example on a free port of the loopback interface. Return the address that it prints, and its page."""
+    with socket.create_server(("127.0.0.1", 0)) as probe:
+        port = probe.getsockname()[1]
+    words = shlex.split(example)[1:]
+    process = start_pactsim(*words, "--no-browser", "--host", "127.0.0.1", "--port", str(port), cwd=folder)
+    try:
+        line = process.stdout.readline().decode()
+        assert f"//127.0.0.1:{port}/" in line, line or process.stderr.read()
+        address = re.search(r"http\S+", line)[0]
+        with urlopen(address, timeout=120) as response:
+            return address, response.read().decode()
+    finally:
+        kill_process_group(process)
+
+
+@pytest.mark.release
+@pytest.mark.end_to_end
+@pytest.mark.parametrize("example", PAGES)
+def test_page_shows_its_scenarios(tmp_path, example):
+    (tmp_path / "my_idea.yaml").write_text(FILES["my_idea.yaml"], encoding="utf-8")
+    address, page = serve(example, tmp_path)
+    names = [scenario["name"] for scenario in decode_explorer_page(page).data["scenarios"]]
+    assert (*names, address.partition("#")[2]) == PAGES[example]
+
+
+@pytest.mark.release
+@pytest.mark.end_to_end
+@pytest.mark.parametrize("example", GAMES)
+def test_game_is_served_and_saved_with_its_settings(tmp_path, example):
+    assert "<html" in serve(example, tmp_path)[1]
+    file, settings = GAMES[example]
+    game = yaml.safe_load((tmp_path / file).read_text("utf-8"))["game"]
+    assert {name: game[name] for name in settings} == settings
