@@ -398,3 +398,8 @@ def test_names_of_an_outcome_are_accepted(load_plugin):
     for name in find_advice(r"as in (worry.mean) or (worry.end)", load_plugin, outcome % ("worry", "end")):
         load_plugin(outcome % (name, name.partition(".")[2]))
     assert list(get_custom_outcomes()) == ["worry.mean", "worry.end"]
+
+
+def test_value_for_reference_gets_no_advice_that_is_refused():
+    (reason,) = find_advice(r"`hub_tariff` (.*?)\.", setattr, make_model().country("Japan"), "hub_tariff", 5)
+    assert reason == "is only for reference, and the model does not read it"

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import html
 import json
+import multiprocessing
 import re
 import shlex
 import shutil
@@ -13,10 +14,13 @@ from pathlib import Path
 import pandas as pd
 import pytest
 import yaml
+from archives import extract_archive
 
 import sim
 from sim.api.reporter import LoggingProgressReporter
 from sim.cli.app import load_cli_command
+from sim.common.schema.manifest import MODEL_VERSION
+from sim.common.utils.parallel import DAEMONIC_PROCESS_MESSAGE, WORKER_KILLED_MESSAGE
 from sim.errors import InputError
 from sim.extras.analyses.advice.lever_files import read_lever_file
 from sim.extras.analyses.advice.objectives import parse_goals_and_costs
@@ -25,6 +29,7 @@ from sim.extras.analyses.tipping.experiment import build_experiment
 from sim.output.sweep.page import render_sweep_summary
 from sim.pipeline.commands.selection import select_scenarios
 from sim.pipeline.question import QuestionSession
+from sim.pipeline.stages.save import write_summary_markdown
 from sim.policy.builtin import BUILTIN_TYPES
 from sim.scenario.loader import load_scenario
 from sim.studies.analysis.loader import load_stored_study_results
@@ -33,6 +38,7 @@ from sim.studies.sweeps.execution.checkpoint import SweepCheckpoint
 
 QUICK = "--runs 2 --until 2028 --workers 1 --no-figures"
 SERIAL = "--workers 1 --no-figures"
+RELEASED = Path(__file__).parents[2] / "released"
 
 pytestmark = pytest.mark.usefixtures("run_cli", "without_summaries")
 
@@ -621,6 +627,26 @@ def test_commands_continue_and_repeat_an_interrupted_sweep(run, inputs):
 
 
 @pytest.mark.slow
+def test_sweep_is_not_resumed_without_its_evidence(run, inputs):
+    interrupt(run, f"sweep status_quo --vary tariff=0,50 {EVIDENCE}")
+    option = find(r"the same folder with (\S+),", run("sweep --resume latest", code=2).err)
+    assert_uses_inputs(
+        read_manifest(run(f"sweep --resume latest {option} 'my seeds' {SERIAL} --json")), has_plugin=False
+    )
+
+
+@pytest.mark.slow
+def test_command_restarts_an_edited_ranking(run):
+    Path("my ideas").mkdir()
+    for change in (10, 20):
+        write(f"my ideas/plus_{change}.yaml", "extends: status_quo", f"policies: [{{type: tariff, change: {change}}}]")
+    interrupt(run, "compare 'my ideas'")
+    write("my ideas/plus_20.yaml", "extends: status_quo", "policies: [{type: tariff, change: 30}]")
+    command = find(r"repeat its command: (.*)", run("sweep --resume latest", code=2).err)
+    assert read_manifest(run(f"{command} --json"))["scenarios"]["plus_20"]["policies"][0]["change"] == 30
+
+
+@pytest.mark.slow
 def test_commands_load_the_plugin_of_an_edited_sweep_and_restart_it(run, inputs):
     write("my idea.yaml", "extends: status_quo", "seed: 1")
     interrupt(run, f"sweep 'my idea.yaml' --vary tariff=0,50 {inputs}")
@@ -650,3 +676,92 @@ def test_command_in_a_saved_sweep_repeats_it(run):
     command = re.search(r"To repeat this sweep, run: (.*)", (folder / "sweep.yaml").read_text("utf-8"))[1]
     repeated = run(f"{command} {SERIAL} --json", cwd=folder)
     pd.testing.assert_frame_equal(sim.open_study(folder / json.loads(repeated.out)["path"]).table("worlds"), expected)
+
+
+@pytest.mark.slow
+def test_command_in_a_summary_completes_its_study(run, monkeypatch):
+    monkeypatch.setattr("sim.pipeline.stages.save.write_summary_markdown", write_summary_markdown)
+    run(f"compare asian_nato --set Japan.trust_in_us=0.3 {QUICK}")
+    (folder,) = Path("results").glob("compare-*")
+    assert not (folder / "tables" / "pact_effects.parquet").exists()
+    run(re.search(r"To complete it: (.*)", (folder / "summary.md").read_text("utf-8"))[1].replace("\\", ""))
+    assert (folder / "tables" / "pact_effects.parquet").exists()
+
+
+@pytest.mark.release
+def test_command_gives_the_study_that_a_first_story_runs(run):
+    first = run("story --no-figures")
+    shutil.rmtree("results")
+    run(f"{find(r'this is run first: (pactsim compare .*? --runs [0-9]+)', first.err)} {SERIAL}")
+    assert run("story --no-figures").out == first.out
+
+
+@pytest.mark.release
+def test_commands_under_the_scoreboard_give_the_reasons(run):
+    screen = run("claims C011 C033 --runs 20 --workers 1").out
+    (figure,) = Path("results").glob("claims-*/figures/scoreboard.svg")
+    for text in (screen, html.unescape(figure.read_text("utf-8"))):
+        command = find(r"(pactsim claims C\d+ --why)", text)
+        assert "Stated in" in run(f"{command} --runs 2 {SERIAL}").out
+
+
+@pytest.mark.slow
+def test_threshold_in_per_cent_is_read_as_such(run):
+    options = f"--vary Japan.trust_in_us --points 2 --runs 4 --set horizon.end=2028 {SERIAL}"
+    first = run(f"tipping status_quo --until 'MEAN(trust.end.JPN) > 45' {options}")
+    share = find(r"for per cent, write (\d+%)", first.err + first.out)
+    pasted, plain = (
+        open_study(run(f"tipping status_quo --until 'MEAN(trust.end.JPN) > {number}' {options} --json")).table(
+            "thresholds"
+        )
+        for number in (share, 0.45)
+    )
+    pd.testing.assert_frame_equal(pasted, plain)
+
+
+@pytest.mark.slow
+def test_options_for_a_killed_worker_start_no_process(run, monkeypatch):
+    monkeypatch.delattr(multiprocessing.process.BaseProcess, "start")
+    option, keyword = re.search(r"use (--.*), or (.*) in Python", WORKER_KILLED_MESSAGE).groups()
+    assert "2,000 runs" in run(f"run status_quo --runs 2000 --until 2027 --no-figures {option}").out
+    assert keyword in DAEMONIC_PROCESS_MESSAGE
+    assert eval(f"sim.run('status_quo', runs=2000, until=2027, {keyword})").manifest.replicates == 2000
+
+
+# --- Studies of earlier releases ---
+
+
+@pytest.fixture
+def earlier(run):
+    """Extract the stored studies of format 2 into `results/`."""
+    extract_archive(RELEASED / "format_2.tar.xz", Path())
+
+
+@pytest.mark.release
+@pytest.mark.parametrize(
+    ("command", "pattern", "kind"),
+    [
+        ("explain 0f94ad68", r"repeat it first: (.*)", "compare"),
+        ("plot 0f94ad68 --figure assumptions --outcome crises", r"repeat it first: (.*)", "compare"),
+        ("story 263beb3e", r"to follow one, use: (.*)", "run"),
+    ],
+)
+def test_command_repeats_an_earlier_study_under_this_model(run, earlier, command, pattern, kind):
+    manifest = read_manifest(run(f"{find(pattern, run(command, code=2).err)} --json"))
+    assert (manifest["kind"], manifest["law"]) == (kind, MODEL_VERSION)
+
+
+@pytest.mark.release
+def test_command_in_the_report_of_an_earlier_study_shows_the_country(run, earlier):
+    run("report 0f94ad68 -o report.html")
+    page = html.unescape(Path("report.html").read_text("utf-8"))
+    screen = run(re.search(r"More numbers: <code>(pactsim results \w+ --country Japan)</code>", page)[1]).out
+    assert "Japan in 20" in screen
+
+
+@pytest.mark.release
+def test_command_restarts_a_sweep_of_an_earlier_model(run):
+    extract_archive(RELEASED / "1a5aed3" / "studies.tar.xz", Path())
+    command = find(r"run it again with: (.*)", run("results sweep-half-976addc2", code=2).err)
+    manifest = read_manifest(run(f"{command} {SERIAL} --json"))
+    assert (manifest["kind"], manifest["law"]) == ("sweep", MODEL_VERSION)
