@@ -119,3 +119,12 @@ def test_slider_of_purchasing_power_follows_gdp(explorer):
     wait_until_refined(explorer)
     assert float(gdp.input_value()) < 4000
     assert float(ppp.input_value()) / float(gdp.input_value()) == pytest.approx(ratio, rel=0.03)
+
+
+def test_form_shows_that_the_us_is_a_member_and_can_remove_it(explorer):
+    open_tab(explorer, "More")
+    explorer.evaluate("document.querySelectorAll('details').forEach((form) => (form.open = true))")
+    led = explorer.get_by_role("checkbox", name="whether the US is a member")
+    assert led.is_checked()
+    led.uncheck()
+    assert evaluate(explorer, "currentScenario().policies[0].led") is False

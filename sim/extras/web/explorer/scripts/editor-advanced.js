@@ -184,8 +184,9 @@ function getFieldChoices({ name, options }) {
 function fieldInput(field, value, onChange) {
   if (field.kind === "boolean") {
     const checkbox = element("input", { type: "checkbox" });
-    checkbox.checked = Boolean(value);
-    checkbox.addEventListener("change", () => onChange(checkbox.checked || undefined));
+    const byDefault = Boolean(field.default);
+    checkbox.checked = value ?? byDefault;
+    checkbox.addEventListener("change", () => onChange(checkbox.checked === byDefault ? undefined : checkbox.checked));
     return checkbox;
   }
 
