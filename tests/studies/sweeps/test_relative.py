@@ -16,7 +16,7 @@ from sim.common.schema.outcomes.catalogue import build_outcome_catalogue
 from sim.common.schema.outcomes.measurement import measure_outcome
 from sim.common.storage.studies import open_study
 from sim.errors import InputError
-from sim.evidence.loader import Evidence
+from sim.evidence.loader import Evidence, load_evidence
 from sim.scenario.loader import load_scenario
 from sim.scenario.wording.setting_labels import label_parameter_with_unit
 from sim.studies.analysis.tables.tidy import add_tidy_table
@@ -134,9 +134,8 @@ def test_search_for_a_threshold_refuses_an_operator(evidence: Evidence) -> None:
     ("path", "ends"),
     [("Korea.trade_dependence", (0, 40)), ("Japan.working_age_change", (-40, 0)), ("Japan.gdp", (1000, 9000))],
 )
-def test_narrow_default_range_comes_with_a_command_that_widens_it(
-    path: str, ends: tuple[int, int], evidence: Evidence
-) -> None:
+def test_narrow_default_range_comes_with_a_command_that_widens_it(path: str, ends: tuple[int, int]) -> None:
+    evidence = load_evidence()  # the command would name any other folder, such as the checkout's beside an installation
     (note,) = prepare(evidence, path).notes
     assert "only the uncertainty of today's value" in note
     command = shlex.split(note.partition("run: ")[2])
