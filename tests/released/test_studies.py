@@ -16,6 +16,7 @@ from sampling import release_except, slow_except
 import sim
 from sim.cli import main
 from sim.common.schema.manifest import MODEL_VERSION
+from sim.common.schema.migrations import RELEASED_EVIDENCE
 
 HERE = Path(__file__).parent
 ARCHIVES = {
@@ -290,3 +291,20 @@ def test_killed_sweep_is_finished(name, folder, pactsim):
     assert len(study.table("worlds")) == KILLED_RUNS[name]
     if law != MODEL_VERSION:
         assert read_folder(folder) == before
+
+
+@pytest.mark.parametrize("name", [KILLED_SWEEP])
+def test_killed_sweep_with_own_evidence_does_not_restart_on_the_built_in_evidence(folder, capsys):
+    file = folder / "unfinished.json"
+    plan = json.loads(file.read_text(encoding="utf-8"))
+    file.write_text(json.dumps(plan | {"seeds": "0" * 64}), encoding="utf-8")
+
+    assert main(["sweep", "--resume", folder.name, "--no-figures", "--workers", "1"]) == 2
+    assert "Give the same folder with --evidence" in " ".join(capsys.readouterr().err.split())
+    assert [path.name for path in folder.parent.glob("sweep-*")] == [folder.name]
+
+
+@pytest.mark.end_to_end
+@pytest.mark.results
+def test_evidence_of_this_release_is_listed_for_later_releases(evidence):
+    assert evidence.fingerprint[:8] in RELEASED_EVIDENCE

@@ -30,6 +30,26 @@ from sim.version import program_version
 FORMAT_VERSION = 3
 FORMAT_VERSION_KEY = "format_version"
 
+RELEASED_EVIDENCE = (
+    "16eea179",  # 0.1.0
+    "61df951a",  # 0.1.0
+    "0f3e8c1f",  # 0.2.0
+    "81fcdfc9",  # 0.4.1
+    "c9a07248",  # 0.5.0
+    "f6e05a27",  # 0.6.0
+    "7569319f",  # 0.7.0
+    "d578299c",  # 0.8.0 and 0.9.0
+    "19421e2a",  # 0.10.0 and 0.11.0
+    "2212fa6d",  # 0.12.0
+    "7e1c39e3",  # 0.13.0
+    "3c54a01d",  # 0.14.0
+    "ef3e112f",  # 0.15.0
+    "0618d64f",  # 0.16.0
+    "cb44a035",  # 0.17.0
+    "759737d7",  # 0.18.0
+)
+"""How the fingerprint of each release's evidence begins. A sweep plan with another used the user's own."""
+
 _RETIRED_FIELDS = {"formal_pact": ("exit_price", "notice"), "burden_demand": ("penalty",)}
 
 JsonObject = dict[str, Any]
