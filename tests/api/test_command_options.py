@@ -70,6 +70,14 @@ def test_invalid_options_are_refused(options, message):
         sim.ask("run", "status_quo", **options)
 
 
+@pytest.mark.parametrize("command", ["claims", "validate", "calibrate", "sensitivity", "discover"])
+@pytest.mark.parametrize("options", [{"sets": {"Japan.trust_in_us": 0.1}}, {"countries": "mine.csv"}, {"until": 2030}])
+def test_change_to_the_scenario_is_refused_where_it_would_be_ignored(command, options, monkeypatch):
+    (name,) = options
+    with pytest.raises(sim.InputError, match=f"{name}: does not apply to {command}"):
+        ask_without_answering(monkeypatch, command, **options)
+
+
 @pytest.mark.slow
 def test_advice_takes_the_options_as_they_are_typed(tmp_path):
     objectives = {"goal": "higher deterrence", "cost": "lower trade_loss", "levers": "us"}
