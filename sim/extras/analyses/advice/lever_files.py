@@ -155,8 +155,11 @@ def _find_unit(parts: list[str], evidence: Evidence, policies: PolicyEntries) ->
     policy = named[0] if named else build_implied_policy(parts[1]) or {}
     if parts[-1] == "value":
         return _find_unit(["countries", *str(policy.get("parameter")).split(".")], evidence, ())
+    # `check` has no baseline, so a lever's policy may be of any type.
     policy_class = registry().get(str(policy.get("type")))
-    return get_field_unit(policy_class.model_fields.get(parts[-1])) if policy_class else ""
+    candidates = [policy_class] if policy_class else registry().values()
+    units = {get_field_unit(candidate.model_fields.get(parts[-1])) for candidate in candidates} - {""}
+    return units.pop() if len(units) == 1 else ""
 
 
 def _convert_notations(node: YamlNode, unit: str) -> YamlNode:

@@ -65,3 +65,14 @@ def test_ambiguous_number_is_refused_by_advise_and_by_check(tmp_path, evidence, 
 def test_explicit_spelling_gives_its_number(tmp_path, evidence, lever, values) -> None:
     candidates = prepare(tmp_path, evidence, f"{DUTY}levers: {{{lever}}}")
     assert list(candidates.space.list_ranges().values()) == [values]
+
+
+@pytest.mark.parametrize(
+    ("lever", "values"),
+    [("pact.preparedness: {low: 10%, high: 80%}", [0.1, 0.8]), ("duty.rate: [0%, 30%]", [0, 30])],
+)
+def test_check_reads_the_unit_of_a_policy_that_only_the_baseline_has(tmp_path, lever, values) -> None:
+    path = tmp_path / "levers.yaml"
+    path.write_text(f"levers: {{policies.{lever}}}", encoding="utf-8")
+    _, ranges = summarise_lever_file(path)
+    assert list(ranges.values()) == [values]
