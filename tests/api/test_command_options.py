@@ -86,3 +86,8 @@ def test_advice_takes_the_options_as_they_are_typed(tmp_path):
     assert set(study.table("front")["member"]) == {"A", "as it is"}
     assert list(tmp_path.glob("*/tables/front.csv"))
     assert not list(tmp_path.glob("*/figures/*"))
+
+
+def test_seed_is_refused_where_it_would_be_ignored(monkeypatch):
+    with pytest.raises(sim.InputError, match="seed: does not apply to sensitivity"):
+        ask_without_answering(monkeypatch, "sensitivity", seed=0)
