@@ -24,7 +24,7 @@ def display_path(path: Path) -> str:
     """Return a path for use in messages: relative if it is below the current folder, otherwise unchanged."""
     try:
         return str(path.absolute().relative_to(Path.cwd()))
-    except (ValueError, FileNotFoundError):  # it is elsewhere, or the current folder has been removed
+    except ValueError, FileNotFoundError:  # it is elsewhere, or the current folder has been removed
         return str(path)
 
 

@@ -12,12 +12,12 @@ jobs:
     runs-on: ${{ matrix.os }}
     timeout-minutes: 60
     env:
-      PY_PYTHON: "3.11"
+      PY_PYTHON: "3.15"
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-python@v6
         with:
-          python-version: "3.11"
+          python-version: "3.15"
       - if: runner.os != 'Windows'
         run: python3 -m venv .venv && . .venv/bin/activate && pip install . && pactsim compare status_quo asian_nato
       - if: runner.os != 'Windows'

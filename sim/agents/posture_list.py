@@ -42,7 +42,7 @@ def list_postures(model: Any) -> PostureList:
     sampled = [_to_rule_values(column[:, 0], model) for column in (table.promise, table.duty, table.effort_ask)]
     sides = table.side.reshape(-1).tolist()
     is_pact = (table.in_pact.reshape(-1) > 0).tolist()
-    return PostureList(map(PostureAttributes, model.posture_names, sides, *sampled, is_pact))
+    return PostureList(map(PostureAttributes, model.posture_names, sides, *sampled, is_pact, strict=True))
 
 
 def _to_rule_values(values: Floats, model: Any) -> Any:

@@ -3,11 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from typing import Any, NoReturn, TypeVar
+from typing import Any, NoReturn
 
 from sim.agents.snapshot import MutableObjectContentsSnapshot
-
-Result = TypeVar("Result")
 
 
 class RuleNotVectorisableError(Exception):
@@ -53,7 +51,7 @@ class RuleExecutionState:
         """Abort the current call."""
         raise self.note_refusal(reason, array_style=array_style)
 
-    def run(self, function: Callable[..., Result], *args: Any, stream: str = "") -> Result:
+    def run[Result](self, function: Callable[..., Result], *args: Any, stream: str = "") -> Result:
         """Run a piece of the user's code. Its random streams start from the beginning."""
         self.scratch.clear()
         self.stream = stream
@@ -67,7 +65,7 @@ class RuleExecutionState:
             if self._refusal is not None:
                 raise self._refusal
 
-    def call(self, method: Callable[[Any], Result], country: Any, stream: str = "") -> Result:
+    def call[Result](self, method: Callable[[Any], Result], country: Any, stream: str = "") -> Result:
         """Call a method of a rule, and add the country and the year to any exception."""
         try:
             if self.is_single_world:
@@ -77,7 +75,7 @@ class RuleExecutionState:
             error.add_note(f"{country.name} in {country.model.year:.0f}")
             raise
 
-    def _call_in_either_form(self, method: Callable[[Any], Result], country: Any, stream: str) -> Result:
+    def _call_in_either_form[Result](self, method: Callable[[Any], Result], country: Any, stream: str) -> Result:
         """Call a method with Python numbers or with arrays of length 1, whichever it was written for."""
         snapshot = MutableObjectContentsSnapshot(vars(country))
         try:

@@ -95,7 +95,8 @@ def _is_unchanged(value: Any, saved: Any) -> bool:
     if len(value) != len(saved):
         return False
     if isinstance(value, dict):
-        return all(map(is_same_value, value, saved)) and all(map(is_same_value, value.values(), saved.values()))
+        has_same_keys = all(map(is_same_value, value, saved, strict=True))
+        return has_same_keys and all(map(is_same_value, value.values(), saved.values(), strict=True))
     if isinstance(value, set):
         return value == set(saved)
-    return all(map(is_same_value, value, saved))
+    return all(map(is_same_value, value, saved, strict=True))

@@ -7,11 +7,7 @@ from collections.abc import Mapping
 from typing import Any
 
 import numpy as np
-
-try:
-    from mesa.experimental.scenarios import Scenario as MesaScenario
-except ImportError:  # older versions of Mesa have no scenario objects
-    MesaScenario = None
+from mesa.experimental.scenarios import Scenario as MesaScenario
 
 N_VALID_SEEDS = 2**32
 """Seeds range from 0 up to, but not including, this number."""
@@ -31,13 +27,11 @@ def convert_mesa_rng_to_seed(source: Any) -> int:
 
 
 def make_mesa_scenario(arguments: Mapping[str, Any]) -> Any:
-    """Return a Mesa `Scenario` that remembers a model's arguments, or None if this version of Mesa has none.
+    """Return a Mesa `Scenario` that remembers a model's arguments.
 
     SolaraViz resets a model by passing it a new instance of `type(model.scenario)`. The arguments must therefore be
     held by the class.
     """
-    if MesaScenario is None:
-        return None
     namespace = {
         "__annotations__": {"scenario": Any},  # lets `model_params` choose another scenario
         "scenario": arguments["scenario"],
@@ -51,7 +45,7 @@ def merge_mesa_scenario_arguments(given: Mapping[str, Any]) -> dict[str, Any]:
     """Return a model's arguments, with those from a Mesa `Scenario` as defaults. None stands for "not given"."""
     optional = ("scenario", "seed", "rng", "world", "country")
     arguments = {name: value for name, value in given.items() if value is not None or name not in optional}
-    if MesaScenario is None or not isinstance(arguments.get("scenario"), MesaScenario):
+    if not isinstance(arguments.get("scenario"), MesaScenario):
         return arguments
     scenario = arguments.pop("scenario")
     arguments = merge_mesa_scenario_arguments({**vars(scenario), **arguments})

@@ -14,8 +14,8 @@ from typing import Any
 from sim.common.parsing.country_groups import INSTITUTION_GROUPS, RESERVED_GROUPS
 from sim.common.parsing.yaml_tree import YamlNode, yaml_node_from_data
 from sim.errors import InputError, InputProblem, SourceLocation
-from sim.evidence.records import ALL_COUNTRIES, COORDINATES
-from sim.evidence.region_builder import MAP_PARAMETERS, TEXT_KEYS, CustomRegionBuilder, RegionT
+from sim.evidence.records import ALL_COUNTRIES, COORDINATES, RegionActorsAndRelations
+from sim.evidence.region_builder import MAP_PARAMETERS, TEXT_KEYS, CustomRegionBuilder
 from sim.evidence.what_if import WHAT_IF, apply_what_if_values_to_evidence
 
 
@@ -78,7 +78,9 @@ def resolve_country_overrides(
     return overrides
 
 
-def add_custom_actors_to_evidence(evidence: RegionT, tree: YamlNode, problems: list[InputProblem]) -> RegionT:
+def add_custom_actors_to_evidence[RegionT: RegionActorsAndRelations](
+    evidence: RegionT, tree: YamlNode, problems: list[InputProblem]
+) -> RegionT:
     """Return the evidence with a scenario's custom entries, adding any errors to `problems`.
 
     Invalid entries are included as well, so that references to them are not reported as further errors.
@@ -96,7 +98,7 @@ def add_custom_actors_to_evidence(evidence: RegionT, tree: YamlNode, problems: l
 
 
 @lru_cache(maxsize=64)
-def add_custom_entries_to_evidence(evidence: RegionT, text: str) -> RegionT:
+def add_custom_entries_to_evidence[RegionT: RegionActorsAndRelations](evidence: RegionT, text: str) -> RegionT:
     """Return the evidence with custom entries, which are given as JSON so that the result can be cached.
 
     Raises:
@@ -110,7 +112,9 @@ def add_custom_entries_to_evidence(evidence: RegionT, text: str) -> RegionT:
     return extended
 
 
-def add_template_based_countries(evidence: RegionT, tree: YamlNode, problems: list[InputProblem]) -> RegionT:
+def add_template_based_countries[RegionT: RegionActorsAndRelations](
+    evidence: RegionT, tree: YamlNode, problems: list[InputProblem]
+) -> RegionT:
     """Return the evidence with the countries whose files have `like`, given as a scenario's `countries` section.
 
     Unlike the countries of a scenario, they are part of the base evidence.

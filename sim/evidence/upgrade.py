@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 from dataclasses import replace
 from pathlib import Path
-from typing import Any, TypeVar
+from typing import Any
 
 from sim.common.parsing.files import display_path
 from sim.common.parsing.yaml_reader import read_yaml
@@ -20,8 +20,6 @@ from sim.evidence.paths import PROJECTIONS_FILE, find_evidence_folder
 from sim.evidence.provenance import DERIVED, ESTIMATED, PUBLISHED
 from sim.evidence.records import ModelEvidence, ParameterDefinition, SourcedParameter
 from sim.evidence.retired import RETIRED_PARAMETER, RETIRED_POSTURE_ATTRIBUTES, load_retired_coefficients
-
-EvidenceT = TypeVar("EvidenceT", bound=ModelEvidence)
 
 _PROVENANCE_BY_GRADE = {"A": PUBLISHED, "B": DERIVED, "C": ESTIMATED, "D": ESTIMATED}
 
@@ -139,7 +137,9 @@ def _map_children(node: YamlNode, convert: Callable[[YamlNode], YamlNode]) -> Ya
 
 
 # --- What a copy lacks --------------------------------------------------------------------------------------------
-def complete_copy(copy: EvidenceT, builtin: ModelEvidence, problems: list[InputProblem]) -> EvidenceT:
+def complete_copy[EvidenceT: ModelEvidence](
+    copy: EvidenceT, builtin: ModelEvidence, problems: list[InputProblem]
+) -> EvidenceT:
     """Return a copy with the built-in coefficients, defaults, units and projections wherever it has none."""
     folder = display_path(copy.root)
     kept, notes = _select_coefficients(copy.law, builtin.law, problems)

@@ -3,15 +3,12 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
-from typing import Any, TypeVar, cast
+from typing import Any, cast
 
 import numpy as np
 from numpy.typing import NDArray
 
 from sim.model.numerics import Flags, Ints
-
-Source = TypeVar("Source")
-Scalar = TypeVar("Scalar", bound=np.generic)
 
 
 @dataclass(frozen=True)
@@ -46,7 +43,7 @@ class Subset:
         """Return the subset that selects the same countries from arrays that hold only the relevant worlds."""
         return Subset(countries=self.countries)
 
-    def take(self, values: NDArray[Scalar]) -> NDArray[Scalar]:
+    def take[Scalar: np.generic](self, values: NDArray[Scalar]) -> NDArray[Scalar]:
         """Return the subset of an array that broadcasts to (..., countries, worlds). Axes of length 1 are kept."""
         if self.countries is not None and values.ndim >= 2 and values.shape[-2] > 1:
             values = values.take(self.countries, -2)
@@ -54,17 +51,17 @@ class Subset:
             values = values.take(self.worlds, -1)
         return values
 
-    def take_pairs(self, values: NDArray[Scalar]) -> NDArray[Scalar]:
+    def take_pairs[Scalar: np.generic](self, values: NDArray[Scalar]) -> NDArray[Scalar]:
         """Return the pairs of the subset's countries with all countries; shape (countries, all countries, worlds)."""
         if self.countries is not None:
             values = values.take(self.countries, 0)
         return self.with_all_countries().take(values)
 
-    def view(self, source: Source) -> Source:
+    def view[Source](self, source: Source) -> Source:
         """Return a read-only view of coefficients, conditions or a state, whose arrays hold only the subset."""
         return cast("Source", _SubsetView(source, self))
 
-    def put(self, values: NDArray[Scalar], new_values: NDArray[Scalar]) -> NDArray[Scalar]:
+    def put[Scalar: np.generic](self, values: NDArray[Scalar], new_values: NDArray[Scalar]) -> NDArray[Scalar]:
         """Return a copy of an array in which the subset is replaced. An array of shape (worlds,) has no countries."""
         changed = values.copy()
         worlds = slice(None) if self.worlds is None else self.worlds

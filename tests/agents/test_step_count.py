@@ -35,7 +35,7 @@ class RunByRun(Counting):
 class OneModelPerRun(Seeing):
     def choose(self):
         assert self.model.running
-        assert getattr(self.model, "time", self.model.steps) == self.model.steps  # Mesa 3.3 has no `time`
+        assert self.model.time == self.model.steps
         return super().choose()
 
 

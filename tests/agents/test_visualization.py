@@ -7,7 +7,6 @@ import inspect
 import pytest
 
 import sim
-from sim.api.mesa_arguments import MesaScenario
 
 
 def test_every_argument_can_be_passed_by_keyword() -> None:
@@ -16,7 +15,6 @@ def test_every_argument_can_be_passed_by_keyword() -> None:
     assert kinds.isdisjoint({inspect.Parameter.POSITIONAL_ONLY, inspect.Parameter.VAR_POSITIONAL})
 
 
-@pytest.mark.skipif(MesaScenario is None, reason="this version of Mesa does not keep a model's arguments")
 @pytest.mark.filterwarnings("ignore")  # those of Solara and its widgets
 def test_page_steps_and_resets_the_model() -> None:
     solara = pytest.importorskip("solara")

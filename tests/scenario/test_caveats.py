@@ -103,7 +103,9 @@ def test_a_policy_counts_by_its_days_or_says_that_it_holds_for_whole_steps(name:
     short, weeks = schedule("{start: 2030-12-20, end: 2031-01-10}")
     _, years = schedule("{start: 2030, end: 2031}")
     warnings = " ".join(describe_scenario_warnings([short], short.evidence))
-    assert all(map(np.array_equal, weeks, years)) == ("from the start of 2030 to the end of 2031" in warnings)
+    assert all(map(np.array_equal, weeks, years, strict=True)) == (
+        "from the start of 2030 to the end of 2031" in warnings
+    )
 
 
 def test_the_group_of_allies_is_refused_as_a_posture_with_the_posture_suggested() -> None:

@@ -12,10 +12,9 @@ import sim
 
 
 def extract_archive(archive: Path, folder: Path) -> None:
-    """Extract a tar archive into a folder, with the `data` filter if Python has it (3.11.4 and later)."""
-    options = {"filter": "data"} if hasattr(tarfile, "data_filter") else {}
+    """Extract a tar archive into a folder."""
     with tarfile.open(archive) as tar:
-        tar.extractall(folder, **options)
+        tar.extractall(folder)
 
 
 def read_folder(folder: Path) -> dict[Path, bytes]:

@@ -57,10 +57,8 @@ def _download_pyodide(version: str, folder: Path) -> Path:
     npm = shutil.which("npm") or "npm"  # On Windows, it is npm.cmd.
     _run_command_quietly(npm, "pack", "--silent", "--pack-destination", str(folder), f"pyodide@{version}")
     with tarfile.open(next(folder.glob("*.tgz"))) as package:
-        for member in package:  # `extractall` has no safe filter before Python 3.11.4
-            if content := package.extractfile(member):
-                (folder / Path(member.name).name).write_bytes(content.read())
-    return folder
+        package.extractall(folder)
+    return folder / "package"
 
 
 def _download_wheels(file_names: Iterable[str], folder: Path) -> None:

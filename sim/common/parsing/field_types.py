@@ -4,15 +4,13 @@ from __future__ import annotations
 
 import datetime
 from collections.abc import Collection, Mapping, Sequence
-from typing import Annotated, Any, TypeVar
+from typing import Annotated, Any
 
 from pydantic import AfterValidator, BeforeValidator, Field, Strict, ValidationError, ValidationInfo
 from pydantic_core import InitErrorDetails
 
 from sim.common.parsing.scalars import coerce_scalar, suggest_value_notation
 from sim.common.parsing.validation_errors import describe_invalid_choice, make_error_with_suggestion
-
-SequenceT = TypeVar("SequenceT", bound=Sequence[Any])
 
 _MAX_MAGNITUDE = 1e300  # larger numbers overflow in ordinary arithmetic
 
@@ -32,7 +30,7 @@ def raise_list_item_errors(messages: Mapping[int, str]) -> None:
         raise ValidationError.from_exception_data("list", errors)
 
 
-def reject_duplicates(items: SequenceT) -> SequenceT:
+def reject_duplicates[SequenceT: Sequence[Any]](items: SequenceT) -> SequenceT:
     """Check that no item of a list repeats an earlier one."""
     repeated = [index for index, item in enumerate(items) if item in items[:index]]
     raise_list_item_errors({index: f"'{items[index]}' is listed twice" for index in repeated})

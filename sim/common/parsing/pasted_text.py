@@ -60,6 +60,8 @@ def normalize_spaces_in_yaml_syntax(text: str, loader: type) -> str:
     for token in yaml.scan(normalized, Loader=loader):
         if not isinstance(token, yaml.ScalarToken):
             continue
+        assert token.start_mark is not None
+        assert token.end_mark is not None
         start = token.start_mark.index
         end = token.end_mark.index
         if token.style in ("'", '"'):

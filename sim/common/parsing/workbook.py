@@ -39,7 +39,7 @@ def read_table_sheet_from_workbook(content: bytes) -> ParsedWorkbookSheet:
         book = load_workbook(io.BytesIO(content))
         name, values, notes = _choose_sheet(book)
         formats = read_cell_formats(content, name)
-        merged = book.get_sheet_by_name(name).merged_cell_ranges or []
+        merged = _read_merged_cells(book, name)
     except WorkbookError:
         raise
     except (CalamineError, *FORMAT_ERRORS) as error:
@@ -62,7 +62,7 @@ def _choose_sheet(book: CalamineWorkbook) -> tuple[str, list[list[object]], list
     for sheet in book.sheets_metadata:
         if sheet.typ == SheetTypeEnum.WorkSheet:
             group = visible if sheet.visible == SheetVisibleEnum.Visible else hidden
-            values = book.get_sheet_by_name(sheet.name).to_python(skip_empty_area=False)
+            values = book.get_sheet_by_name(sheet.name, load_merged_cells=False).to_python(skip_empty_area=False)
             group[sheet.name] = [list(row) for row in values]
 
     # Prefer a table of several columns to a single column, which may be a sheet of remarks.
@@ -78,6 +78,16 @@ def _choose_sheet(book: CalamineWorkbook) -> tuple[str, list[list[object]], list
             notes = [f"read the sheet {names[0]} and skipped hidden sheets: {skipped}"] if skipped else []
             return names[0], sheets[names[0]], notes
     raise WorkbookError("is a workbook without a table")
+
+
+def _read_merged_cells(book: CalamineWorkbook, sheet_name: str) -> list[CellRange]:
+    """Return the merged ranges of a sheet. Those of an .ods file come from `read_cell_formats` instead."""
+    from python_calamine import MergedCellsNotSupported
+
+    try:
+        return book.get_sheet_by_name(sheet_name, load_merged_cells=True).merged_cell_ranges
+    except MergedCellsNotSupported:
+        return []
 
 
 def _count_filled_rows(rows: list[list[object]], min_columns: int) -> int:

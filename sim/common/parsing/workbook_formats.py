@@ -220,7 +220,7 @@ def _read_xls_cell_formats(content: bytes, sheet_name: str) -> ImportedSheetForm
     try:
         book = xlrd.open_workbook(file_contents=content, formatting_info=True, logfile=io.StringIO())
         sheet = book.sheet_by_name(sheet_name)
-    except (xlrd.XLRDError, xlrd.compdoc.CompDocError, AssertionError):  # xlrd is stricter than python-calamine
+    except xlrd.XLRDError, xlrd.compdoc.CompDocError, AssertionError:  # xlrd is stricter than python-calamine
         return None
     formats = ImportedSheetFormatting()
     has_placeholders = _XLWT_SIGNATURE in content

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import math
 from collections.abc import Iterable, Sequence
-from typing import Any, Protocol, TypeVar
+from typing import Any, Protocol
 
 from sim.common.utils.formatting import strip_setting_path_section
 
@@ -28,21 +28,20 @@ class OverrideRecord(Protocol):
     def after(self) -> Any: ...  # noqa: D102
 
 
-RecordT = TypeVar("RecordT", bound=OverrideRecord)
-
-
 def path_to_name_part(path: str) -> str:
     """Return the part that an override adds to the name of a variant: `JPN_gdp` for `countries.JPN.gdp`."""
     return strip_setting_path_section(path).replace(".", "_")
 
 
-def list_overrides_not_in(overrides: Iterable[RecordT], others: Iterable[RecordT]) -> list[RecordT]:
+def list_overrides_not_in[RecordT: OverrideRecord](
+    overrides: Iterable[RecordT], others: Iterable[RecordT]
+) -> list[RecordT]:
     """Return the overrides for which another scenario has none with the same path and values."""
     known = [(other.path, other.before, other.after) for other in others]
     return [override for override in overrides if (override.path, override.before, override.after) not in known]
 
 
-def list_variant_overrides(
+def list_variant_overrides[RecordT: OverrideRecord](
     baseline_name: str, baseline_overrides: Sequence[RecordT], name: str, overrides: Sequence[RecordT]
 ) -> list[RecordT]:
     """Return the overrides that turn the baseline into a scenario; none unless it is a variant named after them."""
@@ -54,7 +53,7 @@ def list_variant_overrides(
     return own if suffix.startswith((first_part, f"{len(own)}_changes")) else []
 
 
-def group_overrides_by_parameter(overrides: Iterable[RecordT]) -> list[list[RecordT]]:
+def group_overrides_by_parameter[RecordT: OverrideRecord](overrides: Iterable[RecordT]) -> list[list[RecordT]]:
     """Return a group for each parameter that changes in many countries, and a group of one for any other override."""
     by_parameter: dict[str, list[RecordT]] = {}
     for override in overrides:

@@ -5,15 +5,12 @@ from __future__ import annotations
 import inspect
 from collections.abc import Callable, Collection, Mapping
 from functools import wraps
-from typing import Any, TypeVar, cast
+from typing import Any, cast
 
 from sim.errors import InputError, suggest_similar_name
 
-Function = TypeVar("Function", bound=Callable[..., Any])
-Class = TypeVar("Class", bound=type)
 
-
-def check_keywords(function: Function) -> Function:
+def check_keywords[Function: Callable[..., Any]](function: Function) -> Function:
     """Make a function accept `runs` for `replicates`, and suggest a name in the `TypeError` for an unknown keyword."""
     parameters = inspect.signature(function).parameters.values()
     if any(parameter.kind is parameter.VAR_KEYWORD for parameter in parameters):
@@ -31,7 +28,7 @@ def check_keywords(function: Function) -> Function:
     return cast(Function, wrapper)
 
 
-def check_method_keywords(cls: Class) -> Class:
+def check_method_keywords[Class: type](cls: Class) -> Class:
     """Apply `check_keywords` to the constructor and the public methods that a class defines."""
     for name, member in list(vars(cls).items()):
         if inspect.isfunction(member) and (name == "__init__" or not name.startswith("_")):

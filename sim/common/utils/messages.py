@@ -14,11 +14,9 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping, Sequence
 from functools import cache
 from string import Formatter
-from typing import Any, TypeVar
+from typing import Any
 
 from sim.common.utils.formatting import MINUS, attach_unit
-
-T = TypeVar("T")
 
 
 class Message(str):
@@ -99,7 +97,7 @@ def list_placeholders(template: str) -> tuple[str, ...]:
     return tuple(name for _, name, _, _ in Formatter().parse(template) if name)
 
 
-def translatable(templates: T) -> T:
+def translatable[T](templates: T) -> T:
     """Mark a template, or a table of templates, as needing translation, and return it unchanged."""
     return templates
 

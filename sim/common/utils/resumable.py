@@ -9,7 +9,6 @@ from __future__ import annotations
 import time
 from collections.abc import Generator, Iterable
 from contextlib import closing
-from typing import Generic, TypeVar
 
 SLICE_SECONDS = 0.02
 """A computation pauses at its first opportunity after this time."""
@@ -17,10 +16,8 @@ SLICE_SECONDS = 0.02
 MAX_CLIENTS = 8
 """Number of clients whose unfinished computation is kept."""
 
-ResultT = TypeVar("ResultT")
 
-
-def run_to_completion(steps: Generator[float | None, None, ResultT]) -> ResultT:
+def run_to_completion[ResultT](steps: Generator[float | None, None, ResultT]) -> ResultT:
     """Run a computation without pauses and return its result."""
     while True:
         try:
@@ -30,7 +27,9 @@ def run_to_completion(steps: Generator[float | None, None, ResultT]) -> ResultT:
             return result
 
 
-def report_progress(steps: Generator[None, None, ResultT], shares: Iterable[float]) -> Generator[float, None, ResultT]:
+def report_progress[ResultT](
+    steps: Generator[None, None, ResultT], shares: Iterable[float]
+) -> Generator[float, None, ResultT]:
     """Run a computation, and yield the next of some shares at each pause. The last one is repeated if necessary."""
     remaining = iter(shares)
     share = 0.0
@@ -45,7 +44,7 @@ def report_progress(steps: Generator[None, None, ResultT], shares: Iterable[floa
             yield share
 
 
-class ResumableTasks(Generic[ResultT]):
+class ResumableTasks[ResultT]:
     """The unfinished computation of each client. Not thread-safe."""
 
     def __init__(self) -> None:

@@ -10,9 +10,6 @@ import errno
 import time
 from collections.abc import Callable
 from pathlib import Path
-from typing import TypeVar
-
-T = TypeVar("T")
 
 RETRY_SECONDS = 5.0
 _FIRST_PAUSE = 0.01
@@ -20,7 +17,7 @@ _LONGEST_PAUSE = 0.25
 _BLOCKED = (errno.EACCES, errno.EPERM, errno.EBUSY)
 
 
-def retry_while_file_locked(operation: Callable[[], T]) -> T:
+def retry_while_file_locked[T](operation: Callable[[], T]) -> T:
     """Call `operation` until the file is free, and raise its last error after `RETRY_SECONDS`."""
     deadline = time.monotonic() + RETRY_SECONDS
     pause = _FIRST_PAUSE

@@ -403,7 +403,7 @@ def _validate_card_text(entry: YamlMappingValidator, field: str, text: str) -> N
         unknown = [name for name in names if name != "partner"]
         if not unknown:
             text.format(partner="")
-    except (ValueError, LookupError):
+    except ValueError, LookupError:
         entry.report(f"has an unmatched brace or a malformed placeholder; {advice}", field)
         return
     for name in unknown:

@@ -17,7 +17,7 @@ from http import HTTPStatus
 from http.server import BaseHTTPRequestHandler
 from ipaddress import ip_address
 from socketserver import ThreadingTCPServer
-from typing import Any, TypeVar
+from typing import Any
 from urllib.parse import urlsplit
 
 from sim.errors import InputError
@@ -38,7 +38,6 @@ _UNKNOWN_ADDRESS = (
 )
 
 AnswerFunction = Callable[[Mapping[str, Any]], Mapping[str, Any]]
-ServerT = TypeVar("ServerT", bound="LocalHttpServer")
 
 
 class LocalHttpServer(ThreadingTCPServer):
@@ -246,7 +245,9 @@ class _DashboardHandler(GuardedHttpHandler):
             self.send_text(response, "application/json")
 
 
-def bind_server_to_port(host: str, port: int | None, create_server: Callable[[str, int], ServerT]) -> ServerT:
+def bind_server_to_port[ServerT: "LocalHttpServer"](
+    host: str, port: int | None, create_server: Callable[[str, int], ServerT]
+) -> ServerT:
     """Create a server on the given port or, if that is None, on the first free port from `DEFAULT_PORT`.
 
     Raises:

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import TypeVar
 
 from sim.model.base_year import calibrate_base_year
 from sim.model.batch_model import BatchModel, copy_calibrated_model
@@ -18,7 +17,6 @@ MAX_CACHED_BATCHES = 2
 MAX_CACHED_EVIDENCE = 32
 """The number of converted sets of evidence that a cache keeps. A server's cache would otherwise grow without limit."""
 
-Value = TypeVar("Value")
 CacheKey = tuple[object, ...]
 
 
@@ -95,7 +93,7 @@ class ModelCache:
         return batch
 
 
-def _store_as_most_recent(entries: dict[CacheKey, Value], key: CacheKey, value: Value, max_size: int) -> None:
+def _store_as_most_recent[Value](entries: dict[CacheKey, Value], key: CacheKey, value: Value, max_size: int) -> None:
     """Store a value last, and drop the oldest entries beyond `max_size`. Another thread may have dropped them first."""
     entries.pop(key, None)
     entries[key] = value

@@ -109,7 +109,7 @@ def iter_simulated_batches(
     keep: int | None = None,
     measure: tuple[str, ...] = (),
     events: bool = False,
-) -> Generator[FinishedBatch, None, None]:
+) -> Generator[FinishedBatch]:
     """Run worlds in every scenario and yield the result of each batch, in the order of `replicates`.
 
     Only the first `keep` worlds that finish have yearly values and, if asked for, `events`. All worlds have the

@@ -5,12 +5,9 @@ import lzma
 import pickle
 from pathlib import Path
 
-import pandas as pd
-
 import sim
 
 if __name__ == "__main__":
-    pd.options.future.infer_string = False  # pandas 2 cannot read the strings of pandas 3
     folder = Path(__file__).parent
 
     model = sim.PactModel("asian_nato", world=0, sets={"horizon.end": 2030})

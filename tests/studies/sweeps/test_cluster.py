@@ -199,7 +199,7 @@ def read_scheduler_address(file: Path) -> str | None:
     """Return the address in a scheduler's file, or None if it is incomplete. Dask creates the file, then fills it."""
     try:
         return json.loads(file.read_text(encoding="utf-8"))["address"]
-    except (FileNotFoundError, json.JSONDecodeError):
+    except FileNotFoundError, json.JSONDecodeError:
         return None
 
 

@@ -89,7 +89,7 @@ def read_and_migrate_study_json(path: Path) -> JsonObject:
     except json.JSONDecodeError as error:
         location = SourceLocation(str(path), error.lineno, error.colno)
         raise InputError([InputProblem(location, "", f"not JSON: {error.msg}")]) from None
-    except (UnicodeDecodeError, RecursionError):
+    except UnicodeDecodeError, RecursionError:
         raise InputError.at(path, "is not valid JSON") from None
     if not isinstance(content, dict):
         raise InputError.at(path, "must be a mapping of keys to values")

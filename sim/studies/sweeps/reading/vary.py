@@ -138,7 +138,7 @@ class ValueRange:
         """
         try:
             value_range = cls(*(float(coerce_scalar(part, "float", unit)) for part in text.split(RANGE_SEPARATOR)))
-        except (TypeError, ValueError):
+        except TypeError, ValueError:
             raise ValueError(f"a range takes numbers: expected {syntax}") from None
         if not -math.inf < value_range.low < value_range.high < math.inf:
             raise ValueError(f"the range {text} must be finite, with LOW less than HIGH")

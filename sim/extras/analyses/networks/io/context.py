@@ -5,13 +5,10 @@ from __future__ import annotations
 import math
 from collections.abc import Sequence
 from dataclasses import dataclass, field
-from typing import TypeVar
 
 from sim.extras.analyses.networks.io.ambiguity import AmbiguousCountryNameCheck
 from sim.extras.analyses.networks.io.table import NetworkInputTable
 from sim.extras.analyses.networks.options import make_invalid_option_error
-
-Item = TypeVar("Item")
 
 _MAX_LISTED_NAMES = 5  # in a note
 
@@ -47,7 +44,9 @@ class NetworkReadContext:
             raise make_invalid_option_error("--year", f"{coverage}, not {self.year:g}")
         return table.year_columns[int(self.year)]
 
-    def select_year_rows(self, table: NetworkInputTable, items: list[Item], *, is_snapshot: bool = False) -> list[Item]:
+    def select_year_rows[Item](
+        self, table: NetworkInputTable, items: list[Item], *, is_snapshot: bool = False
+    ) -> list[Item]:
         """Return the items that belong to the chosen year, if the table has a column of years.
 
         Args:
