@@ -6,7 +6,7 @@ import ast
 import re
 import sys
 import traceback
-from importlib.util import decode_source
+from importlib.util import decode_source, spec_from_file_location
 from pathlib import Path
 from types import ModuleType
 
@@ -80,6 +80,7 @@ def run_plugin_source(path: Path, source: bytes, module_name: str) -> PluginModu
 
     module = PluginModule(module_name)
     module.__file__ = str(path.resolve())
+    module.__spec__ = spec_from_file_location(module_name, module.__file__)  # tracebacks need its loader
     module.plugin_path = display_path(path)
     module.plugin_lines = decode_source(source).splitlines()
     module.plugin_tree = tree
