@@ -16,7 +16,6 @@ from sim.pipeline.question import QuestionCommand
 
 SHARED_NAMES = tuple(name for name in SharedKeywordArguments.__annotations__ if name != "runs")
 
-_RUN_COUNT_NAMES = ("replicates", "runs", "worlds")
 _PRINTING_PARAMETERS = ("json", "details", "shown_outcomes", "shown_countries")
 
 
@@ -43,14 +42,16 @@ def rename_options(question: QuestionCommand, options: Mapping[str, Any], n_posi
 def _map_keywords_to_parameters(question: QuestionCommand, n_positional: int) -> dict[str, str]:
     """Return the parameter that each keyword sets. The command's own names take precedence over the shared ones."""
     names = {name: name for name in SHARED_NAMES}
-    for parameter in (*question.shared_parameters, *question.specific_parameters):
+    for parameter in question.shared_parameters:
+        names = dict.fromkeys(_list_option_names(parameter), parameter.name) | names
+    for parameter in question.specific_parameters:
         names |= dict.fromkeys(_list_option_names(parameter), parameter.name)
     # The `scenario` of `explain` is its first argument, unless that is given by position. It is then `--scenario`.
     for position, parameter in enumerate(question.specific_parameters):
         if position >= n_positional or parameter.name not in names:
             names[parameter.name] = parameter.name
-    if run_counts := [names[name] for name in _RUN_COUNT_NAMES if name in names]:
-        names = dict.fromkeys(_RUN_COUNT_NAMES, run_counts[0]) | names
+    if "replicates" in names:
+        names.setdefault("runs", names["replicates"])
     return names
 
 

@@ -20,7 +20,7 @@ def countries(
     sets: ScenarioChanges = (),
     *,
     countries: CountryTableSource | None = None,
-    seeds: str | Path | None = None,
+    evidence: str | Path | None = None,
 ) -> pd.DataFrame:
     """Return the countries' parameters. Edit the table and pass it to `sim.run` or `sim.compare` as `countries`.
 
@@ -28,7 +28,7 @@ def countries(
         scenario: The scenario whose countries and values to return, in any form that `sim.run` accepts.
         sets: Overrides, such as `{"Japan.trust_in_us": 0.3}`.
         countries: An edited table to apply first, as a DataFrame or the path of a CSV file or workbook.
-        seeds: Evidence folder. By default, the built-in evidence.
+        evidence: Evidence folder. By default, the built-in evidence.
 
     Returns:
         One row per country, indexed by its code, and one column per parameter. `attrs["units"]` and
@@ -50,7 +50,7 @@ def countries(
 
     from sim.scenario.country_table.writer import build_country_table
 
-    loaded = load_scenario(scenario, collect_overrides(sets, countries), load_evidence(to_optional_path(seeds)))
+    loaded = load_scenario(scenario, collect_overrides(sets, countries), load_evidence(to_optional_path(evidence)))
     columns = build_country_table(loaded, loaded.include)
     table = pd.DataFrame({column.name: column.cells for column in columns}).set_index("country")
     table.attrs["units"] = {column.name: column.unit for column in columns if column.unit}

@@ -39,7 +39,7 @@ def test_answer_matches_a_comparison_of_the_same_worlds() -> None:
 @pytest.mark.slow
 def test_reasons_match_an_explanation() -> None:
     found = sim.answer({"scenario": "us_retreat", "worlds": 60})
-    study = sim.explain("us_retreat", "JPN", 2045, worlds=60)
+    study = sim.explain("us_retreat", "JPN", 2045, runs=60)
     held, rival, gaps, _ = found["why"][1][found["countries"].index("JPN")]
     ladder = [posture.name for posture in study.manifest.facts.postures]
     choices, terms = study.table("choices"), study.table("terms")

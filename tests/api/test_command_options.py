@@ -88,6 +88,22 @@ def test_advice_takes_the_options_as_they_are_typed(tmp_path):
     assert not list(tmp_path.glob("*/figures/*"))
 
 
-def test_seed_is_refused_where_it_would_be_ignored(monkeypatch):
-    with pytest.raises(sim.InputError, match="seed: does not apply to sensitivity"):
-        ask_without_answering(monkeypatch, "sensitivity", seed=0)
+@pytest.mark.parametrize(
+    ("command", "name", "value"),
+    [
+        ("sensitivity", "seed", 0),
+        ("sensitivity", "evidence", "mine"),
+        ("claims", "levers", ["mine.py"]),
+        ("coalitions", "workers", 2),
+    ],
+)
+def test_option_is_refused_where_the_command_lacks_it(command, name, value, monkeypatch):
+    with pytest.raises(sim.InputError, match=f"{name}: does not apply to {command}"):
+        ask_without_answering(monkeypatch, command, **{name: value})
+
+
+@pytest.mark.parametrize("command", ["explain", "coalitions", "forced-choice", "run"])
+@pytest.mark.parametrize("name", ["worlds", "seeds"])
+def test_names_from_the_code_are_not_options(command, name, monkeypatch):
+    with pytest.raises(sim.InputError, match=f"unexpected keyword argument '{name}'"):
+        ask_without_answering(monkeypatch, command, **{name: 2})

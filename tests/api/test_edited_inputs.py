@@ -61,7 +61,7 @@ def plugin(tmp_path: Path, isolated_plugins: None) -> Path:
 @pytest.mark.slow
 def test_edited_evidence_is_simulated(seeds: Path) -> None:
     def run() -> sim.Study:
-        return sim.run("status_quo", seeds=seeds, replicates=1, until=2027, sets={"draws": "central"})
+        return sim.run("status_quo", evidence=seeds, replicates=1, until=2027, sets={"draws": "central"})
 
     def read_trust(study: sim.Study) -> float:
         return study.table("countries").query("country == 'JPN'")["trust"].iloc[0]
@@ -112,7 +112,7 @@ def test_answer_does_not_reuse_the_baseline_of_an_earlier_plugin(plugin: Path) -
 
 @pytest.mark.end_to_end
 def test_workers_never_use_other_evidence_than_the_main_process(seeds: Path, caplog: pytest.LogCaptureFixture) -> None:
-    scenario = sim.load_scenario("status_quo", seeds=seeds)
+    scenario = sim.load_scenario("status_quo", evidence=seeds)
     factory = ModelFactory(scenario.evidence, (scenario,))
     lower_japans_trust(seeds)
     assert list(map_jobs_across_workers(factory, read_japans_trust, range(3), 3, workers=2)) == [0.48] * 3
@@ -131,7 +131,7 @@ def test_run_never_mixes_two_versions_of_a_plugin(plugin: Path, caplog: pytest.L
 @pytest.mark.slow
 def test_country_parameter_that_the_evidence_holds_is_the_same_in_every_run(seeds: Path) -> None:
     edit(seeds / "countries" / "JPN.yaml", "hub_trust: {value: 0.48,", "hub_trust: {draw: held, value: 0.48,")
-    table = sim.run("status_quo", seeds=seeds, replicates=4, until=2027).table("countries")
+    table = sim.run("status_quo", evidence=seeds, replicates=4, until=2027).table("countries")
     assert table.query("country == 'JPN' and year == 2026")["trust"].to_list() == pytest.approx([0.48] * 4)
 
 

@@ -114,7 +114,7 @@ def explained(home: Path) -> CommandStudy:
         "2031",
         "--against",
         "status_quo",
-        "--worlds",
+        "--runs",
         "4",
         "--no-figures",
     )

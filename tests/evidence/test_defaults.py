@@ -102,14 +102,14 @@ def test_own_parameter_named_trust_is_not_taken_for_a_guess(tmp_path: Path) -> N
         "countries": {"JPN": {"trust": 0.6, "trust_in_us": 0.3}},
         "country_table": [["country", "trust"], ["Korea", 0.7]],
     }
-    scenario = sim.load_scenario(content, ["India.trust=0.8", "countries.AUS={trust: 0.9}"], seeds=folder)
+    scenario = sim.load_scenario(content, ["India.trust=0.8", "countries.AUS={trust: 0.9}"], evidence=folder)
     assert scenario.countries == {
         "JPN": {"trust": 0.6, "hub_trust": 0.3},
         "KOR": {"trust": 0.7},
         "IND": {"trust": 0.8},
         "AUS": {"trust": 0.9},
     }
-    study = sim.run({"countries": content["countries"]}, seeds=folder, replicates=2, until=2027)
+    study = sim.run({"countries": content["countries"]}, evidence=folder, replicates=2, until=2027)
     assert study.manifest.scenarios["scenario"]["countries"]["JPN"] == scenario.countries["JPN"]
 
 
@@ -130,7 +130,7 @@ def test_own_parameter_with_the_name_of_an_alias_keeps_its_value_on_agents(tmp_p
                 seen.extend([self.import_dependence, self.get_parameter("imports_challenger")])
 
     sets = {"draws": "central", "horizon.end": 2027}
-    sim.run("status_quo", seeds=folder, country=Importer, sets=sets, replicates=1, workers=1)
+    sim.run("status_quo", evidence=folder, country=Importer, sets=sets, replicates=1, workers=1)
     assert [np.asarray(value).item() for value in seen[:4]] == [0.2, 0.2, 0.4, 4.2]
 
 

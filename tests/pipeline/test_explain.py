@@ -19,7 +19,7 @@ from sim.errors import InputError
     [
         (("Korea", "--replicates", "2"), "asian_nato", "KOR"),
         (("Japan", "status_quo", "--replicates", "2"), "status_quo", "JPN"),
-        (("status_quo", "jpn", "--worlds", "2"), "status_quo", "JPN"),
+        (("status_quo", "jpn", "--runs", "2"), "status_quo", "JPN"),
     ],
 )
 def test_scenario_is_optional_and_may_follow_the_country(
@@ -52,7 +52,7 @@ def test_error_names_the_wrong_argument(
 
 
 @pytest.mark.slow
-def test_python_accepts_replicates_or_worlds_but_not_both() -> None:
+def test_python_accepts_replicates_or_runs_but_not_both() -> None:
     assert sim.explain("status_quo", "Japan", replicates=2, sets={"horizon.end": 2027}).worlds == 2
     with pytest.raises(InputError, match="only one"):
-        sim.explain("status_quo", "Japan", replicates=2, worlds=3)
+        sim.explain("status_quo", "Japan", replicates=2, runs=3)

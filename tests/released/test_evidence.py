@@ -30,7 +30,7 @@ def test_copy_runs_with_its_edit_and_stays_unchanged(archive, copy, pactsim):
     before = read_folder(copy)
 
     (shown,) = json.loads(pactsim("evidence", "JPN.hub_trust", "--evidence", "my_seeds", "--json"))
-    study = sim.run("status_quo", seeds=copy, replicates=1, until=2028, sets={"draws": "central"})
+    study = sim.run("status_quo", evidence=copy, replicates=1, until=2028, sets={"draws": "central"})
 
     assert shown["value"] == EDITED_TRUST[archive]
     assert study.paths("trust", "JPN")["mean"].iloc[0] == pytest.approx(EDITED_TRUST[archive])

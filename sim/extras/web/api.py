@@ -54,7 +54,7 @@ def explore(
     address: str | None = None,
     runtime: str = "",
     words: str | Path | None = None,
-    seeds: str | Path | None = None,
+    evidence: str | Path | None = None,
     progress: bool | None = None,
 ) -> Path:
     """Write an interactive HTML page for a comparison.
@@ -66,7 +66,7 @@ def explore(
         runtime: URL of the folder from which browsers load Python when a reader edits a scenario. By default,
             Pyodide's CDN.
         words: A CSV file with your own translations.
-        seeds: Evidence folder. By default, the built-in evidence.
+        evidence: Evidence folder. By default, the built-in evidence.
         progress: Whether to show a progress bar. By default, only for long runs in a terminal or notebook.
 
     Returns:
@@ -88,9 +88,9 @@ def explore(
     output = to_absolute_path(path)
     reporter = LoggingProgressReporter(progress)
     with reporter.progress_bar(1, "reading the study") as bar:
-        evidence = load_evidence(to_optional_path(seeds))
+        loaded = load_evidence(to_optional_path(evidence))
         files = write_explorer_page(
-            stored_study, output, evidence, reporter.warn, bar.set_stage, address, runtime, to_optional_path(words)
+            stored_study, output, loaded, reporter.warn, bar.set_stage, address, runtime, to_optional_path(words)
         )
     return files[0]
 

@@ -10,19 +10,13 @@ import sim
 if __name__ == "__main__":
     folder = Path(__file__).parent
 
-    model = sim.PactModel("asian_nato", world=0, sets={"horizon.end": 2030})
-    model.step()
-    model.step()
     study = sim.compare("status_quo", "tariffs_rise", replicates=4, until=2029, workers=1)
     difference = study.difference("trust")
     story = study.story()
-    for name, value in (("model", model), ("difference", difference), ("story", story)):
+    for name, value in (("difference", difference), ("story", story)):
         (folder / f"{name}.pickle.xz").write_bytes(lzma.compress(pickle.dumps(value)))
 
-    countries = model.datacollector.get_agent_vars_dataframe()
     expected = {
-        "trust_of_japan": countries.loc[countries["country"] == "JPN", "trust"].tolist(),
-        "alignment_of_japan": model.country("Japan").alignment,
         "difference": float(difference),
         "line_of_story": next(line for line in repr(story).splitlines() if line.startswith("2027")),
     }

@@ -105,7 +105,7 @@ def test_reworded_meaning_is_no_other_result(tmp_path):
     file.write_text(text.replace("median age", "the age of the middle person"), encoding="utf-8")
     studies = []
     for name, seeds in {"original": None, "repeat": file.parent}.items():
-        study = sim.run("status_quo", runs=3, until=2027, seeds=seeds)
+        study = sim.run("status_quo", runs=3, until=2027, evidence=seeds)
         studies.append(open_study(study.to_folder(tmp_path / name, figures=False)))
     assert not studies[0].table("numbers")["meaning"].equals(studies[1].table("numbers")["meaning"])
     (note,) = describe_reproduction(*studies)

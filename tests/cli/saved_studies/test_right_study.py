@@ -49,14 +49,14 @@ def test_latest_never_means_an_earlier_study(run_cli: RunCli, tmp_path: Path) ->
 @pytest.mark.parametrize("in_python", [False, True])
 def test_study_with_own_evidence_needs_it(run_cli: RunCli, own_evidence: Path, in_python: bool) -> None:
     if in_python:
-        sim.compare("status_quo", "us_retreat", seeds=own_evidence, runs=2, until=2027).to_folder(figures=False)
+        sim.compare("status_quo", "us_retreat", evidence=own_evidence, runs=2, until=2027).to_folder(figures=False)
     else:
         run_cli("compare", "status_quo", "us_retreat", "--evidence", "my_seeds", *QUICK)
     for command in ("run --from latest", "explore"):
         result = run_cli(*command.split())
         assert (result.code, result.out) == (2, "")
         assert "give that with --evidence" in " ".join(result.err.split())
-    with pytest.raises(InputError, match="seeds="):
+    with pytest.raises(InputError, match="evidence="):
         sim.explore("latest", "page.html")
     assert run_cli("run", "--from", "latest", "--evidence", "my_seeds", "--no-figures").code == 0
 

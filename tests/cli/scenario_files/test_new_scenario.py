@@ -136,7 +136,7 @@ def test_unedited_cell_keeps_a_corrected_value_of_the_evidence(run_cli, edit):
     japan = Path("my_seeds/countries/JPN.yaml")
     japan.write_text(japan.read_text(encoding="utf-8").replace("value: 0.48", "value: 0.44"), encoding="utf-8")
     edit("46.2", "55")
-    scenario = sim.load_scenario("mine.yaml", seeds="my_seeds")
+    scenario = sim.load_scenario("mine.yaml", evidence="my_seeds")
     assert scenario.evidence.countries["JPN"].parameters["hub_trust"].value == 0.44
     assert scenario.countries == {"KOR": {"median_age": 55}}
 

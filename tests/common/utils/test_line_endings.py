@@ -39,7 +39,7 @@ def test_evidence_and_scenario_give_the_same_study(tmp_path: Path) -> None:
     convert_to_crlf(tmp_path, "*.yaml")
     assert load_evidence(seeds).fingerprint == load_evidence().fingerprint
     expected = sim.run("asian_nato", replicates=1, until=2028).manifest.inputs_fingerprint
-    assert sim.run(scenario, seeds=seeds, replicates=1, until=2028).manifest.inputs_fingerprint == expected
+    assert sim.run(scenario, evidence=seeds, replicates=1, until=2028).manifest.inputs_fingerprint == expected
 
 
 def test_source_fingerprint(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:

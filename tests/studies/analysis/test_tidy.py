@@ -119,7 +119,9 @@ def test_draws_from_custom_evidence_cover_unsaved_worlds(evidence: Evidence, tmp
     choice.write_text(choice.read_text().replace("heed: {value: 8, low: 4,", "heed: {value: 8, low: 7.9,"))
     trust = "countries.JPN.hub_trust"
     own, other = (
-        sim.compare("status_quo", "us_retreat", replicates=8, keep=keep, seeds=seeds, sets={**SHORT, f"B:{trust}": 0.3})
+        sim.compare(
+            "status_quo", "us_retreat", replicates=8, keep=keep, evidence=seeds, sets={**SHORT, f"B:{trust}": 0.3}
+        )
         for keep in (2, 8)
     )
     rows = own.table("tidy")

@@ -185,7 +185,7 @@ def _check_evidence_belongs_to_study(study: StoredStudy, evidence: Evidence) -> 
     if used_own_evidence(study.manifest):
         raise InputError.at(study.path, OTHER_EVIDENCE)
     if evidence.fingerprint != load_evidence().fingerprint:
-        raise InputError.at(study.path, "was not made with this evidence; omit --evidence (seeds= in Python)")
+        raise InputError.at(study.path, "was not made with this evidence; omit --evidence (evidence= in Python)")
 
 
 def _build_published_urls(address: str, image_path: Path) -> PublishedPageUrls:
