@@ -4,9 +4,11 @@ from __future__ import annotations
 
 import math
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from datetime import date
 from functools import cache
 from typing import Any
 
+from sim.common.parsing.scalars import to_decimal_year
 from sim.common.schema.migrations.scenarios import STRENGTH_TYPES
 from sim.extras.classroom.deck import ROUNDS_SET_DATES
 from sim.policy.builtin import registry
@@ -47,19 +49,45 @@ def cut_round(policies: Sequence[PolicyEntry], power: str, first: int, last: int
 
 
 def join_rounds(entries: Iterable[PolicyEntry]) -> list[PolicyEntry]:
-    """Join the parts of a policy in consecutive rounds, so that a gradual change goes on instead of restarting."""
-    joined: list[PolicyEntry] = []
-    latest_parts: dict[tuple[str, int], dict[str, Any]] = {}
+    """Join the parts of each policy, so that a gradual change goes on instead of restarting."""
+    joined: list[tuple[PolicyEntry, float]] = []
+    parts_by_source: dict[tuple[str, int], list[dict[str, Any]]] = {}
     for entry in entries:
         part = dict(entry)
         source = part.pop("part_of", None)
-        if source in latest_parts and latest_parts[source]["end"] == part["start"] - 1:
-            latest_parts[source]["end"] = part["end"]
-            continue
-        joined.append(part)
-        if source:
-            latest_parts[source] = part
-    return joined
+        earlier = parts_by_source.setdefault(source, []) if source else []
+        if earlier and earlier[-1]["end"] == part["start"] - 1:
+            earlier[-1]["end"] = part["end"]
+        else:
+            joined.append((part, sum(map(_measure_years, earlier))))
+            earlier.append(part)
+    return [policy for part, elapsed in joined for policy in _resume(part, elapsed)]
+
+
+def _resume(policy: PolicyEntry, elapsed: float) -> list[PolicyEntry]:
+    """Return the policies that continue a gradual change which has already run for some years.
+
+    The level that it had reached returns at once, and the rest follows in the remaining years.
+    """
+    if not (elapsed and policy.get("years")):
+        return [policy]
+    progress = min(elapsed / policy["years"], 1.0)
+    rest = {**policy, "years": max(policy["years"] - elapsed, 0.0)}
+    match policy:
+        case {"type": "arms_and_technology", "change": change}:  # what was delivered has stayed
+            return [rest | {"change": (1 + change) / (1 + change * progress) - 1, "trust": 0.0}] if progress < 1 else []
+        case {"type": "hub_exit", "share": share} if progress < 1:  # each withdrawal takes a share of what is left
+            reached = share * progress
+            return [rest | {"share": reached, "years": 0.0}, rest | {"share": (share - reached) / (1 - reached)}]
+        case {"type": "regime_change" | "trade_access", "change": change} if progress < 1:
+            return [rest | {"change": change * progress, "years": 0.0}, rest | {"change": change * (1 - progress)}]
+    return [rest]
+
+
+def _measure_years(part: PolicyEntry) -> float:
+    """Return for how many years a part of a policy is in force."""
+    start, end = (date.fromisoformat(day) if isinstance(day, str) else day for day in (part["start"], part["end"]))
+    return to_decimal_year(end, closing=True) - to_decimal_year(start)
 
 
 def _find_resumption(strength: PolicyEntry, policies: Sequence[PolicyEntry], first: int, last: int) -> int:

@@ -7,6 +7,7 @@ from sim.extras.classroom.deck import load_game_deck
 from sim.extras.classroom.game import create_initial_game_state
 from sim.extras.classroom.power_scenarios import cut_round
 from sim.extras.classroom.rollout import simulate_classroom_game_points
+from sim.model.inputs import ScenarioArrays
 from sim.scenario.loader import load_scenario
 
 STRENGTHS = [
@@ -69,3 +70,40 @@ def test_scenario_pauses_while_a_team_plays_the_power():
 def test_scenario_of_another_region_is_refused_before_the_game():
     with pytest.raises(InputError, match=r"eastern_flank_treaty: .* not in the game"):
         play_rounds("eastern_flank_treaty")
+
+
+def resume_after_second_round(tmp_path, policy):
+    """Return the levers of 2033 to 2035, after a policy has run in 2027 to 2029 and a team has played 2030 to 2032."""
+    path = tmp_path / "gradual.yaml"
+    path.write_text(f"extends: status_quo\npolicies: [{{start: 2027, {policy}}}]\n", encoding="utf-8")
+    stays_the_course = next(iter(play_rounds(str(path)).get_hand("USA")))
+    state = play_rounds(str(path), {}, {"USA": stays_the_course}, {})
+    scenario = state.build_scenario(state.policies)
+    arrays = ScenarioArrays.from_scenario(scenario.evidence, scenario)
+    return arrays.levers, slice(7, 10), arrays.grid.countries.index("AUS")
+
+
+@pytest.mark.parametrize(
+    ("fields", "withdrawn"),
+    [
+        ("years: 12", [3.5 / 12, 4.5 / 12, 5.5 / 12]),
+        ("years: 5, share: 0.5", [0.35, 0.45, 0.5]),
+        ("years: 2", [1, 1, 1]),
+    ],
+)
+def test_exit_resumes_after_a_round_of_a_team(tmp_path, fields, withdrawn):
+    levers, years, _ = resume_after_second_round(tmp_path, f"type: hub_exit, {fields}")
+    assert 1 - levers.commitment[years] == pytest.approx(withdrawn)
+
+
+def test_change_of_regime_resumes_after_a_round_of_a_team(tmp_path):
+    levers, years, _ = resume_after_second_round(tmp_path, "type: regime_change, change: -0.5, years: 5")
+    assert levers.hub_democracy[years] == pytest.approx([-0.35, -0.45, -0.5])
+
+
+@pytest.mark.parametrize(("period", "arms"), [(5, [1.35, 1.45, 1.5]), (2, [1.5, 1.5, 1.5])])
+def test_arms_are_delivered_only_once(tmp_path, period, arms):
+    policy = f"type: arms_and_technology, countries: [AUS], change: 50%, trust: 0.3, years: {period}"
+    levers, years, row = resume_after_second_round(tmp_path, policy)
+    assert levers.arms[years, row] == pytest.approx(arms)
+    assert not levers.trust_shock[years, row].any()
