@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import math
 import re
 from collections.abc import Mapping, Sequence
 from functools import cached_property
@@ -128,7 +129,7 @@ class NetworkTableColumnRoles:
         self.sheet = sheet
         self.columns: dict[str, str] = {}
         self.notes: list[str] = []
-        self._uses_missing_codes: dict[str, bool] = {}
+        self._regular_ranges: dict[str, tuple[float, float]] = {}
 
         self._check_header()
         self._assign_roles_by_name(user_columns)
@@ -185,9 +186,8 @@ class NetworkTableColumnRoles:
             return True
         if not column or not text.startswith(("-", "\N{MINUS SIGN}")):
             return False
-        if column not in self._uses_missing_codes:
-            self._uses_missing_codes[column] = self._detect_missing_codes(column)
-        return self._uses_missing_codes[column] and self._try_parse_number(text, column) in _MISSING_CODES
+        low, high = self._find_regular_range(column)
+        return (low >= 0 or -1 <= low <= high <= 1) and self._try_parse_number(text, column) in _MISSING_CODES
 
     # Assigning roles
 
@@ -368,14 +368,14 @@ class NetworkTableColumnRoles:
         values = self._get_distinct_values(column)
         return sum(len(value) > 4 for value in values) * 2 > len(values)
 
-    def _detect_missing_codes(self, column: str) -> bool:
-        """Return whether numbers such as -9 are so far out of a column's range that they must mark missing values."""
-        texts = {self.sheet.get_cell(row, column) for row in self.sheet.rows}
-        numbers = {self._try_parse_number(text, column) for text in texts}
-        regular = [number for number in numbers if number is not None and number not in _MISSING_CODES]
-        if not regular:
-            return False
-        return min(regular) >= 0 or max(map(abs, regular)) <= 1
+    def _find_regular_range(self, column: str) -> tuple[float, float]:
+        """Return the lowest and highest number of a column, apart from those that may be codes for missing values."""
+        if column not in self._regular_ranges:
+            texts = {self.sheet.get_cell(row, column) for row in self.sheet.rows}
+            numbers = {self._try_parse_number(text, column) for text in texts}
+            regular = [number for number in numbers if number is not None and number not in _MISSING_CODES]
+            self._regular_ranges[column] = (min(regular, default=-math.inf), max(regular, default=math.inf))
+        return self._regular_ranges[column]
 
     def _try_parse_number(self, text: str, column: str) -> float | None:
         try:

@@ -126,7 +126,7 @@ def _read_actor_pair_values(
         if i is None or j is None or i == j:
             continue
         value = None
-        if not table.is_missing(table.sheet.get_cell(entry.row, entry.column), entry.column):
+        if not table.is_weight_missing(entry.row, entry.column):
             value = table.sheet.read_number(entry.row, entry.column, get_label(entry))
         first = values.setdefault((i, j), _ActorPairValue(entry, value))
         is_invalid = value is not None and math.isnan(value)  # already reported by read_number

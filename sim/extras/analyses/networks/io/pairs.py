@@ -88,7 +88,10 @@ def parse_imported_tie_weight(table: NetworkInputTable, entry: NetworkInputPairR
 
     weight: float | None = SIGN_WORDS.get(text.casefold())
     if weight is None:
-        if text and table.is_missing(text, entry.column):
+        is_missing = (
+            table.is_weight_missing(entry.row, entry.column) if signed else table.is_missing(text, entry.column)
+        )
+        if text and is_missing:
             return 0.0
         try:
             weight = table.sheet.parse_number(text, entry.column)

@@ -76,6 +76,20 @@ class NetworkInputTable(NetworkTableColumnRoles):
         """Return whether a cell is empty or marks a missing value."""
         return self.is_missing(self.get_text(row, role), self.columns.get(role, ""))
 
+    def is_weight_missing(self, row: TableRow, column: str) -> bool:
+        """Return whether a number that can be negative is missing. Report a code such as -9 that may also be a value.
+
+        Such a code is certain only beside values from -1 to 1, or in a table of the Correlates of War or of ATOP.
+        """
+        text = self.sheet.get_cell(row, column)
+        if not self.is_missing(text, column):
+            return False
+        code = self._try_parse_number(text, column)
+        if code and self._find_regular_range(column)[1] > 1 and not any(map(_COW_HEADER.fullmatch, self.sheet.header)):
+            advice = f"write n/a if the value is missing, or {code:g}.001 if it is negative"
+            self.sheet.report_cell(row, column, f"'{text}' may be a code for a missing value; {advice}")
+        return True
+
     def read_number(self, row: TableRow, role: str, label: str, minimum: float = -math.inf) -> float:
         """Return the number in a cell. If it is invalid, report a problem about `label` and return NaN."""
         return self.sheet.read_number(row, self.columns[role], label, minimum)

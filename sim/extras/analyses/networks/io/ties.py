@@ -79,7 +79,7 @@ def read_ties_in_force(
     if has_dates and context.year is None:
         raise make_invalid_option_error("--year", f"the ties in {table.sheet.name} have dates; choose a year")
     if skipped_rows:
-        value = "0" if signed else "not positive"
+        value = "0 or missing" if signed else "not positive"
         rows = format_count(skipped_rows, "row")
         context.add_note(table, f"skipped {rows} in which '{table.columns['sign']}' is {value}")
     if has_weights and signed and not all_rivals:

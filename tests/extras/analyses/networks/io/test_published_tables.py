@@ -300,3 +300,30 @@ def test_gml_with_non_ascii_labels(write_file: WriteFile, encoding: str) -> None
 def test_graph_file_in_a_code_page_is_refused(write_file: WriteFile, name: str, text: str, place: str) -> None:
     with pytest.raises(InputError, match=f"{name}:{place}: is not valid UTF-8 text; save it as UTF-8"):
         NetworkFileLoader().read_ties(write_file(text.encode("cp932"), name))
+
+
+def write_weights(write_file: WriteFile, header: str, weights: str) -> Path:
+    pairs = ("USA,JPN", "USA,PHL", "JPN,PHL", "CHN,USA", "CHN,JPN", "CHN,PHL")
+    return write_file("\n".join([header, *map(",".join, zip(pairs, weights.split(), strict=True))]))
+
+
+@pytest.mark.parametrize(
+    ("header", "weights", "rivalries"),
+    [
+        ("a,b,weight", "9 7 2 -7 -6 -9", 3),
+        ("a,b,weight", "9 7 2 - - -", 3),
+        ("a,b,weight", "1 1 0.5 -1 -8 -9", 1),
+        ("stateabb1,stateabb2,weight", "9 7 2 -7 -8 -9", 0),
+    ],
+)
+def test_codes_for_missing_weights(write_file: WriteFile, header: str, weights: str, rivalries: int) -> None:
+    _, signs = NetworkFileLoader().read_ties(write_weights(write_file, header, weights))
+    assert (signs < 0).sum() == 2 * rivalries
+
+
+def test_weight_that_may_be_a_code_is_refused(write_file: WriteFile) -> None:
+    path = write_weights(write_file, "a,b,weight", "9 7 2 -7 -8 -9")
+    with pytest.raises(InputError, match=r"'-7' may be a code.* n/a .* -7\.001"):
+        NetworkFileLoader().read_ties(path)
+    with pytest.raises(InputError, match="'-7' may be a code"):
+        NetworkFileLoader().read_worths(path, ACTORS)
