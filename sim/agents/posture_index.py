@@ -1,18 +1,18 @@
 """Posture indices that also equal their names, in the three forms in which a rule sees values.
 
-They differ from plain indices only in comparisons with a string. The result of any calculation is a plain number.
+They differ from plain indices only in hashing and in comparisons with a string.
+The result of any calculation is a plain number.
 """
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from typing import Any, NamedTuple
 
 import numpy as np
 import yaml
 from numpy.typing import NDArray
 
-from sim.agents.rule_warnings import warn_once_per_rule
 from sim.agents.world_array import WorldArray
 from sim.common.schema.labels import find_by_label
 from sim.common.schema.tables import CONQUERED
@@ -31,7 +31,7 @@ class PostureNames(NamedTuple):
     is_conquered: Any
 
     def match(self, indices: Any, text: str) -> Any:
-        """Return whether each index has a name or a label, with a warning if no posture has it."""
+        """Return whether each index has a name or a label. Raise `ValueError` if no posture has it."""
         known = {**self.labels, CONQUERED: CONQUERED}
         name = find_by_label(text, known)
         if name is not None and name in self.labels:
@@ -39,12 +39,21 @@ class PostureNames(NamedTuple):
         if name is None:
             suggestion = suggest_similar_name(text, known)
             advice = f"did you mean '{suggestion}'?" if suggestion else f"the postures are {', '.join(known)}"
-            warn_once_per_rule(PostureIndex, f"a posture is compared with '{text}', which it never equals; {advice}")
+            raise ValueError(f"a posture is compared with '{text}', which it never equals; {advice}")
         return np.full(np.shape(indices), name == CONQUERED) & self.is_conquered
 
 
+def refuse_keys_other_than_names(owner: type, keys: Collection[object], postures: Collection[str]) -> None:
+    """Raise `ValueError` if a user's class looks for a posture under an index, a label or a misspelt name."""
+    names = [*postures, CONQUERED]
+    for key in sorted(keys, key=repr):
+        if key not in names:
+            problem = f"{owner.__name__} has {key!r} in a set or dict of postures, which finds them only by name"
+            raise ValueError(f"{problem}; the names are {', '.join(names)}")
+
+
 class PostureIndex(int):
-    """The index of a posture in one world. It is hashed, printed and stored as the integer; `repr` adds its name."""
+    """The index of a posture in one world. It is printed and stored as the integer, and hashed as its name."""
 
     _names: PostureNames
 
@@ -56,12 +65,16 @@ class PostureIndex(int):
     def __ne__(self, other: object) -> bool:
         return not self == other if isinstance(other, str) else super().__ne__(other)
 
+    def __hash__(self) -> int:
+        return hash(self._get_name())
+
     def __repr__(self) -> str:
-        name = CONQUERED if self._names.is_conquered else dict(enumerate(self._names.labels)).get(self, "none")
-        return f"<{name}: {int(self)}>"
+        return f"<{self._get_name()}: {int(self)}>"
+
+    def _get_name(self) -> str:
+        return CONQUERED if self._names.is_conquered else dict(enumerate(self._names.labels)).get(int(self), "none")
 
     __str__ = int.__repr__
-    __hash__ = int.__hash__
 
 
 # PyYAML looks up the exact type, so it would not write a subclass as an integer.

@@ -3,14 +3,31 @@
 from __future__ import annotations
 
 import random
+import traceback
 from collections.abc import Mapping
-from typing import Any
+from typing import Any, NoReturn
 
 import numpy as np
+from mesa import batch_run
 from mesa.experimental.scenarios import Scenario as MesaScenario
 
 N_VALID_SEEDS = 2**32
 """Seeds range from 0 up to, but not including, this number."""
+
+
+class BatchRunCheck:
+    """A stand-in for a model's `__signature__` that refuses a parameter "rng" of `mesa.batch_run`.
+
+    `batch_run` overwrites that parameter with its own argument `rng`, so no model ever receives it.
+    The class's only chance to see it comes before that, when `batch_run` asks for the signature.
+    """
+
+    def __get__(self, instance: object, owner: type) -> NoReturn:
+        for frame, _ in traceback.walk_stack(None):
+            if frame.f_code is batch_run.__code__ and "rng" in frame.f_locals["parameters"]:
+                advice = 'write `batch_run(..., rng=range(10))`, or name the parameter "seed"'
+                raise TypeError(f'`batch_run` replaces the parameter "rng" with its own argument; {advice}')
+        raise AttributeError("__signature__")  # `inspect` then reads that of `__init__`
 
 
 def convert_mesa_rng_to_seed(source: Any) -> int:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import copy
 import json
 import pickle
+from collections import Counter
 from collections.abc import Callable
 from typing import Any
 
@@ -25,7 +26,7 @@ def japan() -> Any:
     return sim.PactModel("status_quo", world=0, **SHORT).countries[3]
 
 
-def test_posture_equals_its_name(japan: Any, caplog: pytest.LogCaptureFixture) -> None:
+def test_posture_equals_its_name(japan: Any) -> None:
     for posture in (japan.posture, japan.declared):
         assert (posture == "ally", posture != "ally", posture == "pact", posture != "hedge") == (
             True,
@@ -35,7 +36,6 @@ def test_posture_equals_its_name(japan: Any, caplog: pytest.LogCaptureFixture) -
         )
         assert posture in ("ally", "pact")
         assert posture not in ["hedge", "conquered"]
-    assert not caplog.text
     assert japan.choose() == "ally"
     japan.posture = "hedge"
     assert japan.posture == japan.declared == "hedge"
@@ -46,13 +46,13 @@ def test_conquered_country_has_the_name_in_the_table(japan: Any) -> None:
     japan.model.step()
     assert (japan.posture == "conquered", japan.posture == "accommodate", japan.posture == 0) == (True, False, True)
     assert japan.barred != "conquered"
+    assert japan.posture in {"conquered"}
 
 
 def test_posture_is_still_the_integer(japan: Any) -> None:
     posture = japan.posture
     assert (posture, posture + 1, posture > 2, posture != 3, posture != None) == (3, 4, True, False, True)  # noqa: E711
     assert japan.postures[posture] == "ally"
-    assert {3: "found"}[posture] == "found"
     assert np.arange(5)[posture] == 3
     assert np.array([posture]).dtype == pd.Series([posture]).dtype == np.int64
     assert (str(posture), f"{posture}", json.dumps({posture: posture})) == ("3", "3", '{"3": 3}')
@@ -64,33 +64,35 @@ def test_posture_is_still_the_integer(japan: Any) -> None:
         assert clone == "ally"
 
 
-def test_misspelt_name_gets_a_warning(japan: Any, caplog: pytest.LogCaptureFixture) -> None:
-    assert japan.posture != "aly"
-    assert "compared with 'aly', which it never equals; did you mean 'ally'?" in caplog.text
+def test_postures_are_counted_by_name(japan: Any) -> None:
+    agents = japan.model.agents
+    assert Counter(agent.posture for agent in agents)["ally"] == 4  # Australia, Japan, Korea and the Philippines
+    assert agents.groupby("declared").count()["ally"] == 4
+    assert pickle.loads(pickle.dumps({japan.posture: "found"}))["ally"] == "found"
 
 
-ALLIED = {"ally", "pact"}
+def test_misspelt_name_is_refused(japan: Any) -> None:
+    with pytest.raises(ValueError, match="compared with 'aly', which it never equals; did you mean 'ally'"):
+        assert japan.posture != "aly"
 
 
-class InLiteralSet(sim.Country):
+MISSPELT = {"aly", "pact"}
+
+
+class InIndices(sim.Country):
     def choose(self) -> Any:
-        return "hedge" if self.posture in {"ally", "pact"} else self.posture
+        return "hedge" if self.posture in {3, 4} else self.posture
 
 
-class InGlobalSet(sim.Country):
+class InMisspeltSet(sim.Country):
     def choose(self) -> Any:
-        return "hedge" if self.declared in ALLIED else self.posture
+        return "hedge" if self.declared in MISSPELT else self.posture
 
 
-class InWorkingSets(sim.Country):
-    def choose(self) -> Any:
-        return "hedge" if self.postures[self.posture] in ALLIED or self.posture in {3, 4} else self.posture
-
-
-@pytest.mark.parametrize(("rule", "is_warned"), [(InLiteralSet, True), (InGlobalSet, True), (InWorkingSets, False)])
-def test_set_of_names_gets_a_warning(rule: Any, is_warned: bool, caplog: pytest.LogCaptureFixture) -> None:
-    sim.PactModel("status_quo", world=0, country=rule, **SHORT)
-    assert ("use a tuple" in caplog.text) == is_warned
+@pytest.mark.parametrize(("rule", "key"), [(InIndices, "3"), (InMisspeltSet, "'aly'")])
+def test_set_that_cannot_find_a_posture_is_refused(rule: Any, key: str) -> None:
+    with pytest.raises(ValueError, match=f"has {key} in a set or dict of postures.*accommodate, hedge"):
+        sim.PactModel("status_quo", world=0, country=rule, **SHORT)
 
 
 class ByIndex(sim.Country):
@@ -108,13 +110,18 @@ class RunByRun(sim.Country):
         return "network" if self.posture in ("ally",) and super().choose() != "hedge" else self.declared
 
 
+class InSet(sim.Country):
+    def choose(self) -> Any:
+        return "network" if self.posture in {"ally", "pact"} and super().choose() not in {"hedge"} else self.declared
+
+
 class WithArrays(sim.Country):
     def choose(self) -> Any:
         self.previous = self.posture
         return np.where(~(self.previous != "ally") & ~(super().choose() == "hedge"), 2, self.declared)
 
 
-@pytest.mark.parametrize("rule", [AllRuns, RunByRun, WithArrays])
+@pytest.mark.parametrize("rule", [AllRuns, RunByRun, InSet, WithArrays])
 def test_names_work_in_every_form_of_rule(factory: Callable[..., ModelFactory], rule: type[sim.Country]) -> None:
     source = factory(sim.load_scenario({"extends": "status_quo", "horizon": {"end": 2029}}))
     by_name, by_index = (ModelFactory(source.evidence, source.scenarios, one) for one in (rule, ByIndex))

@@ -35,7 +35,7 @@ class RunByRun(Counting):
 class OneModelPerRun(Seeing):
     def choose(self):
         assert self.model.running
-        assert self.model.time == self.model.steps
+        assert self.model.time == self.model.year
         return super().choose()
 
 
