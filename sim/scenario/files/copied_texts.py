@@ -12,7 +12,7 @@ from sim.common.parsing.yaml_tree import YamlNode
 from sim.common.utils.formatting import join_words
 from sim.evidence.custom_actors import entry_adds_country
 from sim.scenario.files.search import list_built_in_scenario_folders
-from sim.scenario.models import NARRATIVE_KEYS, Scenario, ScenarioOverride
+from sim.scenario.models import NARRATIVE_KEYS, OVERRIDE_SECTIONS, Scenario, ScenarioOverride
 
 PROSE_KEYS = (*NARRATIVE_KEYS, "subject", "description")
 """Keys that say what a scenario does and asks."""
@@ -71,6 +71,14 @@ def drop_outdated_description(scenario: Scenario, overrides: Iterable[ScenarioOv
     if "policies" in sections and "description" not in sections:
         return scenario.model_copy(update={"description": ""})
     return scenario
+
+
+def drop_outdated_question(scenario: Scenario, overrides: Iterable[ScenarioOverride]) -> Scenario:
+    """Return a built-in scenario without its question and label if it has no policy, and its values were changed."""
+    sections = {override.path.partition(".")[0] for override in overrides if override.before != override.after}
+    if scenario.policies or sections.isdisjoint(OVERRIDE_SECTIONS):
+        return scenario
+    return scenario.model_copy(update={key: None for key in ("question", "label") if key not in sections})
 
 
 @cache

@@ -16,7 +16,8 @@ def infer_file_kind(path: Path) -> str:
     except InputError:  # reported when the file is loaded as a scenario
         return "scenario"
     keys = set(data) if isinstance(data, dict) else set()
-    if keys & {"design", "base"} and "policies" not in keys:
+    sets_values = any(isinstance(data[key], dict) for key in keys.intersection(OVERRIDE_SECTIONS))
+    if ("design" in keys or ("base" in keys and not sets_values)) and "policies" not in keys:
         return "sweep"
     if keys & {"cards", "rounds"} and "policies" not in keys:
         return "cards"

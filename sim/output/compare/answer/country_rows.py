@@ -39,7 +39,7 @@ _MEASURES = {
     GDP: ("GDP before losses, baseline = 100", 0),
     CAPABILITY: ("Forces, baseline = 100", 0),
     "effort.mean": ("Mean spending, % of GDP", 2),
-    "deterrence.mean": ("Holds out if challenged, %", 1),
+    "deterrence.mean": ("Holds out against {challenger}, %", 1),
     ECONOMIC_LOSS: ("Lost to trade and war, % of a year", 1),
     "nuclear.end": ("Nuclear-armed, % of runs", 0),
 }

@@ -153,7 +153,10 @@ def split_runs(runs: AlignmentRuns, attack: tuple[float, str] | None) -> list[Fu
     """
     if attack is not None:
         year, code = attack
-        falls = runs.is_conquered[-1, :, runs.years.tolist().index(year), runs.countries.index(code)]
+        is_conquered = runs.is_conquered[-1, :, :, runs.countries.index(code)]
+        # If every run ends in a conquest, the attack leaves only one future.
+        step = -1 if is_conquered[:, -1].all() else runs.years.tolist().index(year)
+        falls = is_conquered[:, step]
         futures = [Future("falls", falls, code), Future("holds", ~falls, code)]
     elif runs.blockade is not None:
         steps_in = runs.blockade.hub_steps_in

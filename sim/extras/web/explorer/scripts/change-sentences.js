@@ -18,7 +18,7 @@ export const COMMAND_LABELS = { us: "the US alone", national: "each member", vet
  * The labels of the values of policy fields that are stored as keywords.
  * @type {Record<string, Phrase | undefined>}
  */
-const KEYWORD_LABELS = { "article 5": "choose, as in NATO", treaties: "Existing treaties" };
+const KEYWORD_LABELS = { full: "fight", "article 5": "choose, as in NATO", treaties: "Existing treaties" };
 
 /** Policy fields that hold a calendar year. */
 const YEAR_FIELDS = ["start", "end"];
