@@ -63,7 +63,7 @@ def export_study_tables(
     ] = None,
     output: Annotated[
         Path | None,
-        typer.Option("--output", "-o", metavar="PATH", help="Folder, or .xlsx workbook. [default: ./STUDY-FORMAT]"),
+        typer.Option("--output", "-o", metavar="PATH", help="Folder, or file such as t.csv. [default: ./STUDY-FORMAT]"),
     ] = None,
     tables: Annotated[
         list[str] | None, typer.Option("--table", metavar="NAME", help="Table to export (repeatable). [default: all]")
@@ -87,13 +87,17 @@ def export_study_tables(
     the original names. Excel output is one workbook with the codebook and a sheet
     per table; tables with more than 1,048,575 rows are rejected.
 
+    A file that ends in .xlsx takes any tables. One that ends in .csv, .parquet or
+    .dta takes one table, without the codebook. In a .csv file, the main tables
+    follow each other.
+
     --table tidy writes a single table for regression analysis, with one row per
     run that holds its settings, its random draws and its outcomes.
 
     For an interrupted sweep, the finished runs are exported. The same study always
     produces identical files.
     """
-    from sim.common.storage.export import has_main_tables, is_workbook
+    from sim.common.storage.export import has_main_tables, is_single_file
     from sim.pipeline.saved.export import can_export_tables, choose_export_format, export_tables
     from sim.pipeline.saved.latest import find_named_study
     from sim.pipeline.saved.skipped_tables import add_skipped_tables
@@ -125,7 +129,7 @@ def export_study_tables(
     else:
         for path in files:
             print(display_path(path))
-        if is_workbook(target):
+        if is_single_file(target):
             return EXIT_OK
         if not table_names:
             print_warnings(_describe_first_tables(stored_study.table_names))

@@ -11,6 +11,7 @@ import typer
 from sim.cli.terminal import print_json, print_study_page, print_unwrapped_lines, print_warnings
 from sim.common.parsing.files import display_path
 from sim.errors import EXIT_OK, InputError
+from sim.output.plotting.options import DEFAULT_FORMATS, FORMATS, FigureOptions
 from sim.pipeline.options import DEFAULT_RESULTS_DIR, DEFAULT_STUDY, ResultsOption, StudyArgument, make_cli_value_option
 
 if TYPE_CHECKING:
@@ -40,7 +41,7 @@ def tell_story_of_run(
     no_figures: Annotated[bool, typer.Option("--no-figures", help="Do not draw the figure.")] = False,
     output: Annotated[
         Path | None,
-        typer.Option("--output", "-o", metavar="DIR", help="Folder for the figure. [default: STUDY/figures]"),
+        typer.Option("--output", "-o", metavar="PATH", help="Folder or file for the figure. [default: STUDY/figures]"),
     ] = None,
     results: ResultsOption = None,
     json: Annotated[bool, typer.Option("--json", help="Print the story and its events as JSON.")] = False,
@@ -55,13 +56,13 @@ def tell_story_of_run(
     "alignment.Japan < 0.5 and CHANGE(crises) > 0". Write a share as 0.004 or 0.4%.
     """
     from sim.cli.footer import format_story_footer
-    from sim.common.storage.output_files import refuse_file_name
+    from sim.common.storage.output_files import read_file_extension
     from sim.common.storage.studies import open_study
     from sim.output.story.story_page import RunStory
     from sim.output.terminal import render_story
     from sim.studies.analysis.runs.selection import select_run
 
-    refuse_file_name(output)
+    extension = read_file_extension(output, FORMATS)
     stored = open_study(_find_or_create_study(study, results or DEFAULT_RESULTS_DIR, as_json=json))
     selected = select_run(stored, run, where, scenario)
     print_warnings(selected.notes)
@@ -70,7 +71,7 @@ def tell_story_of_run(
         print_study_page(render_story(story, details=details))
     if no_figures and output is not None:
         print_warnings(["--output has no effect with --no-figures"])
-    figure = None if no_figures else _save_figure(story, output or stored.path / "figures")
+    figure = None if no_figures else _save_figure(story, output or stored.path / "figures", extension)
     if json:
         print_json({"path": display_path(stored.path), "figure": figure and display_path(figure), **story.to_dict()})
     else:
@@ -134,8 +135,8 @@ def _compare_default_scenarios(results_dir: Path, *, as_json: bool) -> Path:
     return saved.folder
 
 
-def _save_figure(story: RunStory, folder: Path) -> Path:
-    """Save the figure and return its PNG file. Only that of the study's typical run is called `story`."""
+def _save_figure(story: RunStory, target: Path, extension: str) -> Path:
+    """Save the figure in a file with an extension, or in a folder, where only a typical run's is called `story`."""
     from sim.common.storage.output_files import check_output_folder
     from sim.common.storage.staging import stage_output_files
     from sim.output.plotting.figures.explanations.story import draw_story
@@ -148,7 +149,9 @@ def _save_figure(story: RunStory, folder: Path) -> Path:
         stem += f"-{manifest.letter(run.history.scenario)}"
     if (run.condition or not run.n_candidates) and manifest.replicates > 1:
         stem += f"-run{story.number}"
-    folder = check_output_folder(folder, "figures")
-    with stage_output_files(folder, "figures") as staging_dir, use_figure_style():
-        save_study_figure(draw_story(story), staging_dir, stem, manifest)
-    return folder / f"{stem}.png"
+    file = target if extension else check_output_folder(target, "figures") / f"{stem}.png"
+    options = FigureOptions(formats=(extension,) if extension else DEFAULT_FORMATS)
+    with stage_output_files(file.parent, "figures") as staging_dir, use_figure_style():
+        saved = save_study_figure(draw_story(story), staging_dir, stem, manifest, options)
+        saved[0].replace(staging_dir / file.name)
+    return file

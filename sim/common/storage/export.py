@@ -18,7 +18,7 @@ from sim.common.storage.codebook import CODEBOOK_COLUMNS, CodebookEntry, build_c
 from sim.common.storage.data_notice import write_study_data_notice
 from sim.common.storage.excel import write_excel_workbook
 from sim.common.storage.output_files import check_output_folder
-from sim.common.storage.sheets import Sheet, write_sheet_csv, write_sheets_workbook
+from sim.common.storage.sheets import Sheet, write_sheets_csv, write_sheets_workbook
 from sim.common.storage.staging import stage_output_files
 from sim.common.storage.stata import make_stata_variable_names, write_stata_file
 from sim.common.storage.studies import StoredStudy
@@ -44,6 +44,8 @@ MAIN_TABLES = "main"
 
 KINDS_WITH_MAIN_TABLES = ("compare", "run", "ranking", "sweep")
 
+FORMATS_BY_EXTENSION: dict[str, ExportFormat] = {"csv": "csv", "parquet": "parquet", "dta": "stata", "xlsx": "excel"}
+
 _TABLE_SUFFIXES = (".csv", ".parquet", ".dta")
 
 STATA_MAX_CELLS = 200_000_000
@@ -67,7 +69,7 @@ def export_study(
 
     Args:
         study: The study.
-        target: Output folder, which is created if necessary; or a workbook, which needs no separate codebook.
+        target: Output folder, which is created if necessary; or a single file, which gets no separate codebook.
         file_format: Format of the tables.
         tables: Names of the tables to export. By default, all that have rows.
         progress: Called before each table with a description, the number of tables done, and their total.
@@ -76,22 +78,25 @@ def export_study(
         The paths of the tables and the codebook.
     """
     _check_export_arguments(study, file_format, tables)
-    folder = target.parent if is_workbook(target) else target
+    folder = target.parent if is_single_file(target) else target
     check_output_folder(folder, "tables")
     readers = [StudyTableExportReader(study, name) for name in tables or study.table_names]
     if not tables:
         readers = [reader for reader in readers if reader.row_count]
     _check_export_size_limits(file_format, readers)
+    if is_single_file(target) and file_format != "excel" and len(readers) != 1:
+        raise InputError.at(target, "takes one table; choose it, or give a folder or a workbook that ends in .xlsx")
 
     exported_names = {}
     if file_format == "stata":
         exported_names = {reader.name: make_stata_variable_names(reader.schema.names) for reader in readers}
     entries = build_codebook(study, {reader.name: reader.schema for reader in readers}, exported_names)
 
-    if is_workbook(target):
+    if is_single_file(target):
         with stage_output_files(folder, "the tables") as staging:
             shown_readers = _iter_tables_with_progress(readers, progress)
-            write_excel_workbook(staging / target.name, shown_readers, entries, _read_creation_time(study))
+            (name,) = _write_table_files(study, staging, file_format, shown_readers, entries)
+            (staging / name).replace(staging / target.name)
         write_study_data_notice(study.manifest, folder)
         return [target]
 
@@ -107,9 +112,9 @@ def export_study(
     return [folder / name for name in (*files, "codebook.csv", "codebook.md")]
 
 
-def is_workbook(target: Path) -> bool:
-    """Return whether the target of an export names a workbook instead of a folder."""
-    return target.suffix.lower() == ".xlsx"
+def is_single_file(target: Path) -> bool:
+    """Return whether the target of an export names a file instead of a folder."""
+    return target.suffix.lower().removeprefix(".") in FORMATS_BY_EXTENSION and not target.is_dir()
 
 
 def has_main_tables(study: StoredStudy) -> bool:
@@ -120,20 +125,23 @@ def has_main_tables(study: StoredStudy) -> bool:
 
 
 def export_sheets(study: StoredStudy, target: Path, file_format: ExportFormat, sheets: Sequence[Sheet]) -> list[Path]:
-    """Export the main tables as one workbook, or as a CSV file each. Their headings make a codebook unnecessary."""
-    folder = target.parent if is_workbook(target) else target
+    """Export the main tables as one file, or as a CSV file each. Their headings make a codebook unnecessary."""
+    folder = target.parent if is_single_file(target) else target
     check_output_folder(folder, "tables")
     if file_format == "excel" and sum(len(sheet.rows) for sheet in sheets) >= EXCEL_MAX_ROWS:
         raise InputError.at(MAIN_TABLES, "has too many rows for Excel; export it as csv")
     stem = f"{MAIN_TABLES}-{study.manifest.study.rpartition('-')[2]}"
     with stage_output_files(folder, "the tables") as staging:
         if file_format == "excel":
-            files = [target.name if is_workbook(target) else f"{stem}.xlsx"]
+            files = [target.name if is_single_file(target) else f"{stem}.xlsx"]
             write_sheets_workbook(staging / files[0], sheets, _read_creation_time(study))
+        elif is_single_file(target):
+            files = [target.name]
+            write_sheets_csv(staging / target.name, sheets)
         else:
             files = [f"{stem}-{sheet.name.lower()}.csv" for sheet in sheets]
             for name, sheet in zip(files, sheets, strict=True):
-                write_sheet_csv(staging / name, sheet)
+                write_sheets_csv(staging / name, [sheet])
     write_study_data_notice(study.manifest, folder)
     return [folder / name for name in files]
 

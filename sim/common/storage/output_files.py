@@ -6,7 +6,7 @@ import os
 import secrets
 import shutil
 import sys
-from collections.abc import Iterable, Iterator
+from collections.abc import Collection, Iterable, Iterator
 from contextlib import contextmanager, suppress
 from pathlib import Path
 
@@ -22,10 +22,20 @@ _FILE_SUFFIXES = (*_TABLE_SUFFIXES, *_PICTURE_SUFFIXES, ".txt", ".md", ".html", 
 """Only these mark a file, because a folder's name can have a dot too, as in `trust_0.3`."""
 
 
-def refuse_file_name(folder: Path | None, advice: str = "give a folder") -> None:
-    """Raise `InputError` if a new output folder is named like a file."""
-    if folder is not None and folder.suffix.lower() in _FILE_SUFFIXES and not folder.is_dir():
-        raise InputError.at(folder, f"is the name of a file, but several files are written; {advice}")
+def read_file_extension(target: Path | None, extensions: Collection[str]) -> str:
+    """Return the extension of an output that is named like a file, such as `svg`. Empty for a folder.
+
+    Raises:
+        InputError: It is not among the `extensions` that can be written.
+    """
+    if target is None or target.suffix.lower() not in _FILE_SUFFIXES or target.is_dir():
+        return ""
+    extension = target.suffix.lower().removeprefix(".")
+    if extension not in extensions:
+        endings = " or ".join(f".{name}" for name in extensions)
+        raise InputError.at(target, f"has the wrong extension; give a folder, or a file that ends in {endings}")
+    check_output_file(target, "the file", target.name)
+    return extension
 
 
 def check_output_folder(path: Path, what: str) -> Path:

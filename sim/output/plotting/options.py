@@ -7,6 +7,7 @@ from typing import Any
 
 from sim.common.schema.figures import FigureSpec
 
+FORMATS = ("png", "svg", "pdf")
 DEFAULT_FORMATS = ("png", "svg")
 DPI = 150
 
