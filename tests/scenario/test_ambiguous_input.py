@@ -43,8 +43,10 @@ PARAMETERS = [
     ("export_share_challenger", "0.3", {"30%": 30, "0.3%": 0.3}),
     ("defence_effort", "0.02", {"2%": 2, "0.02%": 0.02}),
     ("defence_effort", "55", {"55%": 55}),
-    ("gdp", "4.2", {"4.2 billion": 4.2}),
+    ("gdp", "4.2", {"4.2 trillion": 4200, "4.2 billion": 4.2}),
     ("hub_troops", "30000", {"30000 thousand": 30000}),
+    ("other_threat", "40", {"40%": 0.4, "4000%": 40}),
+    ("distance_challenger", "1.3", {"1.3 km": 1.3}),
     ("hub_trust", "+0.1", {}),
 ]
 ROUTES = {
@@ -103,8 +105,8 @@ def test_policy_field_is_refused_and_its_spellings_work(policy, field, text, spe
 @pytest.mark.parametrize(
     ("override", "advice"),
     [
-        ("tariff+=0.25", "write 25 or '0.25 points'"),
-        ("Japan.working_age_change-=0.3", "write 30 for 30 points, or 0.3%"),
+        ("tariff+=0.25", "write +=25 or '+=0.25 points'"),
+        ("Japan.working_age_change-=0.3", "write -=30 or -=0.3%"),
         ("Japan.trade_dependence+=50%", "write +=50 for points, or *=1.5"),
         ("Japan.hub_troops=30_000", "write '30000 thousand'"),
         ("Japan.hub_troops=30 000", "write '30000 thousand'"),
@@ -134,7 +136,7 @@ def test_ambiguous_change_is_refused(override, advice):
         "Japan.tariff=0",
         "tariff.change=+5",
         "countries.MNG.export_share_hub=0.2",  # it exports next to nothing there
-        "countries={JPN: {export_share_hub: 0.2}, AUS: {export_share_hub: 4}}",  # the author knows the unit
+        "countries={JPN: {export_share_hub: 0.2}, AUS: {export_share_hub: 8}}",  # the author knows the unit
     ],
 )
 def test_clear_value_is_accepted(override):
@@ -142,8 +144,8 @@ def test_clear_value_is_accepted(override):
 
 
 def test_generated_values_are_not_refused(evidence):
-    sweep = prepare_sweep(evidence, "Japan.tariff=0:1")
-    assert sweep.points.columns[0].tolist() == [0, 0.2, 0.4, 0.6, 0.8, 1]
+    sweep = prepare_sweep(evidence, "Japan.tariff=0:2")
+    assert sweep.points.columns[0].tolist() == [0, 0.5, 1, 1.5, 2]
     assert prepare_sweep(evidence, "troop_change.change").points.columns[0].max() == 10
 
     Path("sweep.yaml").write_text(render_sweep_files(prepare_sweep(evidence, "tariff=0%,0.5%"))["sweep.yaml"], "utf-8")
@@ -166,7 +168,7 @@ def test_saved_sweep_is_checked_once_its_values_are_edited(evidence):
         return load_sweep_file(Path("sweep.yaml"), evidence, SweepCommandLineOverrides())
 
     assert load_edited("seed: 2026", "seed: 1").plan.seed == 1
-    with pytest.raises(sim.InputError, match=r"sweep.yaml:\d+.*write 30% or 0.3%"):
+    with pytest.raises(sim.InputError, match=r"sweep.yaml:\d+.*write 0,30% or 0,0.3%"):
         load_edited("0.5]", "0.3]")
     assert load_edited("0.5]", "30%]").points.columns[0].tolist() == [0, 30]
 
@@ -175,7 +177,7 @@ def test_sweep_file_and_its_table_are_checked(evidence):
     Path("points.csv").write_text("policies.tariff.rate\n0.1\n0.3\n", "utf-8")
     for levers in ("{tariff: [0.1, 0.3]}", "{tariff: }\ndesign: {type: table, file: points.csv}"):
         Path("mine.yaml").write_text(f"base: status_quo\nlevers: {levers}\n", "utf-8")
-        with pytest.raises(sim.InputError, match=r"write 30% or 0\.3%"):
+        with pytest.raises(sim.InputError, match=r"write 10%,30% or 0\.1%,0\.3%"):
             load_sweep_file(Path("mine.yaml"), evidence, SweepCommandLineOverrides())
 
 

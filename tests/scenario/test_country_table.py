@@ -146,7 +146,7 @@ def test_all_errors_name_their_cells() -> None:
         "G2": "the unit of gdp is 'billion USD'",
         "B3": "write 0.48 or 48%",
         "E3": "write 20% or 0.2%",
-        "H3": "read as 28500 thousand",
+        "H3": "write '28500 thousand'",
         "A4": "did you mean 'Japan'?",
         "A5": "already in row 3",
         "B5": "reversed",

@@ -57,7 +57,8 @@ def test_other_comments_are_not_taken_for_countries(text: str) -> None:
         ("hub_troops", "Singapore,250", "status_quo", "looks like another unit"),
         ("hub_troops", "Japan,5000", "status_quo", "looks like another unit"),
         ("gdp", "Brunei,15500", "whole_theatre", "looks like another unit"),
-        ("gdp", "Japan,4.1", "status_quo", "looks like another unit"),
+        ("gdp", "Japan,4.1", "status_quo", "write '4.1 trillion' or '4.1 billion'"),
+        ("gdp", "Thailand,18600", "status_quo", "looks like another unit"),  # in baht
         ("gdp", "Korea,1300", "history_1951", "looks like another unit"),
         ("defence_effort", "Indonesia,0.008", "status_quo", "is ambiguous"),
         ("trade_dependence", "Japan,0.4", "status_quo", "is ambiguous"),  # by chance the value of 1951
@@ -77,25 +78,21 @@ def test_mistaken_cell_is_refused(column: str, row: str, scenario: str, words: s
 
 
 @pytest.mark.parametrize(
-    ("column", "country", "text", "warning"),
+    ("column", "country", "text"),
     [
-        ("hub_troops", "AUS", "20", ""),
-        ("hub_troops", "KOR", "0", ""),
-        ("hub_troops", "JPN", "100", ""),
-        ("guarantee", "VNM", "1", ""),
-        ("trust_in_us", "JPN", "0.01", ""),
-        ("hub_troops", "TWN", "30", "check the unit"),
-        ("hub_troops", "JPN", "0.055", "check the unit"),
-        ("other_threat", "JPN", "45", "check the unit"),
-        ("median_age", "JPN", "0.5", "check the unit"),
-        ("working_age_change", "JPN", "+5", ""),
+        ("hub_troops", "AUS", "20"),
+        ("hub_troops", "KOR", "0"),
+        ("hub_troops", "JPN", "100"),
+        ("guarantee", "VNM", "1"),
+        ("trust_in_us", "JPN", "0.01"),
+        ("hub_troops", "TWN", "30"),
+        ("working_age_change", "JPN", "+5"),
     ],
 )
-def test_possible_value_is_used_with_a_warning_if_doubtful(column: str, country: str, text: str, warning: str) -> None:
+def test_possible_value_is_used_without_a_note(column: str, country: str, text: str) -> None:
     scenario = load(f"country,{column}\n{country},{text}\n")
     assert list(list_changes(scenario).values()) == [float(text)]
-    notes = [note for note in scenario.notes if note.startswith("mine.csv")]
-    assert [warning in note for note in notes] == [True] * bool(warning)
+    assert not [note for note in scenario.notes if note.startswith("mine.csv")]
 
 
 @pytest.mark.slow

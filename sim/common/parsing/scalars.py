@@ -15,9 +15,13 @@ ScalarKind = str
 FOOTNOTE_PATTERN = r"(?<=[\w%])\s*(?:\[\w{1,3}\]|[*†‡§¶]+)$"
 """A footnote mark after a name or a number."""
 
+SCALES = {"thousand": 1e3, "million": 1e6, "billion": 1e9, "trillion": 1e12, "bn": 1e9, "mio.": 1e6, "mrd.": 1e9}
+"""The words that may follow an amount, with their factors."""
+
 _BOOLEANS = {"true": True, "yes": True, "on": True, "false": False, "no": False, "off": False}
 _NUMBER = r"[-+]?\d+(?:\.\d*)?"
 _PERCENTAGE = re.compile(rf"({_NUMBER})\s*%")
+_AMOUNT = re.compile(rf"((?:US)?[$]\s*)?({_NUMBER})\s*({'|'.join(map(re.escape, SCALES))})s?", re.IGNORECASE)
 _PART_OF_YEAR = re.compile(r"1\s*/\s*([1-9]\d{0,3})")
 _GROUPED_THOUSANDS = re.compile(r"[-+]?\d{1,3}(?:([ _'\u00a0\u2009\u202f\u2019])\d{3}(?:\1\d{3})*|(?:,\d{3}){2,})")
 _AMBIGUOUS_COMMA = re.compile(r"([-+]?[1-9]\d{0,2}),(\d{3})")  # a thousands separator or a decimal comma
@@ -26,6 +30,9 @@ _DOTTED_DATE = re.compile(r"(\d\d?)\.(\d\d?)\.(\d{4})")
 
 _FRACTION_UNITS = ("share", "signed_share", "signed share", "probability", "ratio", "relative", "multiplier")
 """Units in which 50% is 0.5."""
+
+MAX_FACTOR = 10.0
+"""A larger factor is probably meant in per cent."""
 
 UNIT_WORDS = {
     "years": "years",
@@ -73,6 +80,23 @@ def is_fraction_unit(unit: str) -> bool:
     return unit in _FRACTION_UNITS
 
 
+def get_unit_scale(unit: str) -> float | None:
+    """Return the factor in the stored name of a unit, such as 1e9 for `billion_usd`; None if there is none."""
+    return SCALES.get(unit.partition("_")[0])
+
+
+def _read_amount(text: str, unit: str) -> float | None:
+    """Return an amount such as `$4.2 trillion` in a unit such as billions. Return None for any other text or unit."""
+    amount = _AMOUNT.fullmatch(text)
+    unit_scale = get_unit_scale(unit)
+    if amount is None or unit_scale is None or (amount[1] and not unit.endswith("_usd")):
+        return None
+    scale = SCALES[amount[3].casefold()]
+    if (scale, unit_scale) == (SCALES["thousand"], SCALES["billion"]):
+        unit_scale = 1.0  # a GDP of `4.3 thousand` counts billions, not dollars
+    return float(Decimal(amount[2]) * Decimal(scale) / Decimal(unit_scale))
+
+
 def coerce_scalar(value: Any, kind: ScalarKind, unit: str) -> Any:
     """Convert a value to the required type if its meaning is clear. Otherwise return the same object.
 
@@ -93,6 +117,8 @@ def coerce_scalar(value: Any, kind: ScalarKind, unit: str) -> Any:
         return int(digits) if math.isfinite(float(digits)) else value
     if kind != "bool" and text.startswith("+") and re.fullmatch(_NUMBER, text):
         return coerce_scalar(float(text), kind, unit)
+    if kind == "float" and (scaled := _read_amount(text, unit)) is not None:
+        return scaled
     word = UNIT_WORDS.get(unit, "").removesuffix("s")
     if kind == "float" and word and (amount := re.fullmatch(rf"({_NUMBER})\s*{word}s?", text, re.IGNORECASE)):
         return float(amount[1])
@@ -106,12 +132,21 @@ def coerce_scalar(value: Any, kind: ScalarKind, unit: str) -> Any:
     return value
 
 
-def suggest_percent_sign(value: Any, unit: str) -> str:
-    """Return advice for a share that is out of range and may be meant in per cent, or an empty string."""
-    is_number = isinstance(value, int | float) and not isinstance(value, bool)
-    if is_number and is_fraction_unit(unit) and 1 < abs(value) <= 100:
-        return f"for per cent, add the sign, as in {value:g}%"
-    return ""
+def suggest_percent_sign(value: Any, unit: str, text: str) -> str:
+    """Return advice for a number that is out of range and may be meant in per cent, or an empty string.
+
+    `text` is the number as it was typed. For the result of a relative change, it has the operator and the operand.
+    """
+    operator = text[:2] if text[1:2] == "=" else ""
+    if operator:
+        value = float(text[2:]) if re.fullmatch(_NUMBER, text[2:]) else None
+    if "%" in text or operator == "/=" or not isinstance(value, int | float) or isinstance(value, bool):
+        return ""
+    if operator == "*=":
+        may_be_percent = (is_fraction_unit(unit) or is_percent_unit(unit)) and value > MAX_FACTOR
+    else:
+        may_be_percent = is_fraction_unit(unit) and 1 < abs(value) <= 100
+    return f"for per cent, add the sign, as in {operator}{value:g}%" if may_be_percent else ""
 
 
 def suggest_value_notation(value: Any, kind: ScalarKind, unit: str) -> str:

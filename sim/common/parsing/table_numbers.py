@@ -7,7 +7,7 @@ import re
 from collections.abc import Callable, Iterable
 from typing import NamedTuple
 
-from sim.common.parsing.scalars import FOOTNOTE_PATTERN
+from sim.common.parsing.scalars import FOOTNOTE_PATTERN, SCALES
 
 _ASCII_SIGNS = str.maketrans("\u2212\u2013\uff0d\uff0b\uff0e\uff0c\uff05", "---+.,%")  # dashes and full-width signs
 _GROUPING_SPACE = re.compile(r"(?<=\d)[\s'\u2019](?=\d{3}(?!\d))")
@@ -23,7 +23,6 @@ _ENDS_IN_DIGIT = re.compile(r"[+-]?[\d.,]*\d(e[+-]?\d+)?", re.IGNORECASE)
 _PLAIN_NUMBER = re.compile(r"[+-]?[\d.,]*\d[\d.,]*(e[+-]?\d+)?", re.IGNORECASE)
 _DECORATED_NUMBER = re.compile(r"'?[(+-]?[\d.,]*\d[\d.,]*(e[+-]?\d+)?\s*%?\)?", re.IGNORECASE)
 _FORMULA = re.compile(r"=[^=]")
-SCALES = {"thousand": 1e3, "million": 1e6, "billion": 1e9, "trillion": 1e12, "bn": 1e9, "mio.": 1e6, "mrd.": 1e9}
 _SCALED_NUMBER = re.compile(rf"(.*\d)\s*({'|'.join(map(re.escape, SCALES))})", re.IGNORECASE)
 
 

@@ -207,8 +207,8 @@ class ValidationErrorConverter:
             return ErrorWithSuggestion(advice)
         if constraint_errors:
             diagnosis = self.diagnose_constraint(constraint_errors[0], value)
-            may_lack_sign = error_type in _BOUNDS and "%" not in self.get_node(path).text
-            if may_lack_sign and (advice := suggest_percent_sign(value, self.get_unit(path))):
+            advice = suggest_percent_sign(value, self.get_unit(path), self.get_node(path).text)
+            if advice and error_type in _BOUNDS:
                 return ErrorWithSuggestion(f"{diagnosis[0]}; {advice}")
             return diagnosis
         return ErrorWithSuggestion(self._describe_wrong_type(path, errors))

@@ -38,6 +38,7 @@ from sim.extras.classroom.deck import NO_CHANGE_CARD, ActionCard, ClassroomGameM
 from sim.extras.classroom.game import ClassroomGameState, create_initial_game_state
 from sim.extras.classroom.news import describe_pact_status, describe_round_actions, list_round_headlines
 from sim.scenario.files.search import looks_like_file_path
+from sim.scenario.files.written_files import format_entry_checksums
 from sim.scenario.validation.error_messages import validate_yaml_node
 from sim.version import program_version
 
@@ -170,6 +171,7 @@ def render_game_save_file(path: Path, game: SaveFileGameSection, snapshot: Round
         FILE_HEADER.format(name=name)
         + VERSION_LINE.format(version=program_version())
         + FORMAT_COMMENT
+        + format_entry_checksums(snapshot.scenario)
         + snapshot.scenario
         + _dump_yaml({"game": game.model_dump(mode="json", exclude_none=True)})
     )

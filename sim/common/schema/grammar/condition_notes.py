@@ -8,7 +8,7 @@ from dataclasses import dataclass, field
 from typing import NamedTuple
 
 from sim.common.parsing.scalars import is_fraction_unit, is_percent_unit
-from sim.common.parsing.unit_check import PlausibleSizes
+from sim.common.parsing.unit_check import PlausibleSizes, find_doubts
 from sim.common.schema.grammar.condition_names import YEAR, RunValue, StepValue
 from sim.common.schema.grammar.conditions import IS_FALSE, IS_TRUE, Combination, Condition, ValueTest
 from sim.common.schema.outcomes import SIDE_COLUMNS
@@ -90,8 +90,10 @@ def _is_share_for_percentage(test: ValueTest, _: Condition, setting: ConditionSe
     value, number = test.value, test.comparison.value
     if test.has_percent_sign or not is_percent_unit(value.unit) or (isinstance(value, RunValue) and value.is_change):
         return None
-    doubt = PlausibleSizes(value.unit, _SMALLEST_LIKELY_PERCENTAGE.get(value.column.name, 0)).explain_doubt(number)
-    return Doubt(f"{test.name} is in per cent, so {doubt}", is_ambiguous=True) if doubt else None
+    sizes = PlausibleSizes(value.unit, _SMALLEST_LIKELY_PERCENTAGE.get(value.column.name, 0))
+    if doubt := find_doubts([(number, sizes)]).get(0):
+        return Doubt(f"{test.name} is in per cent, so {doubt.explain([number])}", is_ambiguous=True)
+    return None
 
 
 def _is_year_within_year(test: ValueTest, condition: Condition, setting: ConditionSetting) -> Doubt | None:

@@ -17,6 +17,7 @@ from sim.scenario.files.search import is_built_in_scenario_file
 from sim.scenario.models import Scenario
 from sim.scenario.overrides.apply import set_scenario_entry
 from sim.scenario.validation.ambiguity import reject_ambiguous_input
+from sim.scenario.validation.units import explain_ambiguous_values
 from sim.scenario.validation.validate import validate_scenario
 from sim.scenario.validation.value_warnings import describe_combined_values
 
@@ -68,7 +69,7 @@ class AdviceScenarioFactory:
         return _remove_policies(tree, disabled)
 
     def reject_ambiguous_levers(self) -> None:
-        """Raise the error that a scenario file would for the file's policies, or for the largest number of a lever."""
+        """Raise the error that a scenario file would for the file's policies, or a sweep for the values of a lever."""
         if is_built_in_scenario_file(self.space.path, "levers"):
             return
         for typed, end in product(self.space.levers, (0, -1)):
@@ -80,6 +81,9 @@ class AdviceScenarioFactory:
                 scenario = validate_scenario(tree, self.baseline.name, self.evidence, problems)
             except InputError:
                 continue  # levers can constrain each other, and `prepare` reports invalid values
+            path = ".".join(typed.path_parts)
+            if typed.written and (message := explain_ambiguous_values(typed.written, path, "", scenario)):
+                raise InputError([InputProblem(typed.location, typed.path, message)])
             reject_ambiguous_input(tree, scenario, self.evidence)
 
     def prepare(self) -> AdviceScenarioFactory:

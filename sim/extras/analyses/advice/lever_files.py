@@ -140,7 +140,8 @@ def _read_lever(section: YamlMappingValidator, key: str, evidence: Evidence, pol
     default_label = " ".join(map(to_display_parameter_name, parts[1:])).replace("_", " ")
     is_understood_as_written = split_override_path(key, location) == parts
     path = key if is_understood_as_written else ".".join(parts)
-    lever = Lever(path, label or default_label, *domain, location, largest=_find_largest_number(written, unit))
+    typed = written.child("values") or written
+    lever = Lever(path, label or default_label, *domain, location, written=typed, largest=_find_largest(typed, unit))
     if lever.is_switch and set(map(str, lever.values)) != {ON, OFF}:
         section.report(f"refers to a whole policy, so its values must be [{OFF}, {ON}]", key)
     return lever
@@ -170,9 +171,9 @@ def _convert_notations(node: YamlNode, unit: str) -> YamlNode:
     return replace(node, children={**node.children, **converted})
 
 
-def _find_largest_number(lever: YamlNode, unit: str) -> YamlNode | None:
+def _find_largest(values: YamlNode, unit: str) -> YamlNode | None:
     """Return the listed value or the bound of a lever that is furthest from zero."""
-    nodes = (lever.child("values") or lever).without_keys("step", "label").child_nodes()
+    nodes = values.without_keys("step", "label").child_nodes()
     numbers = [node for node in nodes if is_number(_convert_notations(node, unit).value)]
     return max(numbers, key=lambda node: abs(_convert_notations(node, unit).value), default=None)
 

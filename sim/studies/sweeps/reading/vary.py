@@ -7,10 +7,11 @@ import re
 from collections.abc import Sequence
 from dataclasses import dataclass
 from decimal import Decimal
-from typing import Any, NoReturn
+from typing import NoReturn
 
 from sim.common.parsing.scalars import coerce_scalar
 from sim.common.parsing.yaml_reader import parse_yaml
+from sim.common.parsing.yaml_tree import YamlNode, replace_in_tree, yaml_node_from_data
 from sim.common.utils.formatting import join_words
 from sim.errors import InputError, SourceLocation
 from sim.evidence.records import SourcedParameter
@@ -84,25 +85,27 @@ class VaryArgument:
         """Raise an `InputError` that quotes the argument."""
         raise InputError.at(self.location.file, message, suggestion)
 
-    def read_values(self) -> Any:
+    def read_values(self) -> YamlNode:
         """Return the values as a sweep file holds them: a list, a mapping, the text of a range, or None."""
         text = self.values
         if text is None or (RANGE_SEPARATOR in text and "," not in text and not text.startswith("{")):
-            return text
+            return yaml_node_from_data(text, self.location)
         if re.search(r"\d,0\d\d\b(?![.%])", text):
             self.reject("commas separate values; write numbers without thousands separators, as in 3000,4500")
         try:
-            items = parse_yaml(f"[{text}]", self.location.file).data
+            parsed = parse_yaml(f"[{text}]", self.location.file)
         except InputError as error:
             problem = error.problems[0]  # it has a path if one value is invalid, and none if the list is malformed
             self.reject(problem.sentence if problem.path else f"expected {VALUES_SYNTAX}")
+        node = replace_in_tree(parsed, key_location=self.location, value_location=self.location)
+        items = node.data
         if len(items) == 1 and isinstance(items[0], list | dict):
-            return items[0]
+            return node.child_nodes()[0]
         if any(isinstance(item, str) and RANGE_SEPARATOR in item for item in items):
             self.reject("mixes a range with a list; write decimals with a point, as in 0.2:0.8")
         if len(items) < 2:
             self.reject(f"needs at least two values: {VALUES_SYNTAX}; to fix one value, use --set")
-        return items
+        return node
 
     def reject_unclear_commas(self, scenarios: Sequence[Scenario]) -> None:
         """Raise an `InputError` if a comma may separate thousands or decimals, instead of values."""

@@ -35,11 +35,11 @@ def prepare(tmp_path, evidence, text):
 @pytest.mark.parametrize(
     ("text", "advice"),
     [
-        (DUTY + "levers: {duty.rate: [0.1, 0.3]}", "write 30% or 0.3%"),
-        (DUTY + "levers: {duty.rate: {low: 0, high: 0.3}}", "write 30% or 0.3%"),
+        (DUTY + "levers: {duty.rate: [0.1, 0.3]}", "write 10%,30% or 0.1%,0.3%"),
+        (DUTY + "levers: {duty.rate: {low: 0, high: 0.3}}", "write {low: 0, high: 30%} or"),
         (DUTY.replace("rate: 0", "rate: 0.3") + "levers: {policies.duty: [off, on]}", "write 30% or 0.3%"),
-        ("levers: {Japan.tariff: {values: [0.1, 0.3]}}", "write 30% or 0.3%"),
-        ("levers: {allies.defence_effort: [0.02, 0.05]}", "write 5% or 0.05%"),
+        ("levers: {Japan.tariff: {values: [0.1, 0.3]}}", "write 10%,30% or"),
+        ("levers: {allies.defence_effort: [0.02, 0.05]}", "write 2%,5% or 0.02%,0.05%"),
         ("levers: {Japan.trust_in_us: [+0.1, +0.2]}", "write 0.2 for the new value"),
     ],
 )
