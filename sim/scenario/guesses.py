@@ -120,7 +120,7 @@ def _rename_keys(node: YamlNode, path: KeyPath, parameters: Collection[str] = ()
             if twin := next((other for other in entries if to_stored_parameter_name(str(other)) == key), None):
                 message = f"is the same setting as {twin} in {entries[twin].key_location}; keep one of them"
                 raise InputError([InputProblem(child.key_location, str(written), message)])
-            child = replace(child, alias=str(written)) if path else child
+            child = replace(child, alias=str(written))
         renamed[key] = child
     return replace(node, children=renamed)
 

@@ -149,7 +149,7 @@ def test_amount_may_have_a_scale(load, text):
 
 
 def test_quoted_last_year_is_refused_for_its_quotes():
-    with pytest.raises(sim.InputError, match="write 2035, without quotes"):
+    with pytest.raises(sim.InputError, match=": until: must be a whole number; write 2035, without quotes"):
         load_file('until: "2035"')
 
 
@@ -181,7 +181,7 @@ def test_edited_points_of_a_saved_sweep_are_checked(evidence):
 def test_edited_scenario_of_a_report_is_checked():
     scenario = sim.load_scenario("status_quo", ["Japan.tariff=0.5%", "horizon=2028"])
     study = sim.run(scenario, runs=2)
-    text = html.unescape(re.search(r"# Checksums[^<]*", render_reproduction_steps(study.results))[0])
+    text = html.unescape(re.search(r"# Checksums[^<]*", render_reproduction_steps(study.material))[0])
     Path("full.yaml").write_text(text, "utf-8")
     assert sim.load_scenario("full.yaml").policies[0].rate == 0.5
     edited = text.replace("rate: 0.5", "rate: 0.3")

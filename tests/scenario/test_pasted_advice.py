@@ -139,12 +139,12 @@ def test_fields_for_a_kind_of_crisis_give_its_severity(typed, severity):
         ("pact.quorum=5", r"as with --set (\S+)", "%s", "policies.0.quorum", [3]),
         ("pact.minimum=5", r"as with --set (\S+)", "%s", "policies.0.minimum", [3]),
         ("horizon=10", r"2026 to 2035, write (\S+)", "%s", "horizon.end", [2035]),
-        ("tariff+=0.25", r"write (\S+) or '(.*)'", "tariff+=%s", "policies.1.change", [25, 0.25]),
+        ("tariff+=0.25", r"write (\S+) or '(.*)'", "tariff%s", "policies.1.change", [25, 0.25]),
         # These start from Japan's 20% of exports.
         ("Japan.trade_dependence=*2", r"did you mean '(.*)'", "%s", EXPORTS, [40]),
         ("Japan.trade_dependence=+5", r"or (\+=\S+) in an option", "Japan.trade_dependence%s", EXPORTS, [25]),
         ("Japan.trade_dependence+=50%", r"write (\S+) .* or (\S+)", "Japan.trade_dependence%s", EXPORTS, [70, 30]),
-        ("Japan.trade_dependence+=0.1", r"write (\S+) .* or (\S+)", "Japan.trade_dependence+=%s", EXPORTS, [30, 20.1]),
+        ("Japan.trade_dependence+=0.1", r"write (\S+) or (\S+)", "Japan.trade_dependence%s", EXPORTS, [30, 20.1]),
     ],
 )
 def test_spelling_of_an_override_gives_the_number(typed, pattern, override, path, numbers):
@@ -307,7 +307,7 @@ def test_override_in_place_of_a_cell_adds_to_the_value():
 
 def test_spellings_of_a_small_change_give_their_numbers():
     text, override = JAPAN % "working_age_change: -10", "Japan.working_age_change-=%s"
-    spellings = find_advice(r"write (\S+) for 30 points, or (\S+)", text, [override % 0.3])
+    spellings = find_advice(r"write -=(\S+) or -=(\S+)", text, [override % 0.3])
     path = "countries.JPN.working_age_change"
     pasted = [get_numeric_scenario_setting(load(text, [override % spelling]), path) for spelling in spellings]
     assert pasted == pytest.approx([-40, -10.3])

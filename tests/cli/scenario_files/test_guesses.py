@@ -161,7 +161,7 @@ def test_child_overrides_its_parent_in_either_spelling() -> None:
         ("countries:\n  JPN:\n    trust: 0.3\n    trust_in_us: 0.3", r"mine.yaml:4:.*same setting as trust_in_us"),
         ("policies:\n  - {type: pact, invited: [JPN], members: [AUS]}", r"mine.yaml:3:.*same setting as invited"),
         ("countries:\n  JPN: {trust: 7}", r"mine.yaml:3:.*countries.JPN.trust: "),
-        ("until: 1700", r"mine.yaml:2:.*horizon"),
+        ("until: 1700", r"mine.yaml:2:.*until"),
         ("policies:\n  - {type: pact, members: [JPN, Narnia]}", r"mine.yaml:3:.*unknown country 'Narnia'"),
         ("policies:\n  - {type: tariff, rate: 9, members: [JPN]}", r"mine.yaml:3:.*members: unknown key"),
         ("policies:\n  - {type: tariff, rate: 9, until: 2030}", r"mine.yaml:3:.*until: unknown key"),
