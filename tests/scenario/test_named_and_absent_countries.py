@@ -1,4 +1,4 @@
-"""Tests of countries that a scenario names but lacks: naming one adds it, and a pact does not wait for a dropped one."""
+"""Naming a country adds it, and a pact does not wait for one that is left out."""
 
 from __future__ import annotations
 
@@ -9,6 +9,7 @@ import pytest
 import sim
 from sim.errors import InputError
 from sim.evidence.loader import load_evidence
+from sim.extras.web.endpoint import answer_explorer_request
 from sim.policy.builtin import FormalPact
 from sim.scenario.comparison.input_warnings import describe_scenario_warnings
 from sim.scenario.comparison.study import load_and_harmonise_scenarios
@@ -54,6 +55,13 @@ def test_dropping_an_invitee_gives_the_runs_of_not_inviting_it() -> None:
     assert dropped.equals(uninvited)
 
 
+def test_page_takes_a_dropped_invitee_and_a_full_duty() -> None:
+    text = "extends: asian_nato\nuntil: 2029\ndrop: [PHL]\npolicies: [{id: pact, duty: full}]\n"
+    answer = str(answer_explorer_request({"scenario": text, "fileName": "mine.yaml", "worlds": 2}))
+    assert "offers Australia and Japan a pact whose members owe each other a full duty" in answer
+    assert "quorum: 2 of 2" in answer
+
+
 def test_quorum_that_cannot_be_met_is_refused() -> None:
     with pytest.raises(InputError, match="leaves 2 of the invited countries, but the pact's quorum is 3"):
         load_scenario("pact_with_korea", ["drop=[PHL, KOR]"])
@@ -83,5 +91,7 @@ def test_condition_on_a_country_that_was_left_out_is_refused(selection: str) -> 
 
 @pytest.mark.parametrize(("sets", "is_added"), [([], True), (["drop+=BRN"], False), (["include=[JPN, KOR]"], False)])
 def test_selected_country_is_added(sets: list[str], is_added: bool) -> None:
-    scenarios = load_and_harmonise_scenarios(["status_quo", "us_retreat"], sets, load_evidence(), selected=["Brunei,US"])
+    scenarios = load_and_harmonise_scenarios(
+        ["status_quo", "us_retreat"], sets, load_evidence(), selected=["Brunei,US"]
+    )
     assert ["BRN" in scenario.include for scenario in scenarios] == [is_added, is_added]

@@ -162,11 +162,11 @@ def test_full_export_names_the_main_tables_first(run_cli, simulated) -> None:
 @pytest.mark.parametrize(
     "command",
     [
-        "export --table levels -o levels.csv",
+        "export --table levels -o levels.tsv",
         "export --format csv -o memo.xlsx",
         "export --table main --table levels -o memo.xlsx",
         "plot -o fig.png",
-        "story -o fig.png",
+        "story -o fig.jpg",
     ],
 )
 def test_name_of_a_file_never_becomes_a_folder(run_cli, compared, tmp_path, command) -> None:

@@ -89,7 +89,7 @@ def make_runs(has_pact: int, falls: int, total: int = 50) -> AlignmentRuns:
     """Return runs of which the first have a pact, and of which the last lose the only country in the second year."""
     is_conquered = np.zeros((1, total, 3, 1), bool)
     is_conquered[:, total - falls :, 1:] = True
-    is_conquered[:, :, 2] = True  # a later conquest does not count
+    is_conquered[:, 1:, 2] = True  # a later conquest does not count
     pacts = np.arange(total) < has_pact
     years = np.array([2030, 2031, 2032])
     return AlignmentRuns(np.arange(total), years, ("AAA",), np.zeros(is_conquered.shape), is_conquered, pacts)
@@ -109,6 +109,12 @@ def make_runs(has_pact: int, falls: int, total: int = 50) -> AlignmentRuns:
 def test_runs_are_split_by_a_fixed_rule_into_groups_of_20_or_more(has_pact, falls, attack, expected) -> None:
     futures = split_runs(make_runs(has_pact, falls), attack)
     assert {future.kind: future.mask.sum() for future in futures} == expected
+
+
+def test_country_that_is_always_conquered_later_has_one_future() -> None:
+    runs = make_runs(0, 22)
+    runs.is_conquered[:, :, 2] = True
+    assert [future.kind for future in split_runs(runs, (2031, "AAA"))] == ["all"]
 
 
 @pytest.mark.slow
@@ -170,7 +176,7 @@ def test_figure_screen_and_page_name_the_same_mover(attack: sim.Comparison) -> N
             "explain": False,
         }
     )
-    cases = [("falls", falls, -1), ("holds out", ~falls, 1)]
+    cases = [("falls", falls, -1), ("repels the attack", ~falls, 1)]
     for index, (name, mask, sign) in enumerate(cases):
         is_clear = effects[mask].mean().abs() > stats.t.isf(0.025 / 24, mask.sum() - 1) * effects[mask].sem()
         sizes = effects[mask].mean().abs()[is_clear]

@@ -356,7 +356,7 @@ def test_sweep_that_adds_a_policy_does_not_deny_it() -> None:
 def test_labels_do_not_wrap_to_make_room_for_the_differences_between_scenarios() -> None:
     vary = {"Japan.tariff": [35, 50]}
     screen = lay_out(sim.sweep("status_quo", "asian_nato", vary=vary, replicates=4, sets=SHORT, workers=1).material)
-    assert len(read_cells(screen, "Holds out if challenged, %")) == 8
+    assert len(read_cells(screen, "Holds out against China, %")) == 8
     assert max(map(len, screen)) <= 80
 
 
