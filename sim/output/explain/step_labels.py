@@ -95,6 +95,9 @@ class StepLabeller:
             label = self._label_exchange(edits)
         elif len(edits) > 1:
             label = self._label_group(edits)
+        elif edits[0].family == "postures" and len(edits[0].parts) == 2:
+            posture = label_posture(edits[0].parts[1], self.facts)
+            label = posture if edits[0].after else Message("removed: {label}", label=posture)
         elif edits[0].policy is None:
             label = self._label_value(edits[0])
         elif edits[0].is_whole_policy:

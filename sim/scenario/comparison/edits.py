@@ -132,6 +132,10 @@ def _list_value_entries(baseline: Scenario, scenario: Scenario) -> list[Scenario
     entries: dict[Keys, ScenarioEdit] = {}
     for keys, value in (before | after).items():
         parts = tuple(key for key in keys if key != WHAT_IF)
+        if parts[0] == "postures" and (parts[1] in baseline.evidence.postures) != (
+            parts[1] in scenario.evidence.postures
+        ):
+            parts = parts[:2]  # a posture is added or removed as a whole
         entry = entries.setdefault(parts, ScenarioEdit(parts))
         if parts[0] == "countries" and parts[1] not in (ALL_COUNTRIES, *scenario.include):
             entry.before[keys] = entry.after[keys] = value  # the country is not simulated, so this is no change

@@ -19,7 +19,7 @@ if TYPE_CHECKING:
 def build_scenario_outcome_resolver(*scenarios: Scenario) -> OutcomeResolver:
     """Return the resolver for the outcomes that can be measured in all the scenarios."""
     first = scenarios[0]
-    evidence = first.evidence
+    evidence = first.evidence.for_scenarios(*scenarios)
     years = (max(scenario.start for scenario in scenarios), min(scenario.end for scenario in scenarios))
     facts = extract_evidence_for_analysis(evidence, first.include)
     flashpoints = {
