@@ -8,6 +8,8 @@ from typing import Any, NamedTuple
 import numpy as np
 from numpy.typing import NDArray
 
+from sim.policy.levers import BaseYearValue, has_trend
+
 
 class Transition(NamedTuple):
     """A parameter's value in one step, as a linear function of the value that a world has without any policy."""
@@ -52,3 +54,36 @@ def compute_transitions(
             else:
                 transitions[step].pop(name, None)
     return tuple(transitions)
+
+
+class Arrival(NamedTuple):
+    """A step in which a policy holds the level of a quantity that changes by itself.
+
+    Attributes:
+        entry: the position of the policy's entry in `Levers.numbers`.
+        share: the share of the remaining way to the level that this step covers; 0 once the level has been met.
+    """
+
+    entry: int
+    share: float
+
+
+def compute_arrivals(numbers: Sequence[tuple[str, float, NDArray[Any]]], steps: int) -> tuple[dict[str, Arrival], ...]:
+    """Return, for each step, the parameters whose value is a level of a later year than the base year, by full name."""
+    holders: list[dict[str, int]] = [{} for _ in range(steps)]
+    for entry, (name, _, progress) in enumerate(numbers):
+        for step in np.flatnonzero(progress) if has_trend(name) else ():
+            holders[step][name] = entry
+
+    covered = [float(progress[0]) for _, _, progress in numbers]
+    arrivals: list[dict[str, Arrival]] = [{} for _ in range(steps)]
+    for step in range(1, steps):
+        for name, entry in holders[step].items():
+            _, value, progress = numbers[entry]
+            if isinstance(value, BaseYearValue) or progress[0] == 1:
+                continue
+            remaining = 1 - covered[entry]
+            share = (float(progress[step]) - covered[entry]) / remaining if remaining else 0.0
+            arrivals[step][name] = Arrival(entry, share)
+            covered[entry] = float(progress[step])
+    return tuple(arrivals)

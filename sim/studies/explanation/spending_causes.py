@@ -6,7 +6,8 @@ import numpy as np
 
 from sim.model.batch_model import BatchModel
 from sim.model.mechanisms.armament import THREAT_LIMITS, compute_effort_target, find_spending_motives
-from sim.model.mechanisms.trade import update_export_shares
+from sim.model.mechanisms.dated_levels import iter_due_levels
+from sim.model.mechanisms.sanctions import impose_sanctions
 from sim.model.numerics import Floats, relax_towards
 from sim.studies.explanation.economic_causes import log_with_floor, logarithmic_mean
 from sim.studies.explanation.risk_causes import Parts
@@ -15,7 +16,7 @@ from sim.studies.explanation.risk_causes import Parts
 class SpendingTracker:
     """Follows two scenarios through the same worlds. Parts have the shape (countries, worlds)."""
 
-    observed_phase = staticmethod(update_export_shares)  # the first after `update_defence_effort`
+    observed_phase = staticmethod(impose_sanctions)  # the first after those that change effort
 
     def __init__(self, old: BatchModel, new: BatchModel) -> None:
         self.old, self.new = old, new
@@ -29,6 +30,12 @@ class SpendingTracker:
             part = self._parts.get(name, np.zeros(1))
             moved = relax_towards(part, target, new.coefficients.adjustment, new.dt)
             self._parts[name] = np.where(is_free, moved, part)
+
+        # A policy that sets a year's effort moves it at once.
+        is_set = np.zeros_like(is_free)
+        is_set[[level.row for model in (old, new) for level in iter_due_levels(model, "defence_effort")]] = True
+        jump = new.state.effort - old.state.effort - sum(self._parts.values())
+        self._parts["usual_effort"] = self._parts["usual_effort"] + jump * (is_set & is_free)
 
     def split_step(self) -> dict[str, Parts]:
         """Return the parts of each column, once the step's events have happened."""
