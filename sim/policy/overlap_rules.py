@@ -5,6 +5,9 @@ from __future__ import annotations
 import math
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
+from typing import Annotated
+
+from pydantic import Field
 
 Combination = Callable[[Sequence[float]], float]
 """Gives the value that acts like several others together. Of no values, it gives the one that changes nothing."""
@@ -33,7 +36,7 @@ class OverlapRule:
         text: The rule as `pactsim levers` states it.
         totals: The combination of each field that has one total.
         subject: A field in which two policies must agree to overlap, such as `power`.
-        later_holds: Whether a dated policy replaces those that started earlier. The type then has one total.
+        later_holds: Whether a policy replaces those that started earlier. The type has one total and `combines`.
         states_level: Whether the type's sentence gives its only total as a level, and not as a further change.
     """
 
@@ -44,30 +47,34 @@ class OverlapRule:
     states_level: bool = False
 
 
-_LATER_HOLDS = "The one that started later holds while it is in force."
-
-LATER_HOLDS = OverlapRule(f"{_LATER_HOLDS} Equal starts are an error.")
+LATER_HOLDS = OverlapRule("The one that started later holds while it is in force. Equal starts are an error.")
 """The rule of a type whose `fixes` names what it sets."""
+
+Combines = Annotated[
+    bool | None, Field(description="whether it acts together with others of its type, instead of replacing them")
+]
 
 SEPARATE_EVENTS = OverlapRule("Each is an event of its own.")
 
 
+def _define_later_holds_rule(field: str, combine: Combination, together: str) -> OverlapRule:
+    text = f"{LATER_HOLDS.text} With `combines: true`, {together}."
+    return OverlapRule(text, ((field, combine),), later_holds=True, states_level=True)
+
+
 def define_share_rule(field: str) -> OverlapRule:
     """Return the rule of a level that is a share of some trade."""
-    text = f"{_LATER_HOLDS} With equal starts or a condition, each takes its {field} of what the other leaves."
-    return OverlapRule(text, ((field, combine_shares),), later_holds=True, states_level=True)
+    return _define_later_holds_rule(field, combine_shares, f"each takes its {field} of what the other leaves")
 
 
 def define_level_rule(field: str) -> OverlapRule:
-    """Return the rule of a level of which the largest holds if none started later."""
-    text = f"{_LATER_HOLDS} With equal starts or a condition, the larger {field} holds."
-    return OverlapRule(text, ((field, select_largest),), later_holds=True, states_level=True)
+    """Return the rule of a level that nothing adds to."""
+    return _define_later_holds_rule(field, select_largest, f"the larger {field} holds")
 
 
 def define_multiple_rule(field: str) -> OverlapRule:
     """Return the rule of a level that is a multiple of the usual one."""
-    text = f"{_LATER_HOLDS} With equal starts or a condition, their values of {field} multiply."
-    return OverlapRule(text, ((field, math.prod),), later_holds=True, states_level=True)
+    return _define_later_holds_rule(field, math.prod, f"their values of {field} multiply")
 
 
 def define_factor_rule(field: str, subject: str) -> OverlapRule:

@@ -7,50 +7,36 @@ from collections.abc import Iterator
 
 from sim.common.utils.formatting import format_year
 from sim.common.utils.notes import NoteKind
-from sim.policy.base import Policy, get_condition
+from sim.policy.base import Policy
 from sim.scenario.context import ScenarioContext
 from sim.scenario.ineffective.findings import IneffectiveSetting
 from sim.scenario.names.setting_paths import get_policy_path_in_scenario
-from sim.scenario.overlaps import REGION, PolicyOverlaps, Stack, format_totals, list_totalled_fields, states_level
+from sim.scenario.overlaps import REGION, PolicyOverlaps, Stack, format_totals
 
 
 def find_combined_policies(context: ScenarioContext) -> Iterator[IneffectiveSetting]:
-    """Yield a finding for the first combination of each type of policy, and for each one with a condition."""
-    policies = context.scenario.policies
-    overlaps = PolicyOverlaps(policies, context.grid)
+    """Yield a finding for the first combination of each type of change."""
+    overlaps = PolicyOverlaps(context.scenario.policies, context.grid)
     reported_types = set()
     for stack in overlaps.iter_stacks():
         policy_type = stack.policies[0].type
         if policy_type not in reported_types and (finding := _find_first_combination(stack, context)):
             reported_types.add(policy_type)
             yield finding
-    for policy in policies:
-        if get_condition(policy) and states_level(policy):
-            (field,) = list_totalled_fields(policy)
-            totals = overlaps.list_possible_totals(policy, field)
-            if totals and totals != [getattr(policy, field)]:
-                message = (
-                    f"has a condition, so it does not replace another {policy.type} but combines with it, to "
-                    f"{format_totals(totals, policy, field)} in all; to write steps, give the earlier policy an 'end'"
-                )
-                yield IneffectiveSetting(
-                    f"{_get_path(policy, context)}.{field}", message, kind=NoteKind.POLICIES_COMBINE
-                )
 
 
 def _find_first_combination(stack: Stack, context: ScenarioContext) -> IneffectiveSetting | None:
     """Return a finding about the first time at which the total of a stack differs from one of its values."""
     scenario = context.scenario
-    is_level = states_level(stack.policies[0])
-    if scenario.edition and not is_level:
-        return None  # a replay of history lists the changes that were made
+    if scenario.edition or "combines" in vars(stack.policies[0]):
+        return None  # a replay of history lists the changes that were made, and levels combine only on request
     for date in stack.list_dates():
         in_force = stack.list_in_force(date)
         if len(in_force) < 2:
             continue
         first, last = in_force[0], in_force[-1]
         total = stack.find_total(date)
-        if set(stack.list_values(date)) == {total} or (first.span[0] == last.span[0] and not is_level):
+        if set(stack.list_values(date)) == {total} or first.span[0] == last.span[0]:
             continue  # changes that start together cannot be meant as steps
         places = [] if stack.places == (REGION,) or len(stack.places) == len(context.grid.countries) else stack.places
         where = f" for {context.name(*places)}" if places else ""

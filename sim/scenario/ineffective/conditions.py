@@ -18,7 +18,6 @@ from sim.scenario.context import ScenarioContext
 from sim.scenario.ineffective.findings import IneffectiveSetting, format_no_effect_warning
 from sim.scenario.models import Scenario
 from sim.scenario.names.setting_paths import get_policy_path_in_scenario
-from sim.scenario.overlaps import is_replaced_by_later
 from sim.scenario.reactions import Reaction, find_open_steps, iter_reactions, list_policy_countries
 
 _COUNTRY_PACT_COLUMNS = ("member", "signed")
@@ -114,13 +113,8 @@ class _ConditionCheck:
         reasons = list(dict.fromkeys(reasons))
         if not _can_hold(condition, values):
             yield format_no_effect_warning("; ".join(reasons) or "its tests exclude each other, so it never holds")
-        elif not self._is_needed_to_combine(reaction):
+        else:
             yield from (f"is doubtful: {reason}; remove that test" for reason in reasons)
-
-    def _is_needed_to_combine(self, reaction: Reaction) -> bool:
-        """Return whether a policy has a single test, without which it and another of its type could not combine."""
-        has_rival = sum(policy.type == reaction.policy.type for policy in self._scenario.policies) > 1
-        return has_rival and is_replaced_by_later(reaction.policy) and isinstance(reaction.condition, ValueTest)
 
     def _describe_values(self, test: ValueTest, numbers: list[float]) -> str:
         column = test.value.column.name
