@@ -123,7 +123,8 @@ def _select_all_country_overrides(parent: YamlNode, child: YamlNode, code: str) 
         "countries", child.get(("countries", ALL_COUNTRIES)) or _make_empty_mapping(child)
     ).items():
         set_for_this_country = name in what_ifs and (name not in earlier or earlier[name].data != what_ifs[name].data)
-        if (name in definition or name in what_ifs) and not set_for_this_country:
+        keeps_own_value = set_for_this_country and what_ifs[name].layer >= value.layer
+        if (name in definition or name in what_ifs) and not keeps_own_value:
             changes[name] = value
     return changes
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import math
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any
@@ -24,6 +25,7 @@ class YamlNode:
         alias: The key as it was written, if that was an alias of the stored parameter name.
         text: An unquoted scalar as it was written, such as `+0.1`; empty if the node does not come from YAML text.
         is_resolved: Whether Pactsim stored or generated it, so that its meaning is not in doubt.
+        layer: The position of its file among those that are merged. Any other value comes after all files.
     """
 
     value: Any
@@ -35,6 +37,7 @@ class YamlNode:
     alias: str = ""
     text: str = field(default="", compare=False)
     is_resolved: bool = field(default=False, compare=False)
+    layer: float = field(default=math.inf, compare=False)
 
     @property
     def is_mapping(self) -> bool:

@@ -10,7 +10,7 @@ from itertools import combinations, pairwise
 import numpy as np
 
 from sim.common.schema.grammar.condition_names import YEAR, Value
-from sim.common.schema.grammar.condition_notes import ConditionSetting, iter_doubts
+from sim.common.schema.grammar.condition_notes import ConditionSetting, Doubt, iter_doubts
 from sim.common.schema.grammar.conditions import Combination, Condition, ValueTest
 from sim.policy.base import get_condition
 from sim.policy.builtin import Tariff, War
@@ -32,28 +32,39 @@ _Values = Mapping[Value, list[float]]
 
 def find_doubtful_conditions(scenario: Scenario) -> Iterator[IneffectiveSetting]:
     """Yield a finding for each doubt about a scenario's conditions."""
-    reacting = [policy for policy in scenario.policies if get_condition(policy)]
-    if reacting:
-        check = _ConditionCheck(ScenarioContext(scenario, reacting))
+    if any(map(get_condition, scenario.policies)):
+        check = _ConditionCheck(scenario)
         yield from check.iter_findings()
         yield from check.iter_ties()
+
+
+def find_ambiguous_conditions(scenario: Scenario) -> Iterator[tuple[Reaction, Doubt]]:
+    """Yield each doubt for which a typed condition of a valid scenario is refused."""
+    if any(map(get_condition, scenario.policies)):
+        check = _ConditionCheck(scenario)
+        for reaction in check.reactions.values():
+            yield from ((reaction, doubt) for doubt in check.iter_doubts(reaction) if doubt.is_ambiguous)
 
 
 class _ConditionCheck:
     """The conditions of a scenario, and the values that they can read if every policy may act."""
 
-    def __init__(self, context: ScenarioContext) -> None:
-        self._context = context
-        self._scenario = context.scenario
-        self._grid = context.grid
-        self._reactions = {reaction.index: reaction for reaction in iter_reactions(self._scenario, self._grid)}
+    def __init__(self, scenario: Scenario) -> None:
+        self._context = ScenarioContext(scenario, list(filter(get_condition, scenario.policies)))
+        self._scenario = scenario
+        self._grid = self._context.grid
+        self.reactions = {reaction.index: reaction for reaction in iter_reactions(self._scenario, self._grid)}
+
+    def iter_doubts(self, reaction: Reaction) -> Iterator[Doubt]:
+        """Yield the first doubt about each test of a policy's condition."""
+        countries = list_policy_countries(reaction.policy, self._grid) or ()
+        setting = replace(self._setting, countries=countries, starts_once=reaction.keyword == "when")
+        return iter_doubts(reaction.condition, setting)
 
     def iter_findings(self) -> Iterator[IneffectiveSetting]:
         """Yield the doubts about each condition or, if there are none, say whether its result is certain."""
-        for reaction in self._reactions.values():
-            countries = list_policy_countries(reaction.policy, self._grid) or ()
-            setting = replace(self._setting, countries=countries, starts_once=reaction.keyword == "when")
-            messages = [f"is doubtful: {doubt}" for doubt in iter_doubts(reaction.condition, setting)]
+        for reaction in self.reactions.values():
+            messages = [f"is doubtful: {doubt}" for doubt in self.iter_doubts(reaction)]
             path = f"{get_policy_path_in_scenario(self._scenario, reaction.index)}.{reaction.keyword}"
             for message in dict.fromkeys([*messages, *self._describe_certainty(reaction)]):
                 yield IneffectiveSetting(path, message)
@@ -106,7 +117,7 @@ class _ConditionCheck:
         values = self._list_values(condition, self._find_start_steps(reaction.index), countries)
         reasons = []
         for test in condition.iter_tests():
-            results = {bool(test.comparison.is_met_by(number)) for number in values[test.value]}
+            results = {bool(test.is_met_by(number)) for number in values[test.value]}
             if len(results) == 1:
                 verdict = "always" if results.pop() else "never"
                 reasons.append(f"'{test}' {verdict} holds, as {self._describe_values(test, values[test.value])}")
@@ -131,12 +142,12 @@ class _ConditionCheck:
     def _find_start_steps(self, index: int) -> list[int]:
         """Return the steps in which a policy can start."""
         policy = self._scenario.policies[index]
-        if index in self._reactions:
+        if index in self.reactions:
             return np.flatnonzero(find_open_steps(policy, self._grid)).tolist()
         return np.flatnonzero(self._grid.starts == policy.span[0]).tolist()
 
     def _can_start_together(self, indices: tuple[int, int], countries: list[str]) -> bool:
-        conditions = tuple(self._reactions[index].condition for index in indices if index in self._reactions)
+        conditions = tuple(self.reactions[index].condition for index in indices if index in self.reactions)
         steps = sorted(set(self._find_start_steps(indices[0])).intersection(self._find_start_steps(indices[1])))
         if not conditions or not steps:
             return False
@@ -189,7 +200,7 @@ def _can_hold(condition: Condition, values: _Values) -> bool:
     choices = []  # for each value, the distinct results of its tests
     for value, numbers in values.items():
         own = [test for test in tests if test.value == value]
-        results = np.unique([test.comparison.is_met_by(numbers) for test in own], axis=1)
+        results = np.unique([test.is_met_by(numbers) for test in own], axis=1)
         choices.append([dict(zip(map(id, own), column, strict=True)) for column in results.T.tolist()])
 
     pending: list[tuple[int, dict[int, bool]]] = [(0, {})]

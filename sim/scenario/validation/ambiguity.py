@@ -13,7 +13,6 @@ from itertools import combinations
 from typing import NamedTuple
 
 from sim.common.parsing.yaml_tree import YamlNode
-from sim.common.schema.migrations.scenarios import STRENGTH_TYPES
 from sim.errors import InputError, InputProblem
 from sim.evidence.loader import Evidence
 from sim.evidence.unread import explain_unread_parameter
@@ -21,11 +20,11 @@ from sim.evidence.what_if import WHAT_IF, defines_new_actor_or_flashpoint
 from sim.policy.base import Policy, get_condition
 from sim.policy.builtin import FormalPact, Minilateral, Tariff
 from sim.policy.builtin.trade import identify_sector
+from sim.scenario.ineffective.conditions import find_ambiguous_conditions
 from sim.scenario.models import Scenario
 from sim.scenario.names.lookup import get_numeric_scenario_setting
 from sim.scenario.validation.contradictions import name_common_payers
 from sim.scenario.validation.defaults import complete_scenario_tree, expand_group_entries
-from sim.scenario.validation.reaction_checks import find_ambiguous_conditions
 from sim.scenario.validation.units import find_ambiguous_numbers
 
 Check = Callable[[YamlNode, Scenario], Iterator[InputProblem]]
@@ -126,18 +125,18 @@ def _check_policies(tree: YamlNode, scenario: Scenario) -> Iterator[InputProblem
         nodes = [(position, node) for position, node in nodes if position not in late]
     entries = [_Entry(*item, policy) for item, policy in zip(nodes, scenario.policies, strict=False)]
 
-    for index, keyword, message, _ in find_ambiguous_conditions(scenario):
-        if not entries[index].node.get_mapping()[keyword].is_resolved:
-            yield entries[index].build_problem(keyword, message)
+    for reaction, doubt in find_ambiguous_conditions(scenario):
+        entry = entries[reaction.index]
+        if not entry.node.get_mapping()[reaction.keyword].is_resolved:
+            yield entry.build_problem(reaction.keyword, str(doubt))
     for entry in entries:
         if isinstance(entry.policy, FormalPact):
             yield from _check_pact(entry, entry.policy, entries)
-    rivals = [entry for entry in entries if entry.policy.type in STRENGTH_TYPES or _is_sectoral(entry.policy)]
+    rivals = [entry for entry in entries if _is_sectoral(entry.policy)]
     for first, second in combinations(rivals, 2):
         (start, end), (other_start, other_end) = first.policy.span, second.policy.span
         if (first.is_typed or second.is_typed) and start < other_end and other_start < end:
             yield from _check_sectors(first, second)
-            yield from _check_strengths(first, second)
 
 
 def _check_pact(entry: _Entry, pact: FormalPact, entries: list[_Entry]) -> Iterator[InputProblem]:
@@ -180,17 +179,6 @@ def _check_sectors(first: _Entry, second: _Entry) -> Iterator[InputProblem]:
 def _simplify_name(name: str) -> str:
     """Remove what may differ by accident: punctuation, leading zeros and the plural."""
     return re.sub(r"[\W_]|^0+|s$", "", name)
-
-
-def _check_strengths(first: _Entry, second: _Entry) -> Iterator[InputProblem]:
-    """Reject a strength that starts together with one in another file, which it may be meant to replace."""
-    earlier, later = first.policy, second.policy
-    if earlier.type != later.type or earlier.type not in STRENGTH_TYPES or earlier.span[0] != later.span[0]:
-        return
-    if first.node.key_location.file != second.node.key_location.file and not any(map(get_condition, (earlier, later))):
-        remedy = f"change it with {{id: {earlier.id}, strength: ...}}" if earlier.id else "keep one of them"
-        message = f"the {earlier.type} in {first.node.key_location} starts at the same time; {remedy}, or start later"
-        yield second.build_problem("start", message)
 
 
 _active_checks: ContextVar[tuple[Check, ...]] = ContextVar("checks", default=(_check_values, _check_policies))

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
 from itertools import combinations
 from typing import get_args, get_origin
@@ -13,6 +13,7 @@ from sim.common.parsing.yaml_tree import YamlNode, copy_yaml_tree_without_node, 
 from sim.evidence.custom_actors import is_group_entry, resolve_country_overrides
 from sim.evidence.loader import Evidence
 from sim.evidence.records import ALL_COUNTRIES, COUNTRY_GROUPS
+from sim.evidence.region_builder import MAP_PARAMETERS
 from sim.evidence.what_if import WHAT_IF, defines_new_actor_or_flashpoint, list_new_entity_codes
 from sim.policy.base import CountryName
 from sim.policy.builtin import find_policy_class
@@ -135,7 +136,7 @@ def list_group_entries(tree: YamlNode) -> list[str]:
 
 
 def copy_values_to_members(group: str, tree: YamlNode, evidence: Evidence, codes: Collection[str] = ()) -> YamlNode:
-    """Replace a group's entry under `countries` by values for each member that has none yet.
+    """Replace a group's entry under `countries` by values for its members, unless theirs take precedence.
 
     The members are those among `codes`, or by default among the simulated countries.
     """
@@ -148,15 +149,40 @@ def copy_values_to_members(group: str, tree: YamlNode, evidence: Evidence, codes
     else:
         resolver = build_tree_resolver(tree, evidence)
     for code in resolver.expand(group):
-        entry = tree.get_mapping("countries", code)
-        keys = ("countries", code, *([WHAT_IF] if defines_new_actor_or_flashpoint("countries", entry) else []))
-        for name, value in shared.get_mapping().items():
+        is_defined = defines_new_actor_or_flashpoint("countries", tree.get_mapping("countries", code))
+        keys = ("countries", code, *([WHAT_IF] if is_defined else []))
+        for path, value in _iter_values(shared):
+            own = tree.get(("countries", code, WHAT_IF, *path)) or tree.get((*keys, *path))
             # A member has no relation with itself, which `mistrust: {JPN: 0.3}` would give Japan.
-            new = value.without_keys(code) if value.is_mapping else value
-            own = tree.get(("countries", code, WHAT_IF, name)) or tree.get((*keys, name))
-            if own is None:
-                tree = insert_yaml_node(tree, (*keys, name), new)
+            if path[-1] != code and (own is None or own.layer < value.layer):
+                tree = insert_yaml_node(_remove_value(tree, code, path), (*keys, *path), value)
     return tree
+
+
+def drop_values_replaced_for_all(tree: YamlNode) -> YamlNode:
+    """Remove the countries' own values that a later file sets for all countries."""
+    entries = tree.get_mapping("countries")
+    for path, value in _iter_values(entries[ALL_COUNTRIES]) if ALL_COUNTRIES in entries else ():
+        for code, entry in entries.items():
+            own = entry.get((WHAT_IF, *path)) or entry.get(path)
+            if own is not None and own.layer < value.layer:
+                tree = _remove_value(tree, code, path)
+    return tree
+
+
+def _iter_values(entry: YamlNode) -> Iterator[tuple[tuple[str, ...], YamlNode]]:
+    """Yield the values of a country or a group with their paths. A relation has one for each other party."""
+    for name, value in entry.get_mapping().items():
+        if name in MAP_PARAMETERS["countries"] and value.is_mapping:
+            yield from (((name, other), node) for other, node in value.get_mapping().items())
+        else:
+            yield (name,), value
+
+
+def _remove_value(tree: YamlNode, code: str, path: tuple[str, ...]) -> YamlNode:
+    if len(path) == 1:
+        return remove_own_value(tree, "countries", code, *path)
+    return copy_yaml_tree_without_node(tree, ("countries", code, *path))
 
 
 def remove_own_value(tree: YamlNode, section: str, code: str, name: str) -> YamlNode:

@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 from functools import reduce
 
 import numpy as np
-from numpy.typing import NDArray
+from numpy.typing import ArrayLike, NDArray
 
 from sim.common.parsing.scalars import is_fraction_unit, is_percent_unit
 from sim.common.schema.grammar.condition_names import ConditionResolver, RunValue, Value
@@ -37,6 +37,7 @@ class ValueTest:
         name: The value's name as it was written.
         constant: The constant as it was written, such as `2%` or `ally`. Empty for a test of truth.
         has_percent_sign: Whether the constant has one.
+        included: The index of another category that counts as the constant, as `pact` does for `ally`.
     """
 
     value: Value
@@ -44,6 +45,7 @@ class ValueTest:
     name: str = field(compare=False)
     constant: str = field(default="", compare=False)
     has_percent_sign: bool = field(default=False, compare=False)
+    included: int | None = None
 
     def __str__(self) -> str:
         if self.constant:
@@ -52,7 +54,13 @@ class ValueTest:
 
     def evaluate(self, read: ValueReader) -> NDArray[np.bool_]:
         """Return where the comparison holds."""
-        return np.asarray(self.comparison.is_met_by(read(self.value)))
+        return self.is_met_by(read(self.value))
+
+    def is_met_by(self, values: ArrayLike) -> NDArray[np.bool_]:
+        """Return which of some values meet the comparison."""
+        if self.included is not None:
+            values = np.where(np.equal(values, self.included), self.comparison.value, values)
+        return np.asarray(self.comparison.is_met_by(values))
 
     def iter_tests(self) -> Iterator[ValueTest]:
         """Yield this test."""
@@ -174,7 +182,9 @@ class _ConditionParser(ExpressionParser):
         if category is None:
             message = f"unknown {column} '{text}'; expected one of {choices}"
             self.fail(label.column, message, suggest_similar_name(text, labels))
-        return ValueTest(value, ComparisonWithConstant(symbol, list(labels).index(category)), name, category)
+        indices = {key: index for index, key in enumerate(labels)}
+        included = indices.get("pact") if category == "ally" and self._resolver.members_are_allies else None
+        return ValueTest(value, ComparisonWithConstant(symbol, indices[category]), name, category, included=included)
 
     def _parse_comparison(self, name: str, value: Value) -> ValueTest:
         symbol = self.consume(self.next_token.kind, "a comparison").text

@@ -9,6 +9,7 @@ from sim.common.schema.grammar.condition_notes import ConditionSetting, iter_dou
 from sim.common.schema.grammar.conditions import Condition, ValueTest, parse_condition
 from sim.common.schema.labels import label_postures
 from sim.common.schema.manifest import Manifest
+from sim.common.schema.stored_policies import has_hubless_pact
 from sim.common.utils.formatting import MINUS, PERCENT, format_number
 from sim.errors import SourceLocation
 from sim.model.numerics import Floats
@@ -26,7 +27,8 @@ def build_run_resolver(manifest: Manifest) -> ConditionResolver:
         "posture": label_postures([posture.name for posture in manifest.facts.postures], manifest.facts),
         "administration": {name: name for name in ADMINISTRATIONS},
     }
-    return ConditionResolver(outcomes.countries, outcomes.flashpoints, categories, outcomes)
+    is_led = not any(map(has_hubless_pact, manifest.scenarios.values()))
+    return ConditionResolver(outcomes.countries, outcomes.flashpoints, categories, outcomes, is_led)
 
 
 def parse_run_condition(text: str, resolver: ConditionResolver) -> Condition:
