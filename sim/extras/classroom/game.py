@@ -13,13 +13,14 @@ from typing import Any
 
 from pydantic import ValidationError
 
+from sim.common.schema.migrations.levels import combine_equal_starts
 from sim.common.schema.tables import CONQUERED
 from sim.errors import InputError
 from sim.extras.classroom.deck import ActionCard, ClassroomGameMaterials, policy_has_countries_field
 from sim.extras.classroom.power_scenarios import PolicyEntry, cut_round, join_rounds, load_power_policies
 from sim.extras.classroom.rollout import ScoredClassroomSimulation, simulate_classroom_game_points
 from sim.extras.web.endpoint import drop_policy_defaults
-from sim.policy.builtin import registry
+from sim.policy.builtin import registry, to_stored_policy
 from sim.scenario.loader import load_scenario
 from sim.scenario.models import Scenario
 from sim.scenario.validation.file_schema import build_policy_pydantic_context
@@ -85,10 +86,11 @@ class ClassroomGameState:
         evidence = self.base.evidence
         policy_types = registry()
         context = build_policy_pydantic_context(evidence)
-        entries = join_rounds(policies)
+        inherited = [to_stored_policy(policy) for policy in self.base.policies if pact or policy.type != "formal_pact"]
+        # The event and the cards of a round act together.
+        entries = combine_equal_starts([*inherited, *map(dict, join_rounds(policies))], self.base.include)
         validated = [policy_types[str(entry["type"])].model_validate(entry, context=context) for entry in entries]
-        inherited = [policy for policy in self.base.policies if pact or policy.type != "formal_pact"]
-        return self.base.model_copy(update={"policies": (*inherited, *validated)}).on(evidence)
+        return self.base.model_copy(update={"policies": tuple(validated)}).on(evidence)
 
     @cached_property
     def stance(self) -> dict[str, str]:

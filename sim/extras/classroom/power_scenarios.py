@@ -9,7 +9,7 @@ from functools import cache
 from typing import Any
 
 from sim.common.parsing.scalars import to_decimal_year
-from sim.common.schema.migrations.scenarios import STRENGTH_TYPES
+from sim.common.schema.migrations.levels import STRENGTH_TYPES
 from sim.extras.classroom.deck import ROUNDS_SET_DATES
 from sim.policy.builtin import registry
 from sim.scenario.loader import load_scenario

@@ -4,7 +4,8 @@ A manifest, or the plan of an unfinished sweep, records its format version:
 
 1. Has no `format_version` key and no model version (`law`). Both are taken to be 1.
 2. Its scenarios follow earlier rules, which `scenarios` describes.
-3. The current format.
+3. So do these, for fewer rules.
+4. The current format.
 
 If a change to stored data would make the current program misread it, increase `FORMAT_VERSION`, add a function to
 `MIGRATIONS`, and add a set of small studies to the tests of released formats. A new key with a default needs no new
@@ -23,11 +24,11 @@ from pathlib import Path
 from types import MappingProxyType
 from typing import Any
 
-from sim.common.schema.migrations.scenarios import migrate_scenarios
+from sim.common.schema.migrations.scenarios import migrate_from_format_2, migrate_from_format_3
 from sim.errors import InputError, InputProblem, SourceLocation
 from sim.version import program_version
 
-FORMAT_VERSION = 3
+FORMAT_VERSION = 4
 FORMAT_VERSION_KEY = "format_version"
 
 RELEASED_EVIDENCE = (
@@ -70,8 +71,19 @@ def _migrate_from_format_1(content: JsonObject) -> JsonObject:
     return {"law": 1, **content}
 
 
+def _migrate_from_format_3(content: JsonObject) -> JsonObject:
+    """Restate the scenarios, and rename the options in the commands that are printed to be repeated."""
+    content = migrate_from_format_3(content)
+    for owner in (content, content.get("ranking")):
+        if isinstance(owner, dict) and isinstance(command := owner.get("command"), list):
+            renamed = {"--seeds": "--evidence"} | ({} if "discover" in command[:2] else {"--worlds": "--runs"})
+            words = (str(word).partition("=") for word in command)
+            owner["command"] = [renamed.get(option, option) + equals + value for option, equals, value in words]
+    return content
+
+
 MIGRATIONS: Mapping[int, Callable[[JsonObject], JsonObject]] = MappingProxyType(
-    {1: _migrate_from_format_1, 2: migrate_scenarios}
+    {1: _migrate_from_format_1, 2: migrate_from_format_2, 3: _migrate_from_format_3}
 )
 """For each old format version, the function that converts a manifest or plan to the next version."""
 

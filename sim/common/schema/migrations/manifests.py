@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import re
-
 from sim.common.schema.manifest import OWN_EVIDENCE, Manifest
 from sim.common.schema.migrations.own_names import rename_in_manifest
 
@@ -30,6 +28,5 @@ def upgrade_manifest(manifest: Manifest) -> Manifest:
         mode: [OWN_EVIDENCE if path.startswith("the evidence in ") else path for path in paths]
         for mode, paths in manifest.modes.items()
     }
-    command = tuple(re.sub(r"^--seeds(?==|$)", "--evidence", word) for word in manifest.command)
     facts = manifest.facts.model_copy(update=known)
-    return manifest.model_copy(update={"law": law, "modes": modes, "command": command, "facts": facts})
+    return manifest.model_copy(update={"law": law, "modes": modes, "facts": facts})

@@ -1,77 +1,102 @@
-"""Keep the meaning of the scenarios that were stored before format 3, in studies and in files that Pactsim wrote.
+"""Keep the meaning of the scenarios that earlier formats stored, in studies and in files that Pactsim wrote.
 
-Until then, an exemption for allies did not reach the members of a pact, the exempt missed a cut in a `rate`, and
-overlapping strengths multiplied. The page's `link-upgrade.js` does the same for links.
+| Before format | The rule was | The migration writes |
+|---|---|---|
+| 3 | An exemption for allies did not reach the members of a pact | `pact: 0` |
+| 3 | The exempt missed a cut in a `rate` | `exempt_from_cut` |
+| 3 | Overlapping strengths multiplied | `combines` |
+| 4 | Levels with a condition, or with equal starts, acted together | `combines` |
+| 4 | `set_parameter` replaced the value of the base year | `base_year` |
+| 4 | In a condition, `ally` left out the members of a pact | A test of `pact` |
+| 4 | The `claims` of a flashpoint replaced all others | Claims of 0 |
+| 4 | A pact without a `quorum` needed the invitees that were not simulated | `quorum` |
+
+The page's `link-upgrade.js` does the same for links.
 """
 
 from __future__ import annotations
 
-import datetime
-import math
 import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable
 from typing import Any
 
-from sim.common.parsing.scalars import to_decimal_year
 from sim.common.parsing.yaml_tree import YamlNode, replace_in_tree, yaml_node_from_data
+from sim.common.schema.migrations.levels import LEVEL_TYPES, STRENGTH_TYPES, Entry, combine_equal_starts
 
-STRENGTH_TYPES = ("coercion", "inducement", "assertiveness")
-
-FORMAT_COMMENT = "# Format 3\n"
+FORMAT_COMMENT = "# Format 4\n"
 """Marks the saved sweeps, games and downloads that need no migration."""
 
+_FORMAT = re.compile(r"^# Format (\d+)\s*$", re.MULTILINE)
 _RECORD = re.compile(r"# (To repeat this sweep, run: pactsim sweep|A saved classroom game)")
 _DOWNLOAD = re.compile(r"^# pactsim \d+\.\d+\S*, inputs ", re.MULTILINE)
-_VARIED_FIELD = re.compile(r"([\w-]+)]?\.(strength|start|end|duration)\b")
 _VARIED_TARIFF_TERM = re.compile(r"\.(rate|exempt\.\w+)\b")
 
-Entry = dict[str, Any]
+_TRENDING_PATH = re.compile(
+    r".*\.(gdp|gdp_ppp|median_age|export_share_challenger|trade_dependence|hub_trust|trust_in_us|defence_effort)"
+)
+_BETWEEN_TESTS = re.compile(r"(\s*(?:[()]|!(?!=)|\b(?:and|or|not)\b)\s*)", re.IGNORECASE)
+_TEST_OF_ALLY = re.compile(r"(.*\bposture\b.*?) ?([=!])= ?[^=]*\bally\b.?", re.IGNORECASE)
+_CLAIMANTS = {
+    "taiwan_strait": ("TWN",),
+    "south_china_sea": ("PHL", "VNM", "MYS", "IDN", "TWN", "BRN"),
+    "east_china_sea": ("JPN", "TWN"),
+    "korea": ("KOR",),
+}
+_ABSENT_CLAIMANTS = {None: (), 1951: ("MYS", "BRN")}  # by edition; the others lack Brunei
 
 
 def is_resolved_file(text: str) -> bool:
-    """Return whether Pactsim wrote a file with bare numbers. Today's downloads from the page spell out their units."""
-    return bool(_RECORD.match(text) or (_DOWNLOAD.search(text) and FORMAT_COMMENT.strip() not in text))
+    """Return whether Pactsim wrote a file with bare numbers. From format 3, downloads spell out their units."""
+    return bool(_RECORD.match(text) or (_DOWNLOAD.search(text) and not _FORMAT.search(text)))
 
 
 def open_written_file(tree: YamlNode, text: str) -> YamlNode:
-    """Return the content of a file, which is migrated and marked as resolved if Pactsim wrote it."""
-    if not is_resolved_file(text):
+    """Return the content of a file, which is migrated if Pactsim wrote it, and marked if it is resolved."""
+    if not (_RECORD.match(text) or _DOWNLOAD.search(text)):
         return tree
-    if FORMAT_COMMENT.strip() not in text and (migrated := migrate_scenarios(tree.data)) != tree.data:
-        tree = yaml_node_from_data(migrated, tree.value_location)
-    return replace_in_tree(tree, is_resolved=True)
+    version = int(stated[1]) if (stated := _FORMAT.search(text)) else 2
+    content = migrate_from_format_2(tree.data) if version < 3 else tree.data
+    content = migrate_from_format_3(content) if version < 4 else content
+    if content != tree.data:
+        tree = yaml_node_from_data(content, tree.value_location)
+    return replace_in_tree(tree, is_resolved=True) if is_resolved_file(text) else tree
 
 
-def migrate_scenarios(content: Any) -> Any:
-    """Restate every list of policies within a manifest, a plan or a file."""
-    text = str(content)
+def _restate_scenarios(content: Any, restate: Callable[[Entry], Entry]) -> Any:
+    """Restate every scenario within a manifest, a plan or a file."""
+    if isinstance(content, list):
+        return [_restate_scenarios(item, restate) for item in content]
+    if not isinstance(content, dict):
+        return content
+    policies = content.get("policies", [] if "extends" in content else None)
+    if isinstance(policies, list) and all(isinstance(policy, dict) for policy in policies):
+        return content | {key: value for key, value in restate({**content, "policies": policies}).items() if value}
+    return {name: _restate_scenarios(item, restate) for name, item in content.items()}
+
+
+def _has_rival(policy: Entry, scenario: Entry) -> bool:
+    return sum(other.get("type") == policy["type"] for other in scenario["policies"]) > 1
+
+
+# --- Format 2 -----------------------------------------------------------------------------------------------------
+def migrate_from_format_2(content: Any) -> Any:
+    """Convert a manifest, a plan or a file to format 3, except that strengths already get the field of format 4."""
     is_sweep = isinstance(content, dict) and ("design" in content or content.get("kind") == "sweep")
-    varied = set(_VARIED_FIELD.findall(text)) if is_sweep else set()
-    varied_terms = set(_VARIED_TARIFF_TERM.findall(text)) if is_sweep else set()
+    varied_terms = set(_VARIED_TARIFF_TERM.findall(str(content))) if is_sweep else set()
 
-    def migrate(value: Any) -> Any:
-        if isinstance(value, list):
-            return list(map(migrate, value))
-        if not isinstance(value, dict):
-            return value
-        policies = value.get("policies")
-        if not (isinstance(policies, list) and all(isinstance(policy, dict) for policy in policies)):
-            return {name: migrate(item) for name, item in value.items()}
-        policies = [_restate_exemption(policy, varied_terms) for policy in policies]
-        for policy_type in STRENGTH_TYPES:
-            if varied:
-                policies = _separate_varied_strengths(policies, policy_type, varied, value)
-            alike = list(_select_dated(policies, policy_type).values())
-            policies += [copy for policy in alike for copy in _restart_strength(policy, alike)]
-        return {**value, "policies": policies}
+    def restate_policy(policy: Entry, scenario: Entry) -> Entry:
+        if policy.get("type") in STRENGTH_TYPES and _has_rival(policy, scenario):
+            return {**policy, "combines": True}
+        return _restate_exemption(policy, varied_terms) if policy.get("type") == "tariff" else policy
 
-    return migrate(content)
+    def restate(scenario: Entry) -> Entry:
+        return {"policies": [restate_policy(policy, scenario) for policy in scenario["policies"]]}
+
+    return _restate_scenarios(content, restate)
 
 
 def _restate_exemption(policy: Entry, varied_terms: set[str]) -> Entry:
     """Spell out whom a tariff's exemption reached. A sweep can vary terms that its stored tariffs do not have."""
-    if policy.get("type") != "tariff":
-        return policy
     exempt = policy.get("exempt") or {}
     has_rate = policy.get("rate") is not None or "rate" in varied_terms
     if has_rate and (exempt or varied_terms - {"rate"}):
@@ -81,57 +106,50 @@ def _restate_exemption(policy: Entry, varied_terms: set[str]) -> Entry:
     return policy
 
 
-def _select_dated(policies: list[Entry], policy_type: str) -> dict[int, Entry]:
-    """Return the policies of a type that have a start and no condition, by position."""
-    return {
-        index: policy
-        for index, policy in enumerate(policies)
-        if policy.get("type") == policy_type and "start" in policy and not (policy.get("when") or policy.get("while"))
-    }
+# --- Format 3 -----------------------------------------------------------------------------------------------------
+def migrate_from_format_3(content: Any) -> Any:
+    """Convert a manifest, a plan or a file to format 4."""
+
+    def restate(scenario: Entry) -> Entry:
+        policies = [_restate_policy(policy, scenario) for policy in scenario["policies"]]
+        flashpoints = scenario.get("flashpoints") or {}
+        return {
+            "policies": combine_equal_starts(policies, scenario.get("include") or ["all"]),
+            "flashpoints": {name: _restate_claims(name, entry, scenario) for name, entry in flashpoints.items()},
+        }
+
+    return _restate_scenarios(content, restate)
 
 
-def _restart_strength(policy: Entry, alike: Iterable[Entry]) -> Iterator[Entry]:
-    """Yield a copy of a strength for each later start of its type. Strengths that start together still multiply.
+def _restate_policy(policy: Entry, scenario: Entry) -> Entry:
+    policy = dict(policy)
+    has_pact = any(other.get("type") in ("formal_pact", "minilateral") for other in scenario["policies"])
+    for keyword in filter(policy.get, ("when", "while")):
+        if has_pact or "extends" in scenario:
+            policy[keyword] = "".join(map(_restate_test, _BETWEEN_TESTS.split(str(policy[keyword]))))
+        if policy.get("type") in LEVEL_TYPES and _has_rival(policy, scenario):
+            policy["combines"] = True
 
-    Their product could exceed the limit of the field.
-    """
-    starts = {_read_time(other["start"]): other["start"] for other in alike}
-    start = _read_time(policy["start"])
-    end = start + (policy.get("duration") or math.inf)
-    if policy.get("end"):
-        end = _read_time(policy["end"], closing=True)
-    for time in sorted(time for time in starts if start < time < end):
-        copy = {name: value for name, value in policy.items() if name != "id"} | {"start": starts[time]}
-        yield copy | ({"duration": end - time} if policy.get("duration") else {})
-
-
-def _separate_varied_strengths(
-    policies: list[Entry], policy_type: str, varied: set[tuple[str, str]], scenario: Entry
-) -> list[Entry]:
-    """Give all strengths of a type but one a condition that always holds, if copies would not follow a sweep.
-
-    A strength with a condition still multiplies the others, but it cannot act in the first step.
-
-    Args:
-        policies: The policies of the scenario.
-        policy_type: One of `STRENGTH_TYPES`.
-        varied: The id or position of each policy that the sweep varies, with the field.
-        scenario: The stored scenario.
-    """
-    alike = _select_dated(policies, policy_type)
-    swept = []
-    for index, policy in alike.items():
-        fields = {field for name, field in varied if name in (policy.get("id"), str(index))}
-        if fields - {"strength"} or (fields and any(_restart_strength(policy, alike.values()))):
-            swept.append(index)
-    if not swept or not {"horizon", "step"} <= scenario.keys():  # an edited file may lack them
-        return policies
-    base_year = scenario["horizon"]["start"]
-    early = [index for index, policy in alike.items() if _read_time(policy["start"]) < base_year + scenario["step"]]
-    conditional = alike.keys() - (early or swept[:1])
-    condition = {"when": f"year >= {base_year}"}
-    return [policy | condition if index in conditional else policy for index, policy in enumerate(policies)]
+    if policy.get("type") == "set_parameter" and _TRENDING_PATH.fullmatch(str(policy.get("parameter"))):
+        policy["base_year"] = True
+    invited = set(policy.get("invited") or ()) if policy.get("type") == "formal_pact" else set()
+    absent = invited.difference(scenario.get("include") or invited) | invited.intersection(scenario.get("drop") or ())
+    if absent and len(invited) > 1 and not policy.get("quorum"):
+        policy["quorum"] = len(invited)
+    return policy
 
 
-def _read_time(moment: int | str | datetime.date, *, closing: bool = False) -> float:
-    return to_decimal_year(datetime.date.fromisoformat(moment) if isinstance(moment, str) else moment, closing=closing)
+def _restate_test(text: str) -> str:
+    """Leave the members of a pact out of a test for the posture `ally`."""
+    if not (test := _TEST_OF_ALLY.fullmatch(text)):
+        return text
+    return f"({text} and {test[1]} != pact)" if test[2] == "=" else f"({text} or {test[1]} == pact)"
+
+
+def _restate_claims(name: str, flashpoint: Any, scenario: Entry) -> Any:
+    """Remove the claims of the evidence that a scenario's own replaced."""
+    if not (isinstance(flashpoint, dict) and isinstance(flashpoint.get("claims"), dict) and flashpoint["claims"]):
+        return flashpoint
+    absent = _ABSENT_CLAIMANTS.get(scenario.get("edition"), ("BRN",))
+    removed = {code: 0.0 for code in _CLAIMANTS.get(name, ()) if code not in absent}
+    return {**flashpoint, "claims": removed | flashpoint["claims"]}

@@ -1,46 +1,144 @@
-/** Keep the meaning of a scenario in a link from before format 4, as `migrations/scenarios.py` does for studies. */
+/** Keep the meaning of a scenario in a link of an earlier format, as `migrations/scenarios.py` does for studies. */
 
 import { countryNames, data } from "./data.js";
 
 /** @import { Policy, Scenario } from "./types.js" */
 
 const STRENGTH_TYPES = ["coercion", "inducement", "assertiveness"];
-const DAYS_IN_YEAR = 365.25;
+const LEVEL_TYPES = [...STRENGTH_TYPES, "embargo", "export_controls", "base_veto", "burden_demand"];
+const TRENDING_PATH = /\.(gdp|gdp_ppp|median_age|export_share_challenger|hub_trust|defence_effort)$/;
+const BETWEEN_TESTS = /(\s*(?:[()]|!(?!=)|\b(?:and|or|not)\b)\s*)/i;
+const TEST_OF_ALLY = /^(.*\bposture\b.*?) ?([=!])= ?[^=]*\bally\b.?$/i;
+/** @type {Record<string, string[]>} */
+const CLAIMANTS = {
+  taiwan_strait: ["TWN"],
+  south_china_sea: ["PHL", "VNM", "MYS", "IDN", "TWN", "BRN"],
+  east_china_sea: ["JPN", "TWN"],
+  korea: ["KOR"],
+};
 const DAY_MS = 86_400_000;
+const YEAR_MS = 365.25 * DAY_MS;
 
 /**
- * Return the start of a year or a day in years, or its end.
+ * Return the start of a year or a day in milliseconds, or its end.
  * @param {number | string} moment
  * @param {number} closing 1 for the end.
  */
 function toTime(moment, closing = 0) {
-  if (typeof moment === "number") return moment + closing;
-  const year = Number(moment.slice(0, 4));
-  return year + ((Date.parse(moment) - Date.UTC(year, 0)) / DAY_MS + closing) / DAYS_IN_YEAR;
+  return typeof moment === "number" ? Date.UTC(moment + closing, 0) : Date.parse(moment) + closing * DAY_MS;
 }
 
 /**
- * Return a copy of a strength for each later start of its type. Strengths that start together still multiply.
- * @param {Policy} policy
- * @param {Policy[]} dated
+ * Return the year or the day that begins at a time, or that ends there.
+ * @param {number} time
+ * @param {number} closing 1 for the end.
  */
-function restartStrength(policy, dated) {
+function toMoment(time, closing = 0) {
+  const year = new Date(time).getUTCFullYear();
+  if (time === Date.UTC(year, 0)) return year - closing;
+  return new Date(time - closing * DAY_MS).toISOString().slice(0, 10);
+}
+
+/** @param {Policy} policy */
+function toSpan(policy) {
   const start = toTime(policy.start);
-  const end = policy.end ? toTime(policy.end, 1) : start + (policy.duration ?? Infinity);
-  const starts = new Set(dated.filter(({ type }) => type === policy.type).map((other) => other.start));
-  return [...starts]
-    .filter((moment) => start < toTime(moment) && toTime(moment) < end)
-    .map((moment) => {
-      /** @type {Policy} */
-      const copy = { ...policy, start: moment };
-      delete copy.id;
-      if (copy.duration) copy.duration = end - toTime(moment);
-      return copy;
-    });
+  return { start, end: policy.end ? toTime(policy.end, 1) : start + (policy.duration ?? Infinity) * YEAR_MS };
 }
 
 /**
- * State what a policy meant, and remove the fields that were ignored.
+ * Return the parts of a level in which no later one is in force.
+ * @param {Policy} policy
+ * @param {Policy[]} levels
+ * @param {string[]} everyone
+ */
+function omitReplacedPeriods(policy, levels, everyone) {
+  const { start, end } = toSpan(policy);
+  /** @type {string[]} */
+  const own = policy.countries ?? everyone;
+  const later = levels
+    .map((other) => ({ ...toSpan(other), countries: other.countries ?? own }))
+    .filter((other) => start < other.start && other.start < end);
+  if (!later.length) return [{ ...policy, combines: true }];
+
+  const dates = new Set([start, ...later.flatMap((other) => [other.start, other.end])]);
+  const starts = [...dates].filter((date) => date < end).sort((first, second) => first - second);
+  return starts.flatMap((first, index) => {
+    const last = starts[index + 1] ?? end;
+    const replacing = later.filter((other) => other.start <= first && first < other.end);
+    const countries = own.filter((code) => !replacing.some((other) => other.countries.includes(code)));
+    /** @type {Policy} */
+    const part = { ...policy, combines: true, start: toMoment(first) };
+    delete part.duration;
+    if (index) delete part.id;
+    if (last < Infinity) part.end = toMoment(last, 1);
+    if (countries.length < own.length) part.countries = countries;
+    return countries.length ? [part] : [];
+  });
+}
+
+/**
+ * Let the levels that start together combine, until a later one replaces them all.
+ * @param {Policy[]} policies
+ * @param {string[]} everyone
+ */
+function combineEqualStarts(policies, everyone) {
+  for (const type of LEVEL_TYPES) {
+    const levels = policies.filter((one) => one.type === type && one.start && !(one.when || one.while || one.combines));
+    if (new Set(levels.map((policy) => toTime(policy.start))).size === levels.length) continue;
+    for (const policy of levels) {
+      const [first, ...copies] = omitReplacedPeriods(policy, levels, everyone);
+      policies[policies.indexOf(policy)] = first;
+      policies.push(...copies);
+    }
+  }
+}
+
+/**
+ * Leave the members of a pact out of a test for the posture `ally`, and spell out a country's part in an invasion.
+ * @param {string} text
+ */
+function restateTest(text) {
+  const [, name, sign] = TEST_OF_ALLY.exec(text) ?? [];
+  if (!name) return text.replace(/^war\.[A-Z]{3}$/, "$& >= 1");
+  return sign === "=" ? `(${text} and ${name} != pact)` : `(${text} or ${name} == pact)`;
+}
+
+/**
+ * State what a scenario meant before format 5.
+ * @param {Scenario} scenario
+ * @param {Policy[]} policies
+ */
+function upgradeFromFormat4(scenario, policies) {
+  /** @type {string[]} */
+  const everyone = scenario.include ?? Object.keys(countryNames());
+  for (const policy of policies) {
+    for (const keyword of ["when", "while"].filter((name) => policy[name])) {
+      policy[keyword] = policy[keyword].split(BETWEEN_TESTS).map(restateTest).join("");
+      if (LEVEL_TYPES.includes(policy.type) && hasRival(policy, policies)) policy.combines = true;
+    }
+    if (policy.type === "set_parameter" && TRENDING_PATH.test(policy.parameter)) policy.base_year = true;
+    const invited = new Set(policy.type === "formal_pact" && scenario.include ? policy.invited : []);
+    if (invited.size > 1 && !invited.isSubsetOf(new Set(everyone))) policy.quorum ??= invited.size;
+  }
+  combineEqualStarts(policies, everyone);
+
+  const absent = scenario.edition ? ["BRN", ...(scenario.edition === 1951 ? ["MYS"] : [])] : [];
+  for (const [name, codes] of Object.entries(CLAIMANTS)) {
+    const claims = scenario.flashpoints?.[name]?.claims ?? {};
+    if (Object.keys(claims).length) for (const code of codes) if (!absent.includes(code)) claims[code] ??= 0;
+  }
+}
+
+/**
+ * @param {Policy} policy
+ * @param {Policy[]} policies All policies of its scenario.
+ */
+function hasRival(policy, policies) {
+  return policies.some((other) => other !== policy && other.type === policy.type);
+}
+
+/**
+ * State what a policy meant before format 4, and remove the fields that were ignored.
  * @param {Policy} policy
  * @param {Policy[]} policies All policies of its scenario.
  */
@@ -51,6 +149,8 @@ function upgradePolicy(policy, policies) {
     // Without a name, the tariffs of one size fell on the same goods.
     const hasTwin = policies.some((other) => other !== policy && other.coverage === policy.coverage);
     if (policy.coverage < 1 && hasTwin) policy.sector ??= `${Number((100 * policy.coverage).toFixed(10))}% of exports`;
+  } else if (STRENGTH_TYPES.includes(policy.type) && hasRival(policy, policies)) {
+    policy.combines = true;
   } else if (policy.type === "minilateral" && policies.some(({ type }) => type === "formal_pact")) {
     delete policy.duty;
   } else if (policy.type === "formal_pact" && policy.in_force && !policy.open_to?.length && !policy.when) {
@@ -73,14 +173,13 @@ function keepCountries(scenario) {
 /**
  * Upgrade a scenario in place.
  * @param {Scenario} scenario
+ * @param {number} format That of its link.
  */
-export function upgradeLinkedScenario(scenario) {
-  keepCountries(scenario);
-  const { policies } = scenario;
-  if (!Array.isArray(policies)) return;
-  for (const policy of policies) upgradePolicy(policy, policies);
-  const dated = policies.filter(
-    (policy) => STRENGTH_TYPES.includes(policy.type) && policy.start && !policy.when && !policy.while,
-  );
-  policies.push(...dated.flatMap((policy) => restartStrength(policy, dated)));
+export function upgradeLinkedScenario(scenario, format) {
+  const policies = Array.isArray(scenario.policies) ? scenario.policies : [];
+  if (format < 4) {
+    keepCountries(scenario);
+    for (const policy of policies) upgradePolicy(policy, policies);
+  }
+  if (format < 5) upgradeFromFormat4(scenario, policies);
 }

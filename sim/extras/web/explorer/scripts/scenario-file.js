@@ -18,7 +18,7 @@ export const BASELINE_FILE = "my_baseline.yaml";
 export const BASELINE_COMMENT = "Baseline: ";
 
 /** Tells the file from earlier downloads, which the commands migrate. */
-const FORMAT_COMMENT = "Format 3";
+const FORMAT_COMMENT = "Format 4";
 
 /** Text that needs no quotation marks, unless it is one of the words that YAML reads as a Boolean or as null. */
 const PLAIN_TEXT = /^[a-z](?:[\w -]*\w)?$/i;

@@ -22,7 +22,7 @@ import { readFragment } from "./url.js";
 function parseScenario(text) {
   if (!text) return undefined;
   const scenario = /^[{"]/.test(text) ? JSON.parse(text) : text;
-  if (typeof scenario === "object" && Number(readFragment().get("format")) < 4) upgradeLinkedScenario(scenario);
+  if (typeof scenario === "object") upgradeLinkedScenario(scenario, Number(readFragment().get("format")));
   return scenario;
 }
 
@@ -40,7 +40,7 @@ function parseLegacyScenario(params, key) {
     const isChanged = /^(countries|parameters)\./.test(path) && Number(value) !== getDefaultValue(path);
     if (isChanged) setParameter(scenario, path, Number(value));
   }
-  upgradeLinkedScenario(scenario);
+  upgradeLinkedScenario(scenario, 1);
   return scenario;
 }
 
