@@ -314,7 +314,7 @@ def _check_saved_scenario_unedited(
 def _is_saved_by_this_version(path: Path) -> bool:
     """Return whether this version wrote the file. Only then does a difference from the cards show an edit."""
     lines = decode_text(path.read_bytes(), str(path)).splitlines()
-    return VERSION_LINE.format(version=program_version()).strip() in lines
+    return {VERSION_LINE.format(version=program_version()).strip(), FORMAT_COMMENT.strip()} <= set(lines)
 
 
 def _add_location_to_problem(problem: InputProblem, game_node: YamlNode) -> InputProblem:

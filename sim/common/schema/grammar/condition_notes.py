@@ -123,8 +123,10 @@ def _is_role_in_invasion(test: ValueTest, _: Condition, setting: ConditionSettin
     if set(value.units) <= set(setting.conquerable):  # a war over such a country is an invasion
         return None
     place = setting.nearest_flashpoints.get(value.units[0], "FLASHPOINT")
-    advice = f"for a war at a flashpoint, write 'war.{place}'; to keep this meaning, '{test.name} >= 1'"
-    return Doubt(f"{test.name} is the country's part in an invasion, and does not hold in other wars", advice)
+    negation, comparison = ("", ">= 1") if test.comparison == IS_TRUE else ("not ", "< 1")
+    advice = f"for a war at a flashpoint, write '{negation}war.{place}'; for this meaning, '{test.name} {comparison}'"
+    reading = f"{test.name} is the country's part in an invasion, and does not hold in other wars"
+    return Doubt(reading, advice, is_ambiguous=True)
 
 
 def _is_hub_in_other_war(test: ValueTest, condition: Condition, setting: ConditionSetting) -> Doubt | None:
@@ -170,7 +172,7 @@ def _is_pact_beside_posture(test: ValueTest, condition: Condition, setting: Cond
 
 
 def _is_ally_without_members(test: ValueTest, condition: Condition, setting: ConditionSetting) -> Doubt | None:
-    if not _reads(test, "posture") or test.constant != "ally":
+    if not _reads(test, "posture") or test.constant != "ally" or test.included is not None:
         return None
     if set(test.value.units or setting.countries).isdisjoint(setting.candidates):
         return None
@@ -178,12 +180,12 @@ def _is_ally_without_members(test: ValueTest, condition: Condition, setting: Con
         if _reads(other, "member", "pact_in_force") or (_reads(other, "posture") and other.constant == "pact"):
             return None
     member = ".".join(["member", *test.value.units])
-    meant = f"{test} or {member}" if test.comparison.operator == "==" else f"{test} and not {member}"
+    spellings = [f"{test} or {member}", f"{test} and not {member}"]
     if condition is not test:
-        meant = f"({meant})"
-    return Doubt(
-        "an ally that joins the pact has the posture pact, not ally", f"to count it as an ally, write '{meant}'"
-    )
+        spellings = [f"({spelling})" for spelling in spellings]
+    counted, left_out = spellings if test.comparison.operator == "==" else reversed(spellings)
+    advice = f"to count them, write '{counted}'; to leave them out, '{left_out}'"
+    return Doubt("the members of a pact without the US may or may not be its allies", advice, is_ambiguous=True)
 
 
 def _reads(test: ValueTest, *columns: str) -> bool:
@@ -213,5 +215,5 @@ _CASES: tuple[Callable[[ValueTest, Condition, ConditionSetting], Doubt | None], 
     _is_mean_with_conquered,  # alignment.all < 0.4
     _is_any_of_group,  # member.all
     _is_pact_beside_posture,  # posture == ally or pact
-    _is_ally_without_members,  # posture != ally
+    _is_ally_without_members,  # posture != ally, beside a pact without the hub
 )

@@ -8,6 +8,7 @@
 | 4 | Levels with a condition, or with equal starts, acted together | `combines` |
 | 4 | `set_parameter` replaced the value of the base year | `base_year` |
 | 4 | In a condition, `ally` left out the members of a pact | A test of `pact` |
+| 4 | `war.KOR` was accepted for a part in an invasion | `>= 1` |
 | 4 | The `claims` of a flashpoint replaced all others | Claims of 0 |
 | 4 | A pact without a `quorum` needed the invitees that were not simulated | `quorum` |
 
@@ -36,6 +37,7 @@ _TRENDING_PATH = re.compile(
 )
 _BETWEEN_TESTS = re.compile(r"(\s*(?:[()]|!(?!=)|\b(?:and|or|not)\b)\s*)", re.IGNORECASE)
 _TEST_OF_ALLY = re.compile(r"(.*\bposture\b.*?) ?([=!])= ?[^=]*\bally\b.?", re.IGNORECASE)
+_TEST_OF_ROLE = re.compile(r"war\.(?!taiwan|korea$|.*sea$)[^<>=!]+", re.IGNORECASE)
 _CLAIMANTS = {
     "taiwan_strait": ("TWN",),
     "south_china_sea": ("PHL", "VNM", "MYS", "IDN", "TWN", "BRN"),
@@ -125,8 +127,8 @@ def _restate_policy(policy: Entry, scenario: Entry) -> Entry:
     policy = dict(policy)
     has_pact = any(other.get("type") in ("formal_pact", "minilateral") for other in scenario["policies"])
     for keyword in filter(policy.get, ("when", "while")):
-        if has_pact or "extends" in scenario:
-            policy[keyword] = "".join(map(_restate_test, _BETWEEN_TESTS.split(str(policy[keyword]))))
+        tests = _BETWEEN_TESTS.split(str(policy[keyword]))
+        policy[keyword] = "".join(_restate_test(test, has_pact=has_pact) for test in tests)
         if policy.get("type") in LEVEL_TYPES and _has_rival(policy, scenario):
             policy["combines"] = True
 
@@ -139,9 +141,11 @@ def _restate_policy(policy: Entry, scenario: Entry) -> Entry:
     return policy
 
 
-def _restate_test(text: str) -> str:
-    """Leave the members of a pact out of a test for the posture `ally`."""
-    if not (test := _TEST_OF_ALLY.fullmatch(text)):
+def _restate_test(text: str, *, has_pact: bool) -> str:
+    """Leave the members of a pact out of a test for the posture `ally`, and spell out a part in an invasion."""
+    if _TEST_OF_ROLE.fullmatch(text):
+        return f"{text} >= 1"
+    if not (has_pact and (test := _TEST_OF_ALLY.fullmatch(text))):
         return text
     return f"({text} and {test[1]} != pact)" if test[2] == "=" else f"({text} or {test[1]} == pact)"
 

@@ -11,7 +11,7 @@ from sim.common.schema.labels import label_postures
 from sim.common.schema.manifest import Manifest
 from sim.common.schema.stored_policies import has_hubless_pact
 from sim.common.utils.formatting import MINUS, PERCENT, format_number
-from sim.errors import SourceLocation
+from sim.errors import InputError, SourceLocation
 from sim.model.numerics import Floats
 from sim.scenario.schedule import ADMINISTRATIONS
 from sim.studies.analysis.outcome_resolvers import build_study_outcome_resolver
@@ -33,7 +33,11 @@ def build_run_resolver(manifest: Manifest) -> ConditionResolver:
 
 def parse_run_condition(text: str, resolver: ConditionResolver) -> Condition:
     """Parse the condition given to `--where`, or raise an `InputError` with its column."""
-    return parse_condition(text, resolver, SourceLocation(WHERE_OPTION, 1))
+    condition = parse_condition(text, resolver, SourceLocation(WHERE_OPTION, 1))
+    for doubt in iter_doubts(condition, ConditionSetting(candidates=list(resolver.countries.countries))):
+        if doubt.is_ambiguous:
+            raise InputError.at(WHERE_OPTION, str(doubt))
+    return condition
 
 
 def list_run_values(condition: Condition) -> list[RunValue]:

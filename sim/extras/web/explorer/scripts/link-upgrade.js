@@ -9,6 +9,7 @@ const LEVEL_TYPES = [...STRENGTH_TYPES, "embargo", "export_controls", "base_veto
 const TRENDING_PATH = /\.(gdp|gdp_ppp|median_age|export_share_challenger|hub_trust|defence_effort)$/;
 const BETWEEN_TESTS = /(\s*(?:[()]|!(?!=)|\b(?:and|or|not)\b)\s*)/i;
 const TEST_OF_ALLY = /^(.*\bposture\b.*?) ?([=!])= ?[^=]*\bally\b.?$/i;
+const TEST_OF_ROLE = /^war\.(?!taiwan|korea$|.*sea$)[^<>=!]+$/i;
 /** @type {Record<string, string[]>} */
 const CLAIMANTS = {
   taiwan_strait: ["TWN"],
@@ -99,7 +100,7 @@ function combineEqualStarts(policies, everyone) {
  */
 function restateTest(text) {
   const [, name, sign] = TEST_OF_ALLY.exec(text) ?? [];
-  if (!name) return text.replace(/^war\.[A-Z]{3}$/, "$& >= 1");
+  if (!name) return text.replace(TEST_OF_ROLE, "$& >= 1");
   return sign === "=" ? `(${text} and ${name} != pact)` : `(${text} or ${name} == pact)`;
 }
 
