@@ -188,3 +188,6 @@ def test_edited_scenario_of_a_report_is_checked():
     Path("full.yaml").write_text(edited, "utf-8")
     with pytest.raises(sim.InputError, match=r"write 30% or 0\.3%"):
         sim.load_scenario("full.yaml")
+    assert "problems" not in answer_explorer_request({"scenario": text, "worlds": 2, "explain": False})
+    (problem,) = answer_explorer_request({"scenario": edited, "fileName": "full.yaml"})["problems"]
+    assert "write 30% or 0.3%" in problem

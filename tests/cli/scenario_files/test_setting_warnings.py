@@ -92,7 +92,7 @@ def sweep(tmp_path, evidence):
 )
 def test_sweep_refuses_one_entry_under_two_paths(sweep, paths):
     with pytest.raises(InputError, match="is varied twice"):
-        sweep(levers={path: [0, 1] for path in paths})
+        sweep(levers={path: [0, 20] if "tariff" in path else [0, 1] for path in paths})
 
 
 def test_sweep_reports_the_overrides_that_it_replaces(sweep):
