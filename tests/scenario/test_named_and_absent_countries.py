@@ -56,10 +56,12 @@ def test_dropping_an_invitee_gives_the_runs_of_not_inviting_it() -> None:
 
 
 def test_page_takes_a_dropped_invitee_and_a_full_duty() -> None:
-    text = "extends: asian_nato\nuntil: 2029\ndrop: [PHL]\npolicies: [{id: pact, duty: full}]\n"
-    answer = str(answer_explorer_request({"scenario": text, "fileName": "mine.yaml", "worlds": 2}))
-    assert "offers Australia and Japan a pact whose members owe each other a full duty" in answer
-    assert "quorum: 2 of 2" in answer
+    baseline = {"extends": "status_quo", "until": 2029, "drop": ["PHL"]}
+    scenario = {**baseline, "extends": "asian_nato", "policies": [{"id": "pact", "duty": "full"}]}
+    answer = answer_explorer_request({"scenario": scenario, "against": baseline, "worlds": 2})
+    (pact,) = answer["file"]["policies"]
+    assert (pact["invited"], pact["duty"]) == (["AUS", "JPN"], "full")
+    assert "whose members owe each other a full duty to fight" in str(answer)
 
 
 def test_quorum_that_cannot_be_met_is_refused() -> None:
