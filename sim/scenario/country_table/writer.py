@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import csv
 import io
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from datetime import datetime
 from typing import NamedTuple
 
@@ -16,7 +16,8 @@ from sim.scenario.country_table.columns import (
     label_parameter_unit,
     list_editable_parameters,
 )
-from sim.scenario.country_table.values import CHANGED, CountryValue, collect_scenario_values
+from sim.scenario.country_table.values import CHANGED, CountryValue, collect_evidence_values, collect_scenario_values
+from sim.scenario.country_table.written import WRITTEN_COLUMN, format_written_cell
 from sim.scenario.models import Scenario
 
 _LABEL_COLUMNS = 2  # the code and the name stay in view when a workbook is scrolled
@@ -63,7 +64,22 @@ def build_country_table(scenario: Scenario, codes: Sequence[str]) -> list[Countr
         for suffix, cells in cells_by_suffix.items():
             columns.append(CountryTableColumn(to_display_parameter_name(parameter) + suffix, cells, unit, meaning))
     columns += [CountryTableColumn(name, [country[name].value for country in countries]) for name in STATUS_COLUMNS]
+    written = [_describe_written_row(scenario, code, values) for code, values in zip(codes, countries, strict=True)]
+    if any(written):
+        columns.append(CountryTableColumn(WRITTEN_COLUMN, written))
     return columns
+
+
+def _describe_written_row(scenario: Scenario, code: str, values: Mapping[str, CountryValue]) -> str | None:
+    """Return a country's cell in the column `written`. What the scenario changes goes with the table."""
+    country = scenario.evidence.without_custom_actors.countries.get(code)
+    if country is None:
+        return None
+    estimates = collect_evidence_values(country)
+    unedited = {}
+    for name in (*list_editable_parameters(scenario.evidence), *STATUS_COLUMNS):
+        unedited[name] = values[name].value if values[name] == estimates[name] else None
+    return format_written_cell(code, scenario.edition, unedited)
 
 
 def _get_changed_bounds(value: CountryValue) -> tuple[float, float] | tuple[None, None]:

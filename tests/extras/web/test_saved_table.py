@@ -28,10 +28,11 @@ CASES = {
 @pytest.mark.parametrize(("row", "japan", "saved_row", "saved_japan"), CASES.values(), ids=CASES)
 def test_table_takes_the_values_that_it_can_hold(row, japan, saved_row, saved_japan):
     scenario = {"extends": "status_quo", **({"countries": {"JPN": japan}} if japan else {})}
-    opened = f"country_table:\n- [country, trust_in_us, trade_dependence]\n- {row}\n- ['Korea, Rep.', 0.50, null]\n"
+    header = "[country, trust_in_us, trade_dependence, working_age_change]"  # as in a starter file
+    opened = f"country_table:\n- {header}\n- {row[:-1]}, n/a]\n- ['Korea, Rep.', 0.50, null, null]\n"
     answer = answer_explorer_request({"scenario": scenario, "opened": opened})
 
-    assert " ".join(answer["table"][2].split()) == f"- {saved_row}"
+    assert " ".join(answer["table"][2].split()) == f"- {saved_row[:-1]}, n/a]"
     assert answer["file"].get("countries", {}).get("JPN") == saved_japan
     saved = load_scenario({**answer["file"], **yaml.safe_load("\n".join(answer["table"]))})
     assert saved.resolved() == load_scenario(scenario).resolved()
