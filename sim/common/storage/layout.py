@@ -10,6 +10,8 @@ from pathlib import Path
 MANIFEST_FILE = "manifest.json"
 UNFINISHED_FILE = "unfinished.json"
 """File that takes the place of the manifest while a sweep is incomplete."""
+SAVED_TIME_FILE = ".saved"
+"""File with the time at which a study was last saved, repeated or added to. It decides which is the `latest`."""
 CHECKPOINT_POINTS_FILE = "points.parquet"
 """File with the points of an incomplete sweep."""
 CHECKPOINT_PARTS_FOLDER = "parts"

@@ -31,7 +31,6 @@ from sim.common.storage.studies import (
     commit_files_to_study,
     have_same_description,
     is_unfinished_sweep,
-    mark_study_as_latest,
     move_pending_files_into_place,
     open_study,
 )
@@ -138,7 +137,6 @@ def _add_missing_files(existing: StoredStudy, study: StoredStudy) -> None:
         if existing.manifest.tables[name].sha256 == record.sha256:
             files.append(record.file)
     move_output_files(study.path, existing.path, files)
-    mark_study_as_latest(existing.path)
 
 
 def _update_study(existing: StoredStudy, study: StoredStudy) -> None:

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 
 from sim.api.options import to_optional_path
 from sim.api.reporter import LoggingProgressReporter
+from sim.api.temporary_studies import refuse_outdated_latest
 from sim.common.parsing.files import to_absolute_path
 from sim.common.storage.output_files import check_output_file
 from sim.common.storage.studies import StoredStudy, find_study_folder, open_study
@@ -98,5 +99,6 @@ def explore(
 def _get_stored_study(study: Study | str | Path) -> StoredStudy:
     """Return the stored form of a study that is given as an object, a path or a name."""
     if isinstance(study, str | Path):
+        refuse_outdated_latest(study, DEFAULT_RESULTS_DIR)
         return open_study(find_study_folder(study, DEFAULT_RESULTS_DIR, "compare"))
     return study.store

@@ -2,12 +2,10 @@
 
 from __future__ import annotations
 
-import os
 import shutil
 import tempfile
 import weakref
 from collections.abc import Collection, Iterable, Mapping, Sequence
-from contextlib import suppress
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -94,16 +92,12 @@ def _restore_reruns(study: StoredStudy, tables: Sequence[str]) -> PactReruns:
 
 def _save_in_study(folder: Path, tables: Mapping[str, TableData]) -> None:
     """Add tables to a folder, and to its summary unless the user has edited that."""
-    dates = {path: path.stat() for path in (folder / MANIFEST_FILE, folder)}
     with extend_study(folder, tables) as extension:
         manifest = extension.study.manifest
         summary = folder / SUMMARY_FILE
         if summary.is_file() and hash_file_content(summary.read_bytes()) == manifest.generated_files.get(SUMMARY_FILE):
             results = load_stored_study_results(extension.study)
             write_summary_markdown(extension.staging_dir, results, _list_saved_figures(folder, manifest))
-    for path, status in dates.items():  # these dates decide which study is the `latest`
-        with suppress(OSError):  # a shared folder may belong to someone else
-            os.utime(path, ns=(status.st_atime_ns, status.st_mtime_ns))
 
 
 def _list_saved_figures(folder: Path, manifest: Manifest) -> list[Path]:

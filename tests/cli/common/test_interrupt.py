@@ -38,7 +38,9 @@ def test_a_long_run_keeps_the_worlds_that_are_finished(tmp_path: Path, workers: 
     assert 0 < made["replicates"] < int(LONG)
     assert f"interrupted after {made['replicates']:,} of {int(LONG):,} runs; these were saved and can be used" in err
     assert f"Figures: pactsim plot {folder.name[-8:]}\n" in out
-    assert {"PACTSIM_NOTICE.txt", "manifest.json", "summary.md", "tables"} == {path.name for path in folder.iterdir()}
+    assert {"PACTSIM_NOTICE.txt", "manifest.json", "summary.md", "tables"} == {
+        path.name for path in folder.glob("[!.]*")
+    }
 
 
 @pytest.mark.release

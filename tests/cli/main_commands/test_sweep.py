@@ -95,7 +95,7 @@ def resumed(run_cli: RunCli) -> Callable[[Path], None]:
 @pytest.mark.parametrize("workers", ["1", "2"])
 def test_killed_sweep_resumes_with_identical_tables(place: Path, workers: str, resumed: Callable[[Path], None]) -> None:
     kill_process_group(begun(place, "--workers", workers))
-    assert {path.name for path in unfinished(place).iterdir()} == {"unfinished.json", "points.parquet", "parts"}
+    assert {path.name for path in unfinished(place).glob("[!.]*")} == {"unfinished.json", "points.parquet", "parts"}
     kept = {path.name: path.stat().st_mtime_ns for path in parts(place)}
     kill_process_group(begun(place, "--workers", workers, units=len(kept) + 1))  # the same command, and again
     now = {path.name: path.stat().st_mtime_ns for path in parts(place)}
