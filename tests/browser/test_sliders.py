@@ -108,6 +108,33 @@ def test_tariff_on_china_has_its_own_slider(address, page):
     assert read_tariffs() == [(None, None, 10)]
 
 
+def test_link_of_format_4_keeps_its_meaning(address, page):
+    policies = [
+        {"type": "coercion", "start": 2027, "strength": 2},
+        {"type": "coercion", "start": 2027, "strength": 3, "when": "war.South Korea or posture.JPN != ally"},
+        {"type": "embargo", "start": 2027, "share": 0.3, "countries": ["AUS", "JPN"]},
+        {"type": "embargo", "start": 2027, "share": 0.1},
+        {"type": "embargo", "start": 2029, "end": 2030, "share": 0.5, "countries": ["JPN"]},
+        {"type": "set_parameter", "start": 2030, "parameter": "powers.CHN.gdp", "value": 15000},
+    ]
+    explorer = load_explorer(page(), address)
+    claims = {"south_china_sea": {"claims": {"VNM": 0.9}}}
+    old = {**evaluate(explorer, "startingScenario()"), "policies": policies, "flashpoints": claims}
+    explorer = load_explorer(page(), f"{address}#change={quote(json.dumps(old))}&format=4")
+    wait_until_refined(explorer)
+
+    scenario = load_scenario(evaluate(explorer, "currentScenario()"))
+    grid = build_time_grid(scenario.evidence, scenario)
+    embargo = apply_policies_to_neutral_levers(scenario.policies, grid).embargo[1:6]
+    assert embargo[:, grid.countries.index("JPN")] == pytest.approx([0.37, 0.37, 0.5, 0.5, 0.37])
+    assert embargo[:, grid.countries.index("KOR")] == pytest.approx([0.1] * 5)
+    _, reacting, _, _, _, slump, *_ = scenario.policies
+    assert reacting.when == "war.South Korea >= 1 or (posture.JPN != ally or posture.JPN == pact)"
+    assert reacting.combines
+    assert slump.base_year
+    assert list(scenario.evidence.flashpoints["south_china_sea"].claims) == ["VNM"]
+
+
 def test_old_link_keeps_its_meaning_and_its_download_is_accepted(address, page, tmp_path):
     sector = {"type": "tariff", "start": 2027, "change": 0.5, "coverage": 0.3, "countries": ["KOR"]}
     policies = [
@@ -131,7 +158,7 @@ def test_old_link_keeps_its_meaning_and_its_download_is_accepted(address, page, 
     scenario = load_scenario(tmp_path / "mine.yaml")
     levers = apply_policies_to_neutral_levers(scenario.policies, build_time_grid(scenario.evidence, scenario))
     assert levers.coercion[:3].tolist() == [1, 2, 6]
-    tariff, _, _, troops, first, second, _ = scenario.policies
+    tariff, _, _, troops, first, second = scenario.policies
     assert (tariff.rate, tariff.exempt, troops.change) == (0.5, {"ally": 1, "pact": 0}, 3)
     assert tariff.exempt_from_cut
     assert (first.change, first.sector) == (0.5, second.sector)

@@ -18,6 +18,7 @@ from sim.scenario.overlaps import PolicyOverlaps
 from sim.scenario.reactions import Spell, build_reaction_schedule
 from sim.scenario.schedule import apply_policies_to_neutral_levers, apply_possible_policies, build_time_grid
 from sim.scenario.wording.description import describe_policies
+from sim.studies.simulation.factory import ModelFactory
 
 LEVELS = {kind: (case.scan.field, case.level_lever) for kind, case in POLICY_CASES.items() if case.level_lever}
 """The field and the lever of each type that sets a level."""
@@ -73,15 +74,55 @@ def test_step_with_two_levels_has_their_mean_unless_the_type_holds_for_whole_ste
 
 
 @pytest.mark.parametrize(("kind", "expected"), [("embargo", 0.37), ("export_controls", 0.37), ("base_veto", 0.3)])
-def test_equal_starts_and_conditions_still_combine(kind, expected):
+def test_level_combines_only_on_request(kind, expected):
     lever = LEVELS[kind][1]
-    assert read_lever(load(level(kind, 0.3, 2027), level(kind, 0.1, 2027)), lever)[-1] == pytest.approx(expected)
+    for start in (2027, 2029):
+        scenario = load(level(kind, 0.3, 2027), level(kind, 0.1, start, combines=True))
+        assert read_lever(scenario, lever)[-1] == pytest.approx(expected)
 
     scenario = load(level(kind, 0.3, 2027), level(kind, 0.1, 2029, when="trust < 0.9"))
     grid = build_time_grid(scenario.evidence, scenario)
     in_one_run = build_reaction_schedule(scenario, grid).apply([(Spell(1, 2030.0, np.inf), "JPN")])
     for levers in (in_one_run, apply_possible_policies(scenario.policies, grid)):
-        assert getattr(levers, lever)[-1, grid.countries.index("JPN")] == pytest.approx(expected)
+        assert getattr(levers, lever)[-1, grid.countries.index("JPN")] == pytest.approx(0.1)
+
+
+@pytest.mark.parametrize(
+    "policies",
+    [
+        [factor(2, 2027), factor(1.5, 2027)],
+        [level("embargo", 0.3, 2027, None), level("embargo", 0.1, 2027, None)],
+        [level("burden_demand", 3, 2027, ["JPN", "KOR"]), level("burden_demand", 4, 2027, ["JPN", "AUS"])],
+    ],
+)
+def test_equal_starts_are_refused_with_a_spelling_that_works(policies):
+    with pytest.raises(sim.InputError, match=r"starts at the same time.*'combines: true'"):
+        load(*policies)
+    assert len(load(policies[0], policies[1] | {"combines": True}).policies) == 2
+
+
+@pytest.mark.parametrize("wider", [None, ["JPN", "AUS"]])
+@pytest.mark.parametrize("is_reversed", [False, True])
+def test_level_for_fewer_countries_holds_with_equal_starts(wider, is_reversed):
+    policies = [level("burden_demand", 2, 2027), level("burden_demand", 3, 2027, wider)]
+    scenario = load(*(policies[::-1] if is_reversed else policies))
+    assert [read_lever(scenario, "burden_target", code)[-1] for code in ("JPN", "AUS")] == [2, 3]
+
+
+def test_embargoes_after_crises_never_add_up(evidence):
+    mild, harsh = level("embargo", 0.2, 2027, when="crisis"), level("embargo", 0.5, 2027, when="serious_crisis")
+    (model,) = ModelFactory(evidence, (load(mild, harsh),)).build_models(range(60))
+    model.run()
+    shares = model.levers.embargo[:, model.inputs.grid.countries.index("JPN")]
+    assert set(shares.round(9).ravel()) == {0, 0.2, 0.5}
+    assert (np.diff(shares, axis=0) >= 0).all()
+
+
+def test_threat_is_not_replaced_by_a_level_that_starts_before_it_is_carried_out(evidence):
+    scenario = load(level("embargo", 0.5, 2027, when="member", announced=True), level("embargo", 0.1, 2030))
+    schedule = build_reaction_schedule(scenario, build_time_grid(evidence, scenario))
+    threatened = schedule.apply((spell, None) for spell in schedule.list_threatened_spells(schedule.reactions[0]))
+    assert threatened.embargo[1:, schedule.grid.countries.index("JPN")] == pytest.approx([0.5] * 7)
 
 
 def test_subclass_of_a_built_in_type_keeps_its_own_combination():
@@ -127,6 +168,8 @@ def test_one_policy_with_the_total_acts_like_two(policy_class):
     fields = [field for field, _ in get_overlap_rule(policy_class).totals]
     first |= dict.fromkeys(fields, 0.4) | ({"institution": "quad"} if "institution" in first else {})
     second = first | dict.fromkeys(fields, 0.2)
+    if get_overlap_rule(policy_class).later_holds:
+        second["combines"] = True
     if first["type"] == "tariff":  # a fraction of a point needs its unit
         first, second = first | {"change": 4}, second | {"change": 2}
     both = load(first, second)
@@ -154,11 +197,11 @@ SENTENCES = [
         "in 2032 China lifts its embargo on Japan.",
     ),
     (
-        [level("embargo", 0.3, 2027), level("embargo", 0.1, 2027)],
+        [level("embargo", 0.3, 2027), level("embargo", 0.1, 2027, combines=True)],
         "In 2027 China blocks 37% of its imports from Japan while it sides with the United States.",
     ),
     (
-        [level("embargo", 0.1, 2027, None), level("embargo", 0.3, 2027)],
+        [level("embargo", 0.1, 2027, None), level("embargo", 0.3, 2027, combines=True)],
         "In 2027 China blocks 10% of its imports from the region while they side with the United States "
         "(10% to 37% in all), "
         "and China blocks 37% of its imports from Japan while it sides with the United States.",
@@ -166,7 +209,7 @@ SENTENCES = [
     (
         # Neither total is the policy's own: 1 - 0.9 * 0.7 for Japan, and 1 - 0.9 * 0.5 for India.
         [
-            level("embargo", 0.1, 2027, ["IND", "JPN"]),
+            level("embargo", 0.1, 2027, ["IND", "JPN"], combines=True),
             level("embargo", 0.3, 2027),
             level("embargo", 0.5, 2027, ["IND"]),
         ],
@@ -189,6 +232,12 @@ SENTENCES = [
         [level("embargo", 0.3, 2027), level("embargo", 0.1, 2027, when="trust < 0.9")],
         "In 2027 China blocks 30% of its imports from Japan while it sides with the United States. "
         "When “trust < 0.9” holds for Japan, "
+        "China blocks 10% of its imports from Japan while it sides with the United States.",
+    ),
+    (
+        [level("embargo", 0.3, 2027), level("embargo", 0.1, 2027, when="trust < 0.9", combines=True)],
+        "In 2027 China blocks 30% of its imports from Japan while it sides with the United States. "
+        "When “trust < 0.9” holds for Japan, "
         "China blocks 10% of its imports from Japan while it sides with the United States (37% in all).",
     ),
 ]
@@ -199,18 +248,10 @@ def test_sentence_gives_the_level_that_is_simulated(policies, sentence):
     assert describe_policies(load(*policies).resolved()) == sentence
 
 
-@pytest.mark.parametrize(
-    ("policies", "total"),
-    [
-        ([factor(2, 2027), factor(1.5, 2027)], "\N{MULTIPLICATION SIGN}3 in all from 2027"),
-        ([level("embargo", 0.3, 2027), level("embargo", 0.1, 2027)], "37% in all for Japan from 2027"),
-        ([level("embargo", 0.3, 2027), level("embargo", 0.1, 2027, when="trust < 0.9")], "37% in all"),
-        ([{"type": "tariff", "start": year, "change": 15} for year in (2027, 2030)], "30 points in all from 2030"),
-    ],
-)
-def test_note_gives_the_total_and_names_end(policies, total):
+def test_note_on_changes_gives_the_total_and_names_end():
+    policies = [{"type": "tariff", "start": year, "change": 15} for year in (2027, 2030)]
     (note,) = (note for note in list_notes(load(*policies)) if getattr(note, "kind", None) == NoteKind.POLICIES_COMBINE)
-    assert total in note
+    assert "30 points in all from 2030" in note
     assert "'end'" in note
 
 
@@ -221,6 +262,8 @@ def test_note_gives_the_total_and_names_end(policies, total):
         [level("base_veto", 0.5, 2027), level("base_veto", 0.25, 2030)],
         [level("embargo", 0.3, 2027), level("embargo", 0.1, 2027, ["AUS"])],
         [factor(2, 2027, end=2029), factor(1.5, 2030)],
+        [factor(2, 2027), factor(1.5, 2030, combines=True)],
+        [factor(2, 2027), factor(1.5, 2027, when="crisis")],
         [{"type": "tariff", "change": 10}, {"type": "tariff", "change": 15, "countries": ["JPN"]}],
         [{"type": "tariff", "start": 2027, "rate": 20}, {"type": "tariff", "start": "2027-07-01", "rate": 40}],
     ],

@@ -18,8 +18,8 @@ FORMATS = range(1, FORMAT_VERSION + 1)
 
 
 def test_every_earlier_format_has_sample_studies_and_a_migration() -> None:
-    samples = {path.name for path in Path(__file__).parent.glob("format_*")}
-    assert samples >= {f"format_{number}.tar.xz" for number in FORMATS[:-1]}
+    samples = {1: "format_1.tar.xz", 2: "format_2.tar.xz", 3: "72df4b8/studies.tar.xz"}
+    assert all((Path(__file__).parent / samples[number]).is_file() for number in FORMATS[:-1])
     assert [*MIGRATIONS] == [*FORMATS][:-1]
 
 

@@ -22,6 +22,7 @@ GAMES = [
     "db8e6e8/pages/class_half.yaml",
     "db8e6e8/pages/monday.yaml",
     "1a5aed3/pages/class_half.yaml",
+    "72df4b8/pages/class_half.yaml",
 ]
 OLD_GAME = HERE / GAMES[0]
 
@@ -80,6 +81,7 @@ def test_game_opens_when_the_cards_have_changed(tmp_path, caplog):
         ("d241ccd/pages/link2.txt", ["2"], "change"),
         ("5191af7/pages/link1.txt", ["3"], "change"),
         ("5191af7/pages/link1.txt", ["3"], "start"),
+        ("72df4b8/pages/link1.txt", ["4"], "change"),
     ],
 )
 def test_scenario_in_a_link_keeps_its_settings(name, link_format, key):

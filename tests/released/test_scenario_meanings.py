@@ -1,4 +1,4 @@
-"""Studies and files of 0.17.0 keep what they simulated, although the same words are now refused or mean otherwise."""
+"""Studies and files of releases keep what they simulated, although the same words are now refused or mean otherwise."""
 
 from __future__ import annotations
 
@@ -7,6 +7,7 @@ from pathlib import Path
 
 import pytest
 
+import sim
 from sim.common.schema.manifest import MODEL_VERSION, ManifestPluginEntry
 from sim.common.schema.migrations import migrate_to_current_format
 from sim.common.storage.studies import read_manifest
@@ -21,6 +22,7 @@ from sim.studies.sweeps.reading.loader import load_sweep_file
 from sim.studies.sweeps.reading.saved_file import render_sweep_files
 
 FILES = Path(__file__).parent / "1a5aed3" / "files"
+FILES_OF_FORMAT_3 = Path(__file__).parent / "72df4b8" / "files"
 
 
 def assert_old_meaning(scenario):
@@ -39,6 +41,65 @@ def test_repeated_study_keeps_its_meaning_also_with_an_override(evidence):
     assert_old_meaning(load_scenario(request.scenarios[0], ["Australia.trust_in_us=0.2"]))
 
 
+def test_repeated_study_follows_an_override_of_an_overlapped_strength(evidence):
+    request, _ = build_rerun_request(FILES, evidence)
+    scenario = load_scenario(request.scenarios[0], ["first.strength=1"])
+    levers = apply_policies_to_neutral_levers(scenario.policies, build_time_grid(evidence, scenario))
+    assert levers.coercion == pytest.approx([1, 1, 1, 1, 6, 6, 6])
+
+
+def assert_meaning_of_format_3(scenario, evidence, mild=2):
+    """`72df4b8/files` holds a scenario with each rule that format 4 changed."""
+    (model,) = ModelFactory(evidence, (scenario,)).build_models(range(1))
+    model.run()
+    countries = model.inputs.grid.countries
+    assert model.levers.coercion.ravel() == pytest.approx([1, mild, mild, mild, *[3 * mild] * 4])
+    embargoes = {code: model.levers.embargo[1:, countries.index(code), 0] for code in ("AUS", "JPN", "KOR")}
+    assert embargoes["AUS"] == pytest.approx([0.37] * 7)
+    assert embargoes["JPN"] == pytest.approx([0.37, 0.37, 0.5, 0.5, 0.37, 0.37, 0.37])
+    assert embargoes["KOR"] == pytest.approx([0.1] * 7)
+    assert model.parameters.powers["challenger"]["gdp"] == 15000
+    assert model.pact.quorum == 3
+    assert {code: one.value for code, one in scenario.evidence.flashpoints["south_china_sea"].claims.items()} == {
+        "VNM": 0.9
+    }
+    assert vars(scenario.find_policy("drifters"))["while"] == "(posture != ally or posture == pact)"
+    assert scenario.find_policy("wartime").when == "war.KOR >= 1"
+
+
+def test_study_of_format_3_keeps_its_meaning_also_with_an_override(evidence):
+    request, _ = build_rerun_request(FILES_OF_FORMAT_3, evidence)
+    (scenario,) = request.scenarios
+    assert_meaning_of_format_3(scenario, evidence)
+    assert_meaning_of_format_3(load_scenario(scenario, ["mild.strength=5"]), evidence, mild=5)
+    theatre = sim.run(scenario, replicates=1).table("theatre").set_index("year")
+    assert theatre.loc[2030, "challenger_gdp"] == pytest.approx(17495.45, abs=0.01)  # as 0.18.0 recorded it
+
+
+def test_sweep_of_format_3_keeps_its_meaning_when_it_is_saved_again(evidence, tmp_path):
+    path = FILES_OF_FORMAT_3 / "sweep.yaml"
+    for _ in range(2):
+        sweep = load_sweep_file(path, evidence, SweepCommandLineOverrides())
+        (base,) = sweep.plan.bases.values()
+        point = override_resolved_scenario(base, sweep.plan.dimensions[0].list_overrides(4, base), evidence)
+        assert_meaning_of_format_3(point, evidence, mild=4)
+        path = tmp_path / "sweep.yaml"
+        path.write_text(render_sweep_files(sweep)["sweep.yaml"], "utf-8")
+
+
+@pytest.mark.parametrize(
+    ("command", "expected"),
+    [
+        ("pactsim explain latest --worlds=5 --seeds mine", "pactsim explain latest --runs=5 --evidence mine"),
+        ("pactsim discover latest --worlds", "pactsim discover latest --worlds"),
+    ],
+)
+def test_stored_command_has_todays_options(command, expected):
+    content = {"format_version": 3, "command": command.split(), "ranking": {"command": command.split()}}
+    migrated = migrate_to_current_format(content, Path("manifest.json"))
+    assert migrated["command"] == migrated["ranking"]["command"] == expected.split()
+
+
 def test_migration_runs_once():
     path = FILES / "manifest.json"
     migrated = migrate_to_current_format(json.loads(path.read_text("utf-8")), path)
@@ -51,7 +112,7 @@ def test_saved_sweep_keeps_its_meaning_when_it_is_saved_again(evidence, tmp_path
         sweep = load_sweep_file(path, evidence, SweepCommandLineOverrides())
         assert sweep.points.columns[0].tolist() == [0, 0.5]
         (base,) = sweep.plan.bases.values()
-        assert len(base["policies"]) == 9
+        assert len(base["policies"]) == 8
         assert_old_meaning(scenario_from_resolved_dict(base, evidence))
         path = tmp_path / "sweep.yaml"
         path.write_text(render_sweep_files(sweep)["sweep.yaml"], "utf-8")

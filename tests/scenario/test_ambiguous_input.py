@@ -196,7 +196,6 @@ SECTOR = "type: tariff, change: 50, coverage: 30%, countries: [Japan]"
         ("car_tariffs", "policies: [{type: tariff, change: -12.5, coverage: 34%, countries: [JPN]}]", "('cars')"),
         ("asian_nato", "policies: [{id: pact, in_force: true, end: 2035}]", "ends only an offer"),
         ("asian_nato", "policies: [{type: minilateral, members: [JPN, KOR], depth: 20%, duty: true}]", "one alliance"),
-        ("chinese_coercion", "policies: [{type: coercion, strength: 2}]", "change it with {id: coercion, strength"),
     ],
 )
 def test_ambiguous_or_ignored_entry_is_refused(parent, text, advice):

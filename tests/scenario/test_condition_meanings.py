@@ -142,14 +142,10 @@ QUARTERS = {"step": 0.25, "horizon": 2032}
 @pytest.mark.parametrize(
     ("fields", "keys", "advice"),
     [
-        ("when: war.South Korea", {}, "write 'war.korea'"),
-        ("when: not war.PHL", {}, "write 'war.south_china_sea'"),
         ("when: war.south_china_sea and not hub_fights", {}, "only together with 'war.taiwan_strait'"),
         ("when: alignment.all < 0.38", {}, "add 'and not conquered.TWN'"),
         ("when: member.all", WITH_PACT, "for all of them, write 'member.all == 1'"),
         ("when: not nuclear.allies", {}, "any of the 4 countries"),
-        ("while: posture != ally", WITH_PACT, "write 'posture != ally and not member'"),
-        ("while: posture.Japan == US ally", WITH_PACT, "write 'posture.Japan == ally or member.JPN'"),
         ("while: posture == ally or pact", WITH_PACT, "write 'member'"),
         ("while: year == 2030", QUARTERS, "write 'year >= 2030 and year < 2031'"),
         ("when: year > 2030", QUARTERS, "write 'year >= 2031'"),
@@ -180,6 +176,7 @@ def test_a_doubtful_condition_gets_one_note_with_advice(fields, keys, advice):
         ("when: alignment.all < 0.38 and not conquered.TWN", {}),
         ("when: member.all > 0 or member.allies >= 50%", WITH_PACT),
         ("while: posture != ally", {}),
+        ("while: posture != ally", WITH_PACT),
         ("while: posture != ally and not member", WITH_PACT),
         ("while: posture == ally or member", WITH_PACT),
         ("while: posture != ally, countries: [Korea]", WITH_PACT),
@@ -192,6 +189,33 @@ def test_a_doubtful_condition_gets_one_note_with_advice(fields, keys, advice):
 )
 def test_a_harmless_condition_gets_no_note(fields, keys):
     assert list_notes(define(TARIFF % fields, **keys)) == []
+
+
+@pytest.mark.parametrize(
+    ("condition", "pact", "advice"),
+    [
+        ("war.South Korea", "led: true", "write 'war.korea'; for this meaning, 'war.South Korea >= 1'"),
+        ("war.PHL == false", "led: true", "write 'not war.south_china_sea'; for this meaning, 'war.PHL < 1'"),
+        ("posture != ally", "led: false", "count them, write 'posture != ally and not member'"),
+        ("posture.Japan == US ally", "led: false", "count them, write 'posture.Japan == ally or member.JPN'"),
+    ],
+)
+def test_an_ambiguous_condition_is_refused_with_both_spellings(condition, pact, advice):
+    scenario = define(TARIFF % f"while: {condition}", f"{{id: pact, {pact}}}", **WITH_PACT)
+    with pytest.raises(sim.InputError) as error:
+        sim.load_scenario(scenario)
+    assert advice in str(error.value)
+
+
+@pytest.mark.parametrize("announced", ["false", "true"])
+@pytest.mark.parametrize(("condition", "members_pay"), [("posture != ally", False), ("posture == ally", True)])
+def test_members_of_a_pact_with_the_us_are_allies(condition, members_pay, announced):
+    tariff = f"{{type: tariff, change: 25, start: 2029, while: {condition}, announced: {announced}}}"
+    scenario = define(tariff, "{id: pact, in_force: true}", **WITH_PACT, horizon=2030)
+    countries = sim.run(scenario, replicates=2, workers=1).table("countries").query("year == 2030")
+    members = countries.query("posture == 'pact'")
+    assert len(members) == 6
+    assert (members["tariff_loss"] > 0).tolist() == [members_pay] * 6
 
 
 def test_builtin_scenarios_with_conditions_get_no_note():
@@ -241,18 +265,19 @@ def test_where_takes_the_conditions_of_policies(study):
 
 
 @pytest.mark.slow
+def test_where_keeps_an_impossible_number_and_says_how_it_is_read(study):
+    selected = select_run(study.store, where="alignment.Japan < 80")
+    assert selected.n_candidates == 40
+    assert "alignment.Japan < 0.8" in selected.notes[0]
+
+
 @pytest.mark.parametrize(
     ("text", "advice"),
-    [
-        ("alignment.Japan < 80", "alignment.Japan < 0.8"),
-        ("trade_dependence.Japan > 0.2", "write 20%"),
-        ("effort > 0.02", "write 2%"),
-    ],
+    [("trade_dependence.Japan > 0.2", "write 20%"), ("effort > 0.02", "write 2%"), ("war.KOR", "'war.KOR >= 1'")],
 )
-def test_where_keeps_a_doubtful_number_and_says_how_it_is_read(study, text, advice):
-    selected = select_run(study.store, where=text)
-    assert selected.n_candidates == 40
-    assert advice in selected.notes[0]
+def test_where_refuses_what_a_policy_does(study, text, advice):
+    with pytest.raises(sim.InputError, match=advice):
+        select_run(study.store, where=text)
 
 
 @pytest.mark.slow

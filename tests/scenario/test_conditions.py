@@ -83,7 +83,7 @@ def test_the_manuals_examples_load_and_survive_storage():
         ('posture == "US partner"', "countries", "posture", (), "== 2"),
         ("posture ≠ “US ally”", "countries", "posture", (), "!= 3"),
         ('administration == "America First"', "theatre", "administration", (), "== 0"),
-        ("war.Japan", "countries", "war", ("JPN",), "> 0.0"),
+        ("war.Japan >= 1", "countries", "war", ("JPN",), ">= 1.0"),
         ("deterrence.Korea < 0.5", "countries", "deterrence", ("KOR",), "< 0.5"),
         ("defenders_prevail.korea < 0.5", "flashpoints", "deterrence", ("korea",), "< 0.5"),
     ],

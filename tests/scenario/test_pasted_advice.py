@@ -185,9 +185,10 @@ def test_override_includes_the_country_of_a_row():
         ("posture == ally or pact", "pact", r"this meaning, '(.*?)'", "posture == ally or pact_in_force"),
         ("year > 2030", "year > 2030", r"write '(.*?)'", "year >= 2031"),
         ("posture == ally or pact", "pact", r"write '(member)'", "posture == ally or member"),
-        ("posture == ally", "posture == ally", r"an ally, write '(.*)'", "posture == ally or member"),
-        ("posture == ally and war", "posture == ally", r"write '(.*)'", "(posture == ally or member) and war"),
-        ("not posture == ally", "posture == ally", r"write '(.*)'", "not (posture == ally or member)"),
+        ("posture == ally", "posture == ally", r"count them, write '(.*?)'", "posture == ally or member"),
+        ("posture == ally and war", "posture == ally", r"write '(.*?)'", "(posture == ally or member) and war"),
+        ("not posture == ally", "posture == ally", r"write '(.*?)'", "not (posture == ally or member)"),
+        ("posture != ally", "posture != ally", r"leave them out, '(.*?)'", "posture != ally or member"),
         ("year == 2030", "year == 2030", r"whole year, write '(.*?)'", "year >= 2030 and year < 2031"),
         ("not year == 2030", "year == 2030", r"write '(.*?)'", "not (year >= 2030 and year < 2031)"),
         ("year != 2030 and war", "year != 2030", r"write '(.*?)'", "(year < 2030 or year >= 2031) and war"),
@@ -196,6 +197,8 @@ def test_override_includes_the_country_of_a_row():
 )
 def test_spelling_of_a_test_gives_the_whole_condition(typed, part, pattern, meant):
     entry = "step: 0.25\nhorizon: 2033\n" + TARIFF % "while: %s"
+    if part.endswith("ally"):
+        entry += "\n  - {id: pact, led: false}"
     (spelling,) = find_advice(pattern, entry % typed)
     pasted = load(entry % typed.replace(part, spelling))
     assert read_condition(pasted) == read_condition(load(entry % meant))
@@ -316,7 +319,7 @@ def test_spellings_of_a_small_change_give_their_numbers():
 def test_entry_with_an_id_changes_the_inherited_strength():
     parent = "chinese_coercion"
     (entry,) = find_advice(r"change it with ({.*})", "policies: [{type: coercion, strength: 2}]", parent=parent)
-    (coercion,) = load(f"policies: [{entry.replace('...', '2')}]", parent=parent).policies
+    (coercion,) = load(f"policies: [{entry.replace('...', 'strength: 2')}]", parent=parent).policies
     assert (coercion.type, coercion.start, coercion.strength) == ("coercion", 2027, 2)
 
 

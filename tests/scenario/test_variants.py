@@ -23,7 +23,7 @@ def names(given: list[object], sets: list[str], evidence: Evidence) -> list[tupl
             "policies.doubt={type: set_parameter, start: 2030, "
             "parameter: countries.JPN.hub_trust, value: 0.3, years: 5}",
             "doubt",
-            "Japan's trust in the US 0.3 by 2035 (base-year value)",
+            "Japan's trust in the US 0.3 by 2035",
         ),
         ("asian_nato", "policies.pact.quorum=2", "pact_quorum_2", "pact quorum 2"),
         (
