@@ -4,14 +4,15 @@ from __future__ import annotations
 
 import itertools
 import random
-from collections.abc import Iterator
-from dataclasses import dataclass, field
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass, field, replace
 from functools import cache, reduce
 from typing import Any
 
 from schema_cases import PAKISTAN, SettingCase, get_example_policy, list_parameter_settings, list_policy_settings
 
 from sim.evidence.loader import load_evidence
+from sim.policy.base import TIMING_FIELDS, parse_policy_example
 from sim.policy.builtin import BUILTIN_TYPES
 from sim.scenario.names.lookup import find_evidence_value
 
@@ -24,15 +25,20 @@ CODES = ("AUS", "IND", "JPN", "KOR", "PHL", "TWN", "VNM")
 GROUPS = {"all": CODES, "allies": ("AUS", "JPN", "KOR", "PHL"), "ASEAN": ("PHL", "VNM")}
 
 QUIET = {"extends": "status_quo", "include": list(CODES), "horizon": {"end": LAST_YEAR}}
+OFFER = {"id": "pact", "type": "formal_pact", "start": 2027, "invited": ["AUS", "JPN", "PHL"], "quorum": 2}
 EVENTFUL = QUIET | {
     "policies": [
-        {"id": "pact", "type": "formal_pact", "start": 2027, "invited": ["AUS", "JPN", "PHL"], "quorum": 2},
+        OFFER,
         {"id": "duty", "type": "tariff", "start": 2027, "change": 10},
         {"id": "controls", "type": "export_controls", "start": 2027, "countries": ["JPN"], "share": 0.2},
         {"id": "clash", "type": "war", "start": 2029, "flashpoints": ["taiwan_strait"], "severity": "serious"},
     ]
 }
 """A scenario in which most parameters act within a few years."""
+
+POLICY_TYPES = {parse_policy_example(policy_class)["type"]: policy_class for policy_class in BUILTIN_TYPES}
+SHARED_BY_RUNS = ("minilateral", "institution", "set_parameter")
+"""The types that take no condition."""
 
 OTHER_SETTINGS = (  # those that `list_parameter_settings` leaves out
     SettingCase("countries.JPN.latitude", (20.0, 30.0)),
@@ -127,8 +133,7 @@ def find_default(path: str) -> Any:
 @cache
 def list_parameters() -> tuple[SettingCase, ...]:
     """List a setting for every parameter, of Japan where each country has it."""
-    settings = [*list_parameter_settings(), *OTHER_SETTINGS]
-    return tuple(one._replace(path=one.path.replace(".korea.", ".korean_peninsula.")) for one in settings)
+    return (*list_parameter_settings(), *OTHER_SETTINGS)
 
 
 def change_parameter(kind: str, path: str, value: Any, other: Any, earlier: Entry | None = None) -> Change:
@@ -144,7 +149,7 @@ def iter_parameter_changes() -> Iterator[Change]:
         yield change_parameter("parameter", path, value, other)
         default = getattr(find_default(path), "value", None)
         is_coefficient = path.startswith(("parameters.", "postures."))
-        if default is not None and not (is_coefficient and index % 8):  # coefficients share their code
+        if default not in (None, value) and not (is_coefficient and index % 8):  # coefficients share their code
             yield change_parameter("default_over_value", path, default, value, {path: value})
 
     for paths in SAME_VALUE:
@@ -188,7 +193,7 @@ def iter_range_changes() -> Iterator[Change]:
         "countries.allies.hub_trust",
         "powers.USA.theatre_share",
         "flashpoints.taiwan_strait.hazard",
-        "parameters.compliance",
+        "parameters.appetite",
     )
     spread = {"low": 0.125, "value": 0.25, "high": 0.375}
     for path in paths:
@@ -213,6 +218,9 @@ def iter_doubtful_changes() -> Iterator[Change]:
         for note, (value, other) in values.items():
             yield Change("doubtful", path, value, other, EVENTFUL, state(EVENTFUL, {path: value}), note)
 
+    for path in ("powers.CHN.latitude", "flashpoints.taiwan_strait.latitude"):
+        yield Change("doubtful", path, 100, 95, EVENTFUL, state(EVENTFUL, {path: 100}), "beyond_the_pole")
+
     path = "countries.JPN.hub_trust"
     for note, value in {"word": "high", "switch": True, "signed": "+0.1", "list": [0.2], "infinite": ".inf"}.items():
         yield Change("doubtful", path, value, 0.2, EVENTFUL, state(EVENTFUL, {path: value}), note)
@@ -220,7 +228,9 @@ def iter_doubtful_changes() -> Iterator[Change]:
 
 # --- Policies ---------------------------------------------------------------------------------------------------------
 def with_policies(*policies: Entry) -> Entry:
-    return QUIET | {"policies": list(policies)}
+    """Return a scenario with some policies, and with a pact if they decide on one."""
+    offer = [OFFER] if any(policy["type"] == "decision" for policy in policies) else []
+    return QUIET | {"policies": [*offer, *policies]}
 
 
 def without(entry: Entry, *names: str) -> Entry:
@@ -239,19 +249,31 @@ def change_policy(kind: str, policy: Entry, name: str, value: Any, other: Any, *
     return Change(kind, path, value, other, with_policies(policy), result, policy["type"])
 
 
+@cache
 def list_own_fields() -> list[SettingCase]:
-    """List the fields of every type, except those that give a policy its dates."""
-    timing = ("start", "end", "when", "while", "duration")
-    return [setting for setting in list_policy_settings() if setting.name not in timing]
+    """List the fields of every type, except its dates. The first value is to be set, and a second is close to it."""
+    fields = []
+    for setting in list_policy_settings():
+        if setting.name in ("start", "end", *TIMING_FIELDS):
+            continue
+        policy = redate(setting.policy)
+        candidates = [one for one in (*setting.values, policy.get(setting.name)) if one is not None]
+        value = next((one for one in candidates if one), True)  # zero would switch many policies off
+        others = [one for one in candidates if one != value and type(one) is type(value)]
+        if isinstance(value, bool):
+            others = [not value]
+        elif isinstance(value, float):
+            others = [value + 0.02 * (other - value) for other in others]
+        fields.append(SettingCase(setting.path, (value, *others[:1]), policy))
+    return fields
 
 
 def iter_policy_changes() -> Iterator[Change]:
     for setting in list_own_fields():
-        policy, name, value = redate(setting.policy), setting.name, setting.values[-1]
+        policy, name = setting.policy, setting.name
+        value, other, *_ = (*setting.values, None)
         if name == "announced":  # it needs a condition
-            policy, value = policy | {"when": "posture == ally"}, True
-        others = [one for one in (*setting.values, policy.get(name)) if type(one) is type(value) and one != value]
-        other = not value if isinstance(value, bool) else next(reversed(others), None)
+            policy = policy | {"when": "posture == ally"}
         yield change_policy("field", policy, name, value, other)
         if name not in policy:  # the field is optional
             yield change_policy("reset_field", policy | {name: value}, name, None, None)
@@ -264,14 +286,16 @@ def iter_policy_changes() -> Iterator[Change]:
             ("while", "year == 2028", "year == 2029", {"when": "year >= 2027", "duration": 1}),
         ]
     )
-    for policy_class in BUILTIN_TYPES:
-        policy = redate(get_example_policy(policy_class.model_json_schema()["properties"]["type"]["const"]))
+    for kind, policy_class in POLICY_TYPES.items():
+        policy = redate(get_example_policy(kind))
         path = f"policies.{policy['id']}"
-        yield Change("new_policy", path, without(policy, "id"), None, QUIET, with_policies(policy), policy["type"])
+        result = with_policies(policy)
+        parent = result | {"policies": result["policies"][:-1]}
+        yield Change("new_policy", path, without(policy, "id"), None, parent, result, kind)
         yield change_policy("field", policy, "start", YEAR + 1, YEAR)
         name, value, other, earlier = next(timings)  # all types share these fields, so each takes one in turn
         yield change_policy("field", policy, name, value, other)
-        if not policy_class.one_time and policy["type"] not in ("minilateral", "institution", "set_parameter"):
+        if not policy_class.one_time and kind not in SHARED_BY_RUNS:
             yield change_policy("displacing", policy | earlier, name, value, other, *earlier)
         for earlier_name, name in itertools.permutations(policy_class.either, 2):
             parent = without(policy, *policy_class.either) | {earlier_name: 30}
@@ -285,20 +309,19 @@ def iter_policy_changes() -> Iterator[Change]:
 
 def iter_doubtful_policy_changes() -> Iterator[Change]:
     """Yield numbers that may be invalid, ambiguous or in another notation, for one field of each unit."""
-    classes = {one.model_json_schema()["properties"]["type"]["const"]: one for one in BUILTIN_TYPES}
     by_unit = {}
     for setting in list_own_fields():
-        declared = classes[setting.policy["type"]].model_fields[setting.name].json_schema_extra or {}
+        declared = POLICY_TYPES[setting.policy["type"]].model_fields[setting.name].json_schema_extra or {}
         if "unit" in declared:
             by_unit.setdefault((declared["unit"], declared.get("figure")), setting)
     values = {"too_large": (5000, 4000), "percent": ("30%", "20%"), "fraction": (0.25, 0.2), "whole": (10, 8)}
     for setting in by_unit.values():
         for note, (value, other) in values.items():
-            change = change_policy("doubtful", redate(setting.policy), setting.name, value, other)
-            yield Change(**vars(change) | {"note": f"{change.note}-{note}"})
+            change = change_policy("doubtful", setting.policy, setting.name, value, other)
+            yield replace(change, note=f"{change.note}-{note}")
 
 
-def shuffle[Case](cases: Iterator[Case]) -> list[Case]:
+def shuffle[Case](cases: Iterable[Case]) -> list[Case]:
     """Return cases in a seeded order, so that every n-th one is a fair sample."""
     listed = list(cases)
     random.Random(0).shuffle(listed)
@@ -334,30 +357,30 @@ class Timing:
 
 @cache
 def list_timings() -> list[Timing]:
-    """List a policy for every field: alone, and beside one of its type that differs in that field and starts first."""
+    """List a policy for every field: alone, and after or within one of its type that differs in that field."""
     timings = []
     for setting in list_own_fields():
-        first = without(redate(setting.policy), "id")
-        values = [one for one in setting.values if one != 0] or setting.values
-        second = first | {setting.name: values[len(values) // 2]}
-        timings.append(Timing("alone", str(setting), (second,)))
-        timings.append(Timing("after_another", str(setting), (first | {"start": YEAR - 1}, second)))
-        if isinstance(values[0], float):
-            timings.append(Timing("within_another", str(setting), (first | {"start": YEAR - 1}, second | {"end": 2029})))
-    return shuffle(iter(timings))
+        if setting.name == "announced":  # it needs a condition
+            continue
+        example = without(setting.policy, "id")
+        changed = example | {setting.name: setting.values[0]}
+        earlier = {"start": YEAR - 1}
+        timings.append(Timing("alone", str(setting), (changed,)))
+        timings.append(Timing("after_another", str(setting), (example | earlier, changed)))
+        if isinstance(setting.values[0], float) and not POLICY_TYPES[example["type"]].one_time:
+            timings.append(Timing("within_another", str(setting), (changed | earlier, example | {"end": YEAR + 1})))
+    return shuffle(timings)
 
 
 @cache
 def list_dated_values() -> list[Change]:
-    """List a value that is set for `YEAR`, for every parameter of a country, a power or a flashpoint."""
+    """List a value that is set for `YEAR`, for every parameter of a country or a power."""
     changes = []
     for path, (other, value), _ in list_parameter_settings():
-        if path.startswith(("countries.", "powers.", "flashpoints.")) and path.count(".") == 2:
-            if not isinstance(value, float):
-                continue
+        if path.startswith(("countries.", "powers.")) and path.count(".") == 2 and isinstance(value, float):
             if path.endswith(".nuclear_armed"):
                 value = 1.0
             elif value > 1:
                 value = round(1.25 * find_default(path).value, 3)
             changes.append(Change("dated", path, value, other, EVENTFUL, None))
-    return shuffle(iter(changes))
+    return shuffle(changes)

@@ -11,16 +11,16 @@ import hashlib
 import io
 import json
 import pickle
-from collections.abc import Callable, Iterator, Mapping
-from contextlib import contextmanager, redirect_stderr
+from collections.abc import Callable, Mapping
+from contextlib import redirect_stderr
 from functools import cache
 from pathlib import Path
-from typing import Any, NamedTuple, NoReturn
+from typing import Any, NoReturn
 from unittest.mock import patch
 
 import numpy as np
 import pandas as pd
-from route_cases import GROUPS, Change, Entry, list_members, nest
+from route_cases import Change, Entry, list_members, nest
 
 import sim
 from sim.cli import app, main
@@ -29,7 +29,7 @@ from sim.errors import EXIT_BAD_INPUT, InputError
 from sim.evidence.loader import load_evidence
 from sim.extras.web import endpoint, live_runs
 from sim.model.recorder import ALL_COLUMNS, BatchResultRecorder
-from sim.scenario.models import Scenario
+from sim.scenario.models import Scenario, ScenarioFileSchema
 from sim.studies.simulation.factory import ModelFactory
 from sim.studies.sweeps.execution import runner
 from sim.studies.sweeps.execution.checkpoint import SweepCheckpoint
@@ -262,7 +262,7 @@ def by_set(change: Change) -> Runs:
 
 def by_short_set_in_comparison(change: Change) -> Runs:
     keys = to_everyday_keys(change)
-    is_short = keys[0] != "postures" and change.kind != "new_policy"
+    is_short = keys[0] != "postures" and change.kind != "new_policy" and keys[1] not in ScenarioFileSchema.model_fields
     path = ".".join(keys[1:] if is_short else keys)
     parent = write_parent(change)
     return simulate_command("compare", parent, parent, "--set", f"B:{path}={spell(change.value)}")
