@@ -278,3 +278,19 @@ def test_posture_can_be_left_out_of_a_cut():
 def test_value_that_is_only_for_reference_is_refused(change):
     with pytest.raises(sim.InputError, match="for reference"):
         sim.load_scenario("status_quo", [change])
+    with pytest.raises(sim.InputError, match="for reference"):
+        sim.sweep("status_quo", vary=[f"{change},1"])
+
+
+def test_value_for_reference_is_refused_in_a_table_and_as_a_what_if_of_an_added_country():
+    table = {"country_table": [["country", "hub_tariff"], ["Japan", 50]]}
+    added = {"countries": {"PAK": {"like": "IDN", "near": "IND", "gdp": 375, "what_if": {"hub_tariff": 50}}}}
+    for content in (table, added):
+        with pytest.raises(sim.InputError, match="for reference"):
+            sim.load_scenario({"extends": "status_quo", **content})
+
+
+@pytest.mark.parametrize("change", ["China.latitude=100", "China.longitude=200", "taiwan_strait.latitude=-91"])
+def test_place_off_the_globe_is_refused(change):
+    with pytest.raises(sim.InputError, match=r"between -90 and 90|at most 180"):
+        sim.load_scenario("status_quo", [change])

@@ -72,7 +72,7 @@ class Change:
         value: The new value.
         other: Another valid value, for the other point of a sweep; None if there is none.
         parent: The content of the scenario to be changed.
-        result: One file that states the outcome without any layers; None if the manual does not define it.
+        result: One file that states the outcome without any layers; None if a layer changes who the allies are.
         note: What distinguishes the case from others of its kind and path.
     """
 
@@ -174,7 +174,9 @@ def iter_group_changes() -> Iterator[Change]:
         yield change_parameter("group", group, value, other)
         yield change_parameter("group_over_country", group, value, other, {member: other})
         yield change_parameter("country_over_group", member, value, other, {group: other})
-        yield change_parameter("group_over_group", later, value, other, {earlier: other})
+        layered = change_parameter("group_over_group", later, value, other, {earlier: other})
+        changes_members = ".allies." in later and path.endswith((".posture", ".treaty"))
+        yield replace(layered, result=None) if changes_members else layered
 
 
 def iter_added_country_changes() -> Iterator[Change]:
@@ -244,9 +246,10 @@ def redate(policy: Entry) -> Entry:
 
 def change_policy(kind: str, policy: Entry, name: str, value: Any, other: Any, *displaced: str) -> Change:
     """Return a change of one field. It also removes those that are `displaced`."""
-    result = with_policies(without(policy, *displaced) | {name: value})
+    others = [without(policy, "id", name) | {"start": YEAR - 1}] if name == "combines" else []
+    result = with_policies(*others, without(policy, *displaced) | {name: value})
     path = f"policies.{policy['id']}.{name}"
-    return Change(kind, path, value, other, with_policies(policy), result, policy["type"])
+    return Change(kind, path, value, other, with_policies(*others, policy), result, policy["type"])
 
 
 @cache
@@ -275,8 +278,10 @@ def iter_policy_changes() -> Iterator[Change]:
         if name == "announced":  # it needs a condition
             policy = policy | {"when": "posture == ally"}
         yield change_policy("field", policy, name, value, other)
-        if name not in policy:  # the field is optional
-            yield change_policy("reset_field", policy | {name: value}, name, None, None)
+        default = POLICY_TYPES[policy["type"]].model_fields[name].get_default(call_default_factory=True)
+        if name not in policy and default != value:
+            default = list(default) if isinstance(default, tuple) else default
+            yield change_policy("default_over_field", policy | {name: value}, name, default, None)
 
     timings = itertools.cycle(
         [

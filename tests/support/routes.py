@@ -265,7 +265,8 @@ def by_short_set_in_comparison(change: Change) -> Runs:
     is_short = keys[0] != "postures" and change.kind != "new_policy" and keys[1] not in ScenarioFileSchema.model_fields
     path = ".".join(keys[1:] if is_short else keys)
     parent = write_parent(change)
-    return simulate_command("compare", parent, parent, "--set", f"B:{path}={spell(change.value)}")
+    twin = write("twin", {"extends": parent})
+    return simulate_command("compare", parent, twin, "--set", f"B:{path}={spell(change.value)}")
 
 
 def by_vary(change: Change) -> Runs | None:

@@ -109,9 +109,8 @@ def _check_values(tree: YamlNode, scenario: Scenario) -> Iterator[InputProblem]:
 
 def _check_unread_parameters(section: str, code: str, entry: YamlNode) -> Iterator[InputProblem]:
     """Reject a change to a value that the evidence holds only for reference."""
-    if defines_new_actor_or_flashpoint(section, entry.get_mapping()):
-        return
-    for name, node in (entry.get_mapping() | entry.get_mapping(WHAT_IF)).items():
+    changes = {} if defines_new_actor_or_flashpoint(section, entry.get_mapping()) else entry.get_mapping()
+    for name, node in (changes | entry.get_mapping(WHAT_IF)).items():
         path = f"{section}.{code}.{name}"
         if not node.is_resolved and (reason := explain_unread_parameter(path)):
             yield InputProblem(node.value_location, path, reason)
