@@ -3,7 +3,7 @@ takes:
 - ID
 - --author NAME
 - --why
-- '--replicates, --runs, --worlds N [default: 1000]'
+- '--replicates, --runs N [default: 1000]'
 - '--seed S [default: 2026]'
 - '--results DIR [default: results]'
 - '--workers N [default: one per core]'

@@ -4,7 +4,7 @@ takes:
 - COUNTRY
 - '--year Y [default: the last; for a choice, that of a pact''s offer]'
 - --against SCENARIO
-- '--replicates, --runs, --worlds N [default: 200; for effects, as in compare]'
+- '--replicates, --runs N [default: 200; for effects, as in compare]'
 - --outcome NAME
 - --scenario NAME
 - --set PATH=VALUE
@@ -23,7 +23,7 @@ takes:
 - --replicates from 1 to 1000000
 - --seed from 0 to 4294967295
 - --workers from 1 to 1024
-pactsim explain asian_nato JPN --year 2030 --until 2031 --against status_quo --worlds 4 --no-figures --json:
+pactsim explain asian_nato JPN --year 2030 --until 2031 --against status_quo --runs 4 --no-figures --json:
   exit: 0
   json:
     answer: [answers, asked int, chances, choice_gaps, choice_postures, choice_terms, differences, drift_answers,
@@ -147,7 +147,7 @@ pactsim explain asian_nato JPN --year 2030 --until 2031 --against status_quo --w
         challenger_gdp, hub_willing, hub_utility, hub_utility_security, hub_utility_promises, hub_utility_wars,
         hub_utility_forces, hub_utility_tariffs, tariff_revenue]
       content: '81634139'
-pactsim explain asian_nato all --until 2028 --worlds 2 --no-figures --json:
+pactsim explain asian_nato all --until 2028 --runs 2 --no-figures --json:
   exit: 0
   json:
     answer: [asked int, choice_gaps, choice_postures, choice_terms, countries, drift_causes, drift_indicators, failures
@@ -261,7 +261,7 @@ pactsim explain asian_nato all --until 2028 --worlds 2 --no-figures --json:
         challenger_gdp, hub_willing, hub_utility, hub_utility_security, hub_utility_promises, hub_utility_wars,
         hub_utility_forces, hub_utility_tariffs, tariff_revenue]
       content: ea928348
-pactsim explain asian_nato JPN --year 2030 --until 2031 --against status_quo --worlds 4 --no-figures --results plain:
+pactsim explain asian_nato JPN --year 2030 --until 2031 --against status_quo --runs 4 --no-figures --results plain:
   exit: 0
   text:
   - 'Japan''s alignment in # is not clearly changed.'

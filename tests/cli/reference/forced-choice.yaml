@@ -2,7 +2,7 @@
 takes:
 - 'SCENARIO [default: whole_theatre]'
 - '--year Y [default: the first year]'
-- '--replicates, --runs, --worlds N [default: 500]'
+- '--replicates, --runs N [default: 500]'
 - --set PATH=VALUE
 - --countries FILE
 - --levers FILE
@@ -12,12 +12,12 @@ takes:
 - -h, --help
 - --replicates from 2 to 1000000
 - --seed from 0 to 4294967295
-pactsim forced-choice --worlds 4 --json:
+pactsim forced-choice --runs 4 --json:
   exit: 0
   json:
     answer: [countries, scenario str, worlds int, year float]
     answer.countries[]: [asked int/null, country str, law float, share float/null, survey float/null]
-pactsim forced-choice --worlds 4:
+pactsim forced-choice --runs 4:
   exit: 0
   text:
   - 'Whole theatre, #: elites who would side with the US, %'

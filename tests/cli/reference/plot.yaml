@@ -7,7 +7,7 @@ takes:
 - '--format FORMAT [default: png and svg]'
 - --no-headline
 - '--dpi N [default: 150]'
-- '-o, --output DIR [default: STUDY/figures]'
+- '-o, --output PATH [default: STUDY/figures]'
 - '--results DIR [default: results]'
 - -h, --help
 - --dpi from 50 to 600

@@ -1,6 +1,6 @@
 # What people use, as the tests hold it; write it again with `python tests/cli/reference.py`.
 takes:
-- '--replicates, --runs, --worlds N [default: 1000]'
+- '--replicates, --runs N [default: 1000]'
 - '--seed S [default: 2026]'
 - '--results DIR [default: results]'
 - '--format FORMAT [default: parquet]'
@@ -43,4 +43,4 @@ pactsim validate --replicates 2 --workers 1 --no-figures --json:
       content: 37896cfb
 pactsim validate --replicates 1:
   exit: 2
-  names: [--replicates, --runs, --worlds]
+  names: [--replicates, --runs]
