@@ -290,6 +290,12 @@ def test_value_for_reference_is_refused_in_a_table_and_as_a_what_if_of_an_added_
             sim.load_scenario({"extends": "status_quo", **content})
 
 
+@pytest.mark.parametrize("path", ["Japan.trust_in_us", "policies.dialogue.strength"])
+def test_plus_sign_of_a_level_is_refused_on_any_value_of_a_sweep(path):
+    with pytest.raises(sim.InputError, match=r"\+0\.1 is ambiguous"):
+        sim.sweep("status_quo", vary=[f"{path}=+0.1,0.2"], runs=1, until=2027)
+
+
 @pytest.mark.parametrize("change", ["China.latitude=100", "China.longitude=200", "taiwan_strait.latitude=-91"])
 def test_place_off_the_globe_is_refused(change):
     with pytest.raises(sim.InputError, match=r"between -90 and 90|at most 180"):

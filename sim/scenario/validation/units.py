@@ -82,18 +82,25 @@ def find_sizes_of_field(field: FieldInfo, evidence: Evidence) -> PlausibleSizes:
     return PlausibleSizes(unit, high=_MAX_RELATIVE_CHANGE if unit == "relative" else math.inf)
 
 
-def _find_sizes_of_setting(path: str, scenario: Scenario) -> PlausibleSizes:
-    """Return the plausible sizes of the number under the full path of an override."""
+def _is_change(field: FieldInfo) -> bool:
+    """Return whether a policy's field can be negative, so that a plus sign is clear."""
+    return not any(getattr(item, "ge", -1) >= 0 for item in field.metadata)
+
+
+def _describe_setting(path: str, scenario: Scenario) -> tuple[PlausibleSizes, bool]:
+    """Return the plausible sizes of the number under the full path of an override, and whether it takes a sign."""
     match path.split("."):
         case ["policies", name, key]:
             index = find_policy_index(name, scenario.policies)
             policy = build_implied_policy(name) or {} if index is None else dict(scenario.policies[index])
             if key == "value" and "parameter" in policy:
-                return find_sizes_of_path(policy["parameter"], scenario.evidence)
+                return _describe_setting(policy["parameter"], scenario)
             policy_class = registry().get(policy.get("type", ""))
             if policy_class and key in policy_class.model_fields:
-                return find_sizes_of_field(policy_class.model_fields[key], scenario.evidence)
-    return find_sizes_of_path(path, scenario.evidence)
+                field = policy_class.model_fields[key]
+                return find_sizes_of_field(field, scenario.evidence), _is_change(field)
+    unit = list_settable_parameters(scenario.evidence).get(path)
+    return find_sizes_of_path(path, scenario.evidence), unit is None or unit.name in SIGNED_UNITS
 
 
 def _find_sizes_of_operand(symbol: str, sizes: PlausibleSizes) -> PlausibleSizes:
@@ -142,12 +149,17 @@ def list_typed_values(entry: YamlNode) -> tuple[list[str], str]:
 def explain_ambiguous_values(entry: YamlNode, path: str, operator: str, scenario: Scenario) -> str:
     """Return why the values that a sweep or a lever gives for a path are refused, or an empty string."""
     texts, template = list_typed_values(entry)
+    sizes, takes_sign = _describe_setting(path, scenario)
+    signed = [text for text in texts[: None if entry.is_list else 2] if text.startswith("+")]
+    if signed and not (operator or takes_sign):
+        return explain_plus_sign(signed[0])
+
     values = list(map(_read_bare_number, texts))
     judged = values if entry.is_list else values[:2]
     numbers = [abs(value) for value in judged if isinstance(value, float)]
     if numbers and len(numbers) == len(judged):
         numbers.append((min(numbers) + max(numbers)) / 2)  # 0:1 stands for the values between its ends too
-    sizes = _find_sizes_of_operand(operator, _find_sizes_of_setting(path, scenario))
+    sizes = _find_sizes_of_operand(operator, sizes)
     doubts = find_doubts([(number, sizes) for number in numbers])
     if not doubts:
         return ""
@@ -260,5 +272,4 @@ def _iter_policy_fields(tree: YamlNode, evidence: Evidence) -> Iterator[_Number]
                 for number in _describe_parameter(policy.get_text("parameter") or "", node, evidence):
                     yield number._replace(path=path)
             elif field and get_field_unit(field):
-                is_level = any(getattr(item, "ge", -1) >= 0 for item in field.metadata)
-                yield _Number(path, node, name, find_sizes_of_field(field, evidence), not is_level)
+                yield _Number(path, node, name, find_sizes_of_field(field, evidence), _is_change(field))
