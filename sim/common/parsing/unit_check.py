@@ -36,7 +36,7 @@ class PlausibleSizes(NamedTuple):
     is_shift: bool = False
 
 
-class Doubt(NamedTuple):
+class UnitDoubt(NamedTuple):
     """Why a number is refused.
 
     Attributes:
@@ -55,18 +55,18 @@ class Doubt(NamedTuple):
         return f"{texts[0]} {self.predicate.format(*texts[1:])}"
 
 
-_FRACTION = Doubt("is ambiguous; write {} or {}", ((100, "%"), (1, "%")))
-_PERCENTAGE = Doubt("is ambiguous; write {} or {}", ((1, "%"), (100, "%")))
-_SMALL_SHIFT = Doubt("is ambiguous; write {} or {}", ((100, ""), (1, "%")))
-_FEW_POINTS = Doubt("is ambiguous; write {} or '{}'", ((100, ""), (1, " points")))
-_TRILLIONS = Doubt("is ambiguous; write '{}' or '{}'", ((1, " trillion"), (1, " billion")))
-_LARGE_SHIFT = Doubt("is more than the whole scale; for per cent, write {}", ((1, "%"),))
-_MONEY = Doubt(
+_FRACTION = UnitDoubt("is ambiguous; write {} or {}", ((100, "%"), (1, "%")))
+_PERCENTAGE = UnitDoubt("is ambiguous; write {} or {}", ((1, "%"), (100, "%")))
+_SMALL_SHIFT = UnitDoubt("is ambiguous; write {} or {}", ((100, ""), (1, "%")))
+_FEW_POINTS = UnitDoubt("is ambiguous; write {} or '{}'", ((100, ""), (1, " points")))
+_TRILLIONS = UnitDoubt("is ambiguous; write '{}' or '{}'", ((1, " trillion"), (1, " billion")))
+_LARGE_SHIFT = UnitDoubt("is more than the whole scale; for per cent, write {}", ((1, "%"),))
+_MONEY = UnitDoubt(
     "looks like an amount of money, but the unit is % of GDP; convert it, or write {} if that is meant", ((1, "%"),)
 )
 
 
-def find_doubts(numbers: Sequence[tuple[float, PlausibleSizes]]) -> dict[int, Doubt]:
+def find_doubts(numbers: Sequence[tuple[float, PlausibleSizes]]) -> dict[int, UnitDoubt]:
     """Judge the numbers that a column, a file or a sweep gives for one quantity without a unit.
 
     One author writes them in one unit, so a small number is doubted only if the median is small too. Small means nearer
@@ -117,7 +117,7 @@ def _find_factor(first: float, second: float) -> float:
     return max(first / second, second / first)
 
 
-def _doubt_small_number(sizes: PlausibleSizes) -> Doubt:
+def _doubt_small_number(sizes: PlausibleSizes) -> UnitDoubt:
     match UNIT_WORDS.get(sizes.unit):
         case None:
             return _SMALL_SHIFT if sizes.is_shift else _FRACTION
@@ -129,15 +129,15 @@ def _doubt_small_number(sizes: PlausibleSizes) -> Doubt:
             return _doubt_amount(word)
 
 
-def _doubt_large_number(sizes: PlausibleSizes) -> Doubt:
+def _doubt_large_number(sizes: PlausibleSizes) -> UnitDoubt:
     if is_fraction_unit(sizes.unit):
         return _LARGE_SHIFT if sizes.is_shift else _PERCENTAGE
     return _doubt_amount(UNIT_WORDS[sizes.unit]) if sizes.unit in UNIT_WORDS else _MONEY
 
 
-def _doubt_amount(word: str) -> Doubt:
+def _doubt_amount(word: str) -> UnitDoubt:
     advice = "convert it, scale the old value with *= in --set, or write '{}' if that is meant"
-    return Doubt(f"looks like another unit; {advice}", ((1, f" {word}"),))
+    return UnitDoubt(f"looks like another unit; {advice}", ((1, f" {word}"),))
 
 
 def _spell(value: float | str, factor: float, suffix: str) -> str:

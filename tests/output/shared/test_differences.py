@@ -18,7 +18,7 @@ def trust(value):
 
 
 def table(value):
-    return {"country_table": [["country", "trust_in_us", "median_age"], ["Japan", value, 50.2]]}
+    return {"country_table": [["country", "trust_in_us", "median_age"], ["Japan", value, "n/a"]]}
 
 
 def dated(value):

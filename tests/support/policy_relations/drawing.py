@@ -49,7 +49,10 @@ PREREQUISITES = {
 }
 """A policy for the background of the options that seldom have an effect without it."""
 
-COMPANIONS = {("tariff", "exempt_from_cut"): {"rate": 0, "exempt": {"network": 1, "ally": 1}}}
+COMPANIONS = {
+    ("tariff", "exempt_from_cut"): {"rate": 0, "exempt": {"network": 1, "ally": 1}},
+    ("set_parameter", "base_year"): {"parameter": "countries.JPN.gdp", "value": 3000},
+}
 """The same for other fields of the option's own policy."""
 
 

@@ -8,6 +8,7 @@ from paired_runs import ALLIES, BASE_YEAR, TWELVE
 
 from sim.policy.base import get_condition
 from sim.policy.builtin import offers_pact
+from sim.scenario.overlaps import is_replaced_by_later
 
 from .cases import MID_YEAR, Case
 from .checks import SameRuns
@@ -30,7 +31,7 @@ def one_period_or_two(case: Case) -> Iterator[SameRuns]:
     first_part, second_part = case.edit(end=2028), case.edit(start=2029)
     yield SameRuns(case.as_drawn, case.with_policies(first_part, second_part))
 
-    sets_level = case.overlap_rule.later_holds or case.policy.fixes()
+    sets_level = is_replaced_by_later(case.policy) or case.policy.fixes()
     if sets_level and "while" not in case.entry:
         yield SameRuns(case.as_drawn, case.with_policies(case.entry, second_part))
 
@@ -72,8 +73,7 @@ def _can_take_condition(case: Case) -> bool:
     """Return whether the policy may have a condition, and would keep its rank among its rivals with one."""
     if not accepts_field(case.kind, "when") or "only_if" in case.entry:
         return False
-    combines_with_rivals = case.rivals and case.overlap_rule.later_holds
-    return case.overrides_all_rivals and not combines_with_rivals
+    return case.overrides_all_rivals
 
 
 def _wait_for_2028(case: Case) -> Entry:
@@ -119,6 +119,8 @@ def total_or_parts(case: Case) -> Iterator[SameRuns]:
         return
     second_value = list_values(case.entry, case.option)[-2]
     second = case.edit(**case.neutral_sizes | {case.option: second_value})
+    if case.overlap_rule.later_holds:
+        second["combines"] = True
     total = combine([case.value, second_value])
     if total <= max(form.get("maximum", total) for form in list_forms(case.kind, case.option)):
         yield SameRuns(case.with_value(total), case.with_policies(case.entry, second))
