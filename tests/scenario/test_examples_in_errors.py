@@ -126,7 +126,7 @@ def test_each_type_gets_one_example(read_error):
     ("entry", "fields"),
     [
         # An empty field stands for a conflict between fields.
-        ("type: formal_pact, invitees: [USA, JPN, AUS], duty: full", ["invitees", "invited[0]", "duty"]),
+        ("type: formal_pact, invitees: [USA, JPN, AUS], duty: total", ["invitees", "invited[0]", "duty"]),
         ("type: formal_pact, invitees: [allies]", ["invitees"]),
         ("type: formal_pact, invited: [JPN, AUS], quorum: 5, effort: 70", ["", "effort"]),
         ("type: formal_pact, invited: [JPN, AUS], quorum: 5, led: false, command: us", ["", ""]),

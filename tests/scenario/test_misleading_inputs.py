@@ -55,7 +55,8 @@ def test_threat_that_does_something_else_than_it_says(fields, expected):
     [
         ("all.trade_dependence+", "0.1,0.2", "is ambiguous; write +="),
         ("Japan.defence_effort+", "10%,50%", "or *=1.5"),
-        ("all.trade_dependence+", "0.5,5,10", None),
+        ("all.trade_dependence+", "0.5,2", None),
+        ("all.trade_dependence", "0.5,5,10", None),
         ("all.trade_dependence+", "0.1%,0.2%", None),
         ("Japan.defence_effort+", "0.5,0.9", None),
         ("Japan.defence_effort+", "1%,2%", None),

@@ -63,7 +63,7 @@ def export_study_tables(
     ] = None,
     output: Annotated[
         Path | None,
-        typer.Option("--output", "-o", metavar="PATH", help="Folder, or file such as t.csv. [default: ./STUDY-FORMAT]"),
+        typer.Option("--output", "-o", metavar="PATH", help="Folder, or a single file. [default: ./STUDY-FORMAT]"),
     ] = None,
     tables: Annotated[
         list[str] | None, typer.Option("--table", metavar="NAME", help="Table to export (repeatable). [default: all]")

@@ -13,6 +13,7 @@ from sim.common.parsing.scalars import UNIT_WORDS, is_fraction_unit
 BUDGET_FACTOR = 3.0
 """Shares of GDP are taken for budgets only if they differ from the countries' own by more than this factor."""
 
+_LARGEST_FRACTION = 2.0  # nobody writes more than 200% as a fraction
 _BUDGET_TOLERANCE = 1.5  # between the budgets of other years or sources
 
 
@@ -90,12 +91,13 @@ def find_doubts(numbers: Sequence[tuple[float, PlausibleSizes]]) -> dict[int, Un
             doubts[index] = _doubt_large_number(sizes)
         elif sizes.low:
             is_amount = UNIT_WORDS.get(sizes.unit, "points") != "points"
-            peers[sizes if is_amount else None][index] = size / max(sizes.low, sizes.own / 10)
+            small = sizes.low if sizes.is_shift else max(sizes.low, sizes.own / 10)
+            peers[sizes if is_amount else None][index] = size / (small if is_amount else min(small, _LARGEST_FRACTION))
 
     for ratios in peers.values():
-        small = {index: judged[index] for index, ratio in ratios.items() if ratio < 1}
-        if median(ratios.values()) < 1 and any(size < sizes.low for size, sizes in small.values()):
-            doubts |= {index: _doubt_small_number(sizes) for index, (_, sizes) in small.items()}
+        suspects = {index: judged[index] for index, ratio in ratios.items() if ratio < 1}
+        if median(ratios.values()) < 1 and any(size < sizes.low for size, sizes in suspects.values()):
+            doubts |= {index: _doubt_small_number(sizes) for index, (_, sizes) in suspects.items()}
     return dict(sorted(doubts.items()))
 
 

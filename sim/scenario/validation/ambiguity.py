@@ -18,7 +18,7 @@ from sim.evidence.loader import Evidence
 from sim.evidence.unread import explain_unread_parameter
 from sim.evidence.what_if import WHAT_IF, defines_new_actor_or_flashpoint
 from sim.policy.base import Policy, get_condition
-from sim.policy.builtin import FormalPact, Minilateral, Tariff
+from sim.policy.builtin import FormalPact, Minilateral, SetParameter, Tariff
 from sim.policy.builtin.trade import identify_sector
 from sim.scenario.ineffective.conditions import find_ambiguous_conditions
 from sim.scenario.models import Scenario
@@ -94,6 +94,10 @@ def _check_values(tree: YamlNode, scenario: Scenario) -> Iterator[InputProblem]:
     for section in ("countries", "powers"):
         for code, entry in tree.get_mapping(section).items():
             yield from _check_unread_parameters(section, code, entry)
+    for entry in _list_entries(tree, scenario):
+        is_dated_value = entry.is_typed and isinstance(entry.policy, SetParameter)
+        if is_dated_value and (reason := explain_unread_parameter(vars(entry.policy)["parameter"])):
+            yield entry.build_problem("parameter", reason)
 
     for code, entry in tree.get_mapping("countries").items():
         for relation in ("mistrust", "tie", "distance_km"):
@@ -116,14 +120,17 @@ def _check_unread_parameters(section: str, code: str, entry: YamlNode) -> Iterat
             yield InputProblem(node.value_location, path, reason)
 
 
-def _check_policies(tree: YamlNode, scenario: Scenario) -> Iterator[InputProblem]:
+def _list_entries(tree: YamlNode, scenario: Scenario) -> list[_Entry]:
     policies = tree.child("policies")
     late = {policy.position for policy in scenario.late_policies}
     nodes = list(enumerate(policies.child_nodes() if policies else []))
     if len(nodes) > len(scenario.policies):
         nodes = [(position, node) for position, node in nodes if position not in late]
-    entries = [_Entry(*item, policy) for item, policy in zip(nodes, scenario.policies, strict=False)]
+    return [_Entry(*item, policy) for item, policy in zip(nodes, scenario.policies, strict=False)]
 
+
+def _check_policies(tree: YamlNode, scenario: Scenario) -> Iterator[InputProblem]:
+    entries = _list_entries(tree, scenario)
     for reaction, doubt in find_ambiguous_conditions(scenario):
         entry = entries[reaction.index]
         if not entry.node.get_mapping()[reaction.keyword].is_resolved:

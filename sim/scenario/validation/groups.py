@@ -131,8 +131,14 @@ def list_group_entries(tree: YamlNode) -> list[str]:
     """Return the keys under `countries` whose values are copied to a group's members, in order of precedence."""
     entries = tree.get_mapping("countries")
     keys = [key for key, entry in entries.items() if key != ALL_COUNTRIES and is_group_entry(key, entry)]
-    # Of two spellings, the later one is a child's.
-    return sorted(keys, key=lambda key: COUNTRY_GROUPS.index(key.casefold()))[::-1]
+    last_file = max((value.layer for key in keys for value in entries[key].child_nodes()), default=0)
+
+    def rank(key: str) -> tuple[bool, int]:
+        """A parent's postures and treaties come first, because they decide who a child's `allies` are."""
+        statuses = filter(None, map(entries[key].child, ("posture", "treaty")))
+        return any(status.layer < last_file for status in statuses), COUNTRY_GROUPS.index(key.casefold())
+
+    return sorted(keys, key=rank)[::-1]  # of two spellings, the later one is a child's
 
 
 def copy_values_to_members(group: str, tree: YamlNode, evidence: Evidence, codes: Collection[str] = ()) -> YamlNode:

@@ -168,6 +168,7 @@ def test_earlier_name_of_the_evidence_option_hides_its_folder(
     simulated: CommandStudy, tmp_path: Path, typed: str
 ) -> None:
     manifest = read_manifest(simulated.folder).model_copy(update={"command": ("pactsim", "run", *typed.split())})
+    manifest = manifest.model_copy(update={"format_version": 3})
     (tmp_path / "manifest.json").write_text(manifest.to_json(), "utf-8")
     command = format_public_command(read_manifest(tmp_path))
     assert command.replace("=", " ") == "pactsim run --evidence FOLDER"

@@ -81,7 +81,7 @@ def test_earlier_study_repeats_if_its_evidence_was_built_in(
     run_cli: RunCli, simulated: CommandStudy, tmp_path: Path, entries: dict[str, object], code: int
 ) -> None:
     manifest = json.loads((simulated.folder / "manifest.json").read_text(encoding="utf-8"))
-    manifest |= {"seeds_fingerprint": "0" * 64, **entries}
+    manifest |= {"seeds_fingerprint": "0" * 64, "format_version": 3, **entries}
     (tmp_path / "manifest.json").write_text(json.dumps(manifest), encoding="utf-8")
     assert run_cli("run", "--from", "manifest.json", "--results", "again", "--no-figures").code == code
     assert "Acme" not in str(sim.open_study(tmp_path).manifest.modes)

@@ -118,7 +118,7 @@ def test_opening_changes_no_file(tmp_path: Path) -> None:
 
     study = open_study(tmp_path)
     assert [len(study.table(name)) for name in study.table_names] == [32, 2]
-    assert (study.manifest.format_version, study.manifest.law) == (3, 1)
+    assert (study.manifest.format_version, study.manifest.law) == (4, 1)
     assert {file: file.read_bytes() for file in tmp_path.iterdir()} == before
 
 
