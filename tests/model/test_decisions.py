@@ -257,7 +257,7 @@ def test_explanation_mentions_a_decision_in_force() -> None:
         "policies.tokyo": {"type": "decision", "start": 2030, "end": 2032, "country": "JPN", "posture": "hedge"}
     }
     messages = {
-        (country, year): str(sim.explain("status_quo", country, year=year, sets=overrides, worlds=20, progress=False))
+        (country, year): str(sim.explain("status_quo", country, year=year, sets=overrides, runs=20, progress=False))
         for country, year in (("JPN", 2031), ("JPN", 2035), ("KOR", 2031))
     }
     assert "scenario decides: Japan takes neither side" in " ".join(messages["JPN", 2031].split())

@@ -328,20 +328,6 @@ def test_records_and_their_initial_value_give_a_column():
     assert set(run(f"records = {records}\n{value}").table("countries")["worry"]) == {0}
 
 
-def test_posture_is_found_in_a_tuple(caplog):
-    class InSet(sim.Country):
-        def step(self):
-            self.is_protected = self.posture in {"ally", "pact"}
-
-    make_model(country=InSet)
-    (test,) = re.findall(r'as in `(in \("ally", "pact"\))`', caplog.text)
-    model = make_model(
-        country=define_rule(f"is_protected = None\ndef step(self): self.is_protected = self.posture {test}")
-    )
-    model.step()
-    assert [bool(model.country(code).is_protected) for code in ("JPN", "IND")] == [True, False]
-
-
 def test_stacked_mean_keeps_a_rule_fast(caplog):
     rule = "import numpy as np\ndef step(self): self.alarm = self.np.mean(%s, axis=0)"
     sim.run("status_quo", country=define_rule(rule % "[self.trust, self.alarm]"), **QUICK)

@@ -101,10 +101,10 @@ def test_war_table_shows_published_cost_estimates(study: sim.Comparison) -> None
 
 @pytest.mark.slow
 def test_explanation_reports_how_often_the_country_is_conquered() -> None:
-    explanation = sim.explain("taiwan_attacked", "TWN", 2032, worlds=60)
+    explanation = sim.explain("taiwan_attacked", "TWN", 2032, runs=60)
     fallen = explanation.table("countries").query("country == 'TWN' and year == 2032")["fallen"].mean()
     assert f"Conquered in {100 * fallen:.0f}" in explanation.answer()[0]
     conquered = sim.explain(
-        "status_quo", "TWN", 2032, worlds=3, sets=["policies.c={type: conquest, start: 2029, countries: [TWN]}"]
+        "status_quo", "TWN", 2032, runs=3, sets=["policies.c={type: conquest, start: 2029, countries: [TWN]}"]
     )
     assert "Conquered in 100% of runs" in conquered.answer()[0]
