@@ -34,6 +34,7 @@ NUMERIC_FIELDS = [
     for field in ("start", *policy_class.numbers)
     if field in example
 ]
+SUCCESSIVE_CUTS = [{"type": "commitment", "start": year, "change": -0.2} for year in (2027, 2028)]
 TARIFFS = [
     [],
     [{"type": "tariff", "start": 2027, "rate": 25}],
@@ -203,7 +204,7 @@ DOUBTFUL_CASES = [
     Case([{}, {"policies": [{"type": "tariff", "change": 15}]}], "tariff", [10, 30]),
     Case([{}, {"policies": TARIFFS[3]}], "Japan.tariff", [10, 30]),
     Case([{}, {"policies": [*TARIFFS[1], {"type": "tariff", "start": 2030, "rate": 9}]}], "B:policies.0.rate", [5, 30]),
-    Case([{}, {"policies": [{"type": "coercion", "strength": 2}] * 2}], "B:policies.0.strength", [2, 3]),
+    Case([{}, {"policies": SUCCESSIVE_CUTS}], "B:policies.0.change", [-0.2, -0.3]),
     Case([{}, {}], "Japan.trade_dependence", [20, 95]),
     Case([{}, {}], "Japan.trust_in_us+", [0.1, 0.4]),
     Case([{}, {}], "pact_anger", [0.5, 1]),

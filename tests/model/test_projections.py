@@ -69,7 +69,7 @@ def build_young_japan(route):
         return build_model(end=2035, countries={"JPN": values})
     if route == "policy":
         policies = [{"type": "set_parameter", "start": 2027, "parameter": path, "value": paths[path]} for path in paths]
-        return build_model(*policies, end=2035)
+        return build_model(*(policy | {"base_year": True} for policy in policies), end=2035)
     scenario = load_scenario({"extends": "status_quo", "horizon": {"end": 2035}, "draws": "central"})
     if route == "rule":
         return next(ModelFactory(scenario.evidence, (scenario,), YoungJapan).build_models([0], single_world=True))

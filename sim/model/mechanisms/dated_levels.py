@@ -15,6 +15,7 @@ from sim.model.mechanisms.armament import desired_defence_effort, find_spending_
 from sim.model.mechanisms.parameter_changes import put_settings_in_force
 from sim.model.mechanisms.trade import compute_share_odds_factor
 from sim.model.mechanisms.trade_war import compute_output_factors
+from sim.model.mechanisms.trust import compute_conduct
 from sim.model.numerics import Floats, expit, logit
 
 if TYPE_CHECKING:
@@ -97,11 +98,10 @@ def meet_dated_trust_effort_and_exports(batch: WorldBatch) -> None:
 
 
 def _meet_trust(batch: WorldBatch, level: _DueLevel) -> None:
-    """The hub's reputation shows what its conduct has added to trust since the base year."""
+    """The level answers the hub's present conduct. Earlier shocks are forgotten."""
     state, row = batch.state, level.row
     log_odds = logit(level.approach(expit(state.trust[row])))
-    conduct = state.reputation[row] - logit(batch.base_parameters.countries["hub_trust"][row])
-    level.rebase(expit(log_odds - conduct))
+    level.rebase(expit(log_odds - compute_conduct(batch)[row]))
     level.write("trust", log_odds)
 
 

@@ -67,13 +67,18 @@ OPENINGS = {
     "dated value": (
         ["status_quo", define("b", TRUST)],
         [],
-        ["In 2030 a value changes (Japan, trust in the US: 0.48 → 0.30)."],
+        ["In 2030 a value changes (Japan, trust in the US: 0.3)."],  # the baseline's differs by then from 0.48
+    ),
+    "dated value of the base year": (
+        ["status_quo", define("b", TRUST | {"base_year": True})],
+        [],
+        ["In 2030 a base-year value changes (Japan, trust in the US: 0.48 → 0.30)."],
     ),
     "second dated value": (
         [define("a", TRUST), define("b", TRUST, {**TRUST, "start": 2035, "value": 0.2})],
         [],
         [
-            "In 2035 a value changes (Japan, trust in the US: 0.30 → 0.20).",
+            "In 2035 a value changes (Japan, trust in the US: 0.2).",
             "Both scenarios: In 2030 a value changes (Japan, trust in the US: 0.3).",
         ],
     ),

@@ -22,7 +22,8 @@ def table(value):
 
 
 def dated(value):
-    return {"policies": [{"type": "set_parameter", "start": 2030, "parameter": "Japan.trust_in_us", "value": value}]}
+    policy = {"type": "set_parameter", "start": 2030, "parameter": "Japan.trust_in_us", "value": value}
+    return {"policies": [policy | {"base_year": True}]}
 
 
 def tariffs(*policies):

@@ -23,6 +23,7 @@ FIELDS_WITH_A_COURSE = ("years", "to", "first", "trust", "when")
 def one_period_or_two(case: Case) -> Iterator[SameRuns]:
     """A policy equals its parts before and after New Year 2029. Stating its level again changes nothing."""
     has_course = any(name in case.entry for name in FIELDS_WITH_A_COURSE)
+    has_course |= case.kind == "set_parameter" and case.policy.sets_level
     can_be_repeated = not (case.policy.one_time or offers_pact(case.policy))
     lasts_into_2029 = case.policy.span[1] > 2029
     is_threat = case.entry.get("announced")  # countries look ahead only to its own `end`

@@ -60,7 +60,9 @@ POLICIES = {
     "eroded democracy": policy("regime_change", change=Size(-0.3, -0.6, -0.1)),
     "Korea turns": policy("government", countries=["KOR"], orientation=Size(-0.7, -1, -0.3)),
     "Philippines hedges": policy("decision", country="PHL", posture="hedge"),
-    "Japan doubts": policy("set_parameter", parameter="countries.JPN.hub_trust", value=Size(0.15, 0.05, 0.3)),
+    "Japan doubts": policy(
+        "set_parameter", parameter="countries.JPN.hub_trust", value=Size(0.15, 0.05, 0.3), base_year=True
+    ),
 }
 
 
