@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from typing import Any
+
 from mesa.model import Model
 from mesa.time import Priority, Schedule
 
@@ -10,6 +12,8 @@ _TOLERANCE_YEARS = 1e-6
 
 class ModelInYears(Model):  # type: ignore[misc]
     """A Mesa model whose `time` is the year of the current step or, between steps, of the last one."""
+
+    _default_schedule: Any
 
     def _sim_start_clock(self, base_year: float) -> None:
         """Set the clock, and replace Mesa's schedule with one step in every `dt` years."""

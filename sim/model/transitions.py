@@ -72,7 +72,7 @@ def compute_arrivals(numbers: Sequence[tuple[str, float, NDArray[Any]]], steps: 
     """Return, for each step, the parameters whose value is a level of a later year than the base year, by full name."""
     holders: list[dict[str, int]] = [{} for _ in range(steps)]
     for entry, (name, _, progress) in enumerate(numbers):
-        for step in np.flatnonzero(progress) if has_trend(name) else ():
+        for step in np.flatnonzero(progress).tolist() if has_trend(name) else ():
             holders[step][name] = entry
 
     covered = [float(progress[0]) for _, _, progress in numbers]

@@ -94,10 +94,10 @@ def _check_values(tree: YamlNode, scenario: Scenario) -> Iterator[InputProblem]:
     for section in ("countries", "powers"):
         for code, entry in tree.get_mapping(section).items():
             yield from _check_unread_parameters(section, code, entry)
-    for entry in _list_entries(tree, scenario):
-        is_dated_value = entry.is_typed and isinstance(entry.policy, SetParameter)
-        if is_dated_value and (reason := explain_unread_parameter(vars(entry.policy)["parameter"])):
-            yield entry.build_problem("parameter", reason)
+    for dated in _list_entries(tree, scenario):
+        is_dated_value = dated.is_typed and isinstance(dated.policy, SetParameter)
+        if is_dated_value and (reason := explain_unread_parameter(vars(dated.policy)["parameter"])):
+            yield dated.build_problem("parameter", reason)
 
     for code, entry in tree.get_mapping("countries").items():
         for relation in ("mistrust", "tie", "distance_km"):

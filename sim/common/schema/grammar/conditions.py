@@ -5,9 +5,10 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass, field
 from functools import reduce
+from typing import Any
 
 import numpy as np
-from numpy.typing import ArrayLike, NDArray
+from numpy.typing import NDArray
 
 from sim.common.parsing.scalars import is_fraction_unit, is_percent_unit
 from sim.common.schema.grammar.condition_names import ConditionResolver, RunValue, Value
@@ -56,7 +57,7 @@ class ValueTest:
         """Return where the comparison holds."""
         return self.is_met_by(read(self.value))
 
-    def is_met_by(self, values: ArrayLike) -> NDArray[np.bool_]:
+    def is_met_by(self, values: Any) -> NDArray[np.bool_]:
         """Return which of some values meet the comparison."""
         if self.included is not None:
             values = np.where(np.equal(values, self.included), self.comparison.value, values)

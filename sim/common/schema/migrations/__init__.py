@@ -73,13 +73,13 @@ def _migrate_from_format_1(content: JsonObject) -> JsonObject:
 
 def _migrate_from_format_3(content: JsonObject) -> JsonObject:
     """Restate the scenarios, and rename the options in the commands that are printed to be repeated."""
-    content = migrate_from_format_3(content)
-    for owner in (content, content.get("ranking")):
+    migrated: JsonObject = migrate_from_format_3(content)
+    for owner in (migrated, migrated.get("ranking")):
         if isinstance(owner, dict) and isinstance(command := owner.get("command"), list):
             renamed = {"--seeds": "--evidence"} | ({} if "discover" in command[:2] else {"--worlds": "--runs"})
             words = (str(word).partition("=") for word in command)
             owner["command"] = [renamed.get(option, option) + equals + value for option, equals, value in words]
-    return content
+    return migrated
 
 
 MIGRATIONS: Mapping[int, Callable[[JsonObject], JsonObject]] = MappingProxyType(

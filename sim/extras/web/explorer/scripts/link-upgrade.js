@@ -119,7 +119,7 @@ function upgradeFromFormat4(scenario, policies) {
     }
     if (policy.type === "set_parameter" && TRENDING_PATH.test(policy.parameter)) policy.base_year = true;
     const invited = new Set(policy.type === "formal_pact" && scenario.include ? policy.invited : []);
-    if (invited.size > 1 && !invited.isSubsetOf(new Set(everyone))) policy.quorum ??= invited.size;
+    if (invited.size > 1 && [...invited].some((code) => !everyone.includes(code))) policy.quorum ??= invited.size;
   }
   combineEqualStarts(policies, everyone);
 
