@@ -20,6 +20,7 @@ from sim.extras.classroom.deck import ActionCard, ClassroomGameMaterials, policy
 from sim.extras.classroom.power_scenarios import PolicyEntry, cut_round, join_rounds, load_power_policies
 from sim.extras.classroom.rollout import ScoredClassroomSimulation, simulate_classroom_game_points
 from sim.extras.web.endpoint import drop_policy_defaults
+from sim.model.mechanisms.consent import ALWAYS_CONSENTS
 from sim.policy.builtin import registry, to_stored_policy
 from sim.scenario.loader import load_scenario
 from sim.scenario.models import Scenario
@@ -280,7 +281,7 @@ def create_initial_game_state(
         "policies": [pact],
     }
     if _CONSENT not in parent.parameters:
-        base["parameters"] = {_CONSENT: 1}  # The game's premise is that the offer stands.
+        base["parameters"] = {_CONSENT: ALWAYS_CONSENTS}  # The game's premise is that the offer stands.
 
     scenario_names = {code: "status_quo" for code, seat in deck.seats.items() if seat.is_power}
     scenario_names.update(power_scenarios or {})
