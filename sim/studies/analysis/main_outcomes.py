@@ -26,7 +26,7 @@ COST_OUTCOMES = ("effort.mean", ECONOMIC_LOSS)
 FIXED_OUTCOMES = (
     "flashpoint_deterrence.mean",
     "crises.sum",
-    EXPECTED_WARS,
+    EXPECTED_WARS.name,
     "effort.mean",
     "nuclear.end",
     ECONOMIC_LOSS,

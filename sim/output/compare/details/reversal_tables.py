@@ -72,7 +72,7 @@ def build_conclusions_frame(results: StudyResults, scenario: str) -> pd.DataFram
 
 def _is_shown(results: StudyResults, row: Row) -> bool:
     outcome = row["outcome"]
-    is_hidden = outcome == COUNTED_WARS or results.manifest.miscounts_allies(outcome)
+    is_hidden = outcome == COUNTED_WARS.name or results.manifest.miscounts_allies(outcome)
     return not is_hidden and results.has_meaning(outcome, row["scenario"], row["scope"])
 
 
