@@ -7,10 +7,11 @@ from typing import Any
 
 from sim.common.schema.events import RunEvent
 from sim.common.utils.messages import Message
+from sim.model.mechanisms.threats import ONLY_THREATS_FORESEEN, UNFORESEEN_REACTIONS
 from sim.policy.base import Policy, copy_for_countries, copy_with_span, get_condition
 from sim.policy.builtin import is_announced
 from sim.scenario.wording.description import describe_change_in_run, find_reacting_policies
-from sim.scenario.wording.reaction_phrases import describe_foresight, label_reaction, name_reaction
+from sim.scenario.wording.reaction_phrases import label_reaction, name_reaction
 from sim.scenario.wording.timeline import PolicyChange
 
 
@@ -59,4 +60,5 @@ def list_reaction_notes(resolved: Mapping[str, Any], events: Sequence[RunEvent])
         if index not in started and (condition := get_condition(policy)):
             outcome = "announced, and not carried out" if is_announced(policy) else "does not start"
             sentences.append(f"{label_reaction(name_reaction(policy), *condition)}: {outcome} in this run.")
-    return [*sentences, describe_foresight(any(map(is_announced, policies.values())))]
+    omission = ONLY_THREATS_FORESEEN if any(map(is_announced, policies.values())) else UNFORESEEN_REACTIONS
+    return [*sentences, Message(omission.sentence)]

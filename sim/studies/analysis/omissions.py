@@ -4,16 +4,8 @@ from __future__ import annotations
 
 from sim.common.schema.outcomes.resolver import ScopedOutcome
 from sim.common.utils.formatting import add_article_to_country_name
+from sim.model.mechanisms.economy import GIVEN_COLUMNS
 from sim.studies.analysis.results import StudyResults
-
-_GIVEN_COLUMNS = {
-    "gdp": "GDP before losses. For losses from trade and war, see economic_loss",
-    "hub_gdp": "the GDP of {hub}",
-    "challenger_gdp": "the GDP of {challenger}",
-    "hub_capability": "the forces of {hub}",
-    "challenger_capability": "the forces of {challenger}",
-}
-"""The columns that follow their own inputs, and respond to nothing else."""
 
 
 def describe_omission(results: StudyResults, selected: ScopedOutcome, *, is_identical: bool = False) -> str:
@@ -24,8 +16,6 @@ def describe_omission(results: StudyResults, selected: ScopedOutcome, *, is_iden
         places = add_article_to_country_name(selected.scope_name) if is_one else "any of these countries"
         return f"Not modelled: an invasion of {places}."
     # Up to an earlier year, a change to the column's own inputs may not have begun.
-    if is_identical and outcome.column in _GIVEN_COLUMNS and outcome.formula is None and outcome.until is None:
-        return results.insert_power_names(
-            f"Not modelled: an effect of this change on {_GIVEN_COLUMNS[outcome.column]}."
-        )
+    if is_identical and outcome.column in GIVEN_COLUMNS and outcome.formula is None and outcome.until is None:
+        return results.insert_power_names(GIVEN_COLUMNS[outcome.column].sentence)
     return ""

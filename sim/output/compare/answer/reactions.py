@@ -7,8 +7,9 @@ from collections.abc import Iterator, Sequence
 from sim.common.schema.stored_policies import is_stored_as_announced
 from sim.common.utils.messages import Message, translatable
 from sim.common.utils.statistics import MIN_RUNS_FOR_SHARE
+from sim.model.mechanisms.threats import ONLY_THREATS_FORESEEN, UNFORESEEN_REACTIONS
 from sim.output.compare.answer.shares import format_share_of_runs
-from sim.scenario.wording.reaction_phrases import describe_foresight, label_reaction
+from sim.scenario.wording.reaction_phrases import label_reaction
 from sim.studies.analysis.results import Row, StudyResults
 
 _STARTS = translatable(
@@ -76,7 +77,8 @@ def _find_announced_policies(results: StudyResults, scenario: str) -> list[int]:
 
 def _describe_foresight(results: StudyResults, scenarios: Sequence[str]) -> str:
     has_announced_policy = any(_find_announced_policies(results, scenario) for scenario in scenarios)
-    return describe_foresight(has_announced_policy or _varies_announcements(results))
+    omission = ONLY_THREATS_FORESEEN if has_announced_policy or _varies_announcements(results) else UNFORESEEN_REACTIONS
+    return Message(omission.sentence)
 
 
 def _iter_lines(results: StudyResults, scenario: str) -> Iterator[str]:

@@ -10,6 +10,7 @@ from sim.common.schema.outcomes.builtin import CONQUERED_AT_END
 from sim.common.schema.tables import HUB_COMES, HUB_STAYS_OUT
 from sim.common.utils.formatting import format_percent
 from sim.common.utils.messages import Message, capitalize_first, join_list, make_sentence, translatable
+from sim.model.mechanisms.blockade import BLOCKADE_AS_CRISIS, UNDECIDED_BLOCKADE
 from sim.output.compare.answer.parts import ScriptedWar
 from sim.output.compare.answer.shares import format_share, format_share_of_runs
 from sim.output.shared.phrases import format_country_name, get_great_power_names, is_significant_row, round_half_up
@@ -48,9 +49,9 @@ def list_blockade_caveats(results: StudyResults, scenarios: Iterable[str]) -> li
     for scenario in scenarios:
         blockaded, others = classify_blockaded_places(results.manifest.scenarios[scenario])
         if blockaded:
-            caveats.append(Message("The model does not decide who prevails in a blockade."))
+            caveats.append(Message(UNDECIDED_BLOCKADE.sentence))
         if others:
-            caveats.append(Message("Around {places}, a blockade is only a serious crisis.", places=join_list(others)))
+            caveats.append(Message(BLOCKADE_AS_CRISIS.sentence, places=join_list(others)))
     return list(dict.fromkeys(caveats))
 
 

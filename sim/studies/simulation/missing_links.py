@@ -1,6 +1,6 @@
 """Name the links that a reader may expect of a comparison's changes, and that the model does not have.
 
-This reads levers and parameters, so it holds for custom policies. `tests/invariants/test_links.py` checks the table.
+This reads levers and parameters, so it holds for custom policies.
 """
 
 from __future__ import annotations
@@ -11,34 +11,12 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 
+from sim.model.links import CHANNELS, LINKS
 from sim.policy.base import get_condition
 from sim.policy.levers import COUNTRY_LEVERS, LEVER_SHAPES, Levers
 from sim.scenario.comparison.differences import compare_settings
 from sim.scenario.context import ScenarioContext
 from sim.scenario.models import Scenario
-
-CHANNELS = ("trust", "others_trust", "provocation")
-"""Trust in the hub where a change applies, the trust of the other countries, and the challenger's anger."""
-
-# An input acts on a channel (+), does not although a reader may expect it to (0), or has nothing to do with it (.).
-# The hub's output sets its strength, which is a signal for trust.
-_TABLE = {
-    "+++": "war crisis blockade hub_response conquered broken_promise treaty_status posture_status hub_output "
-    "troops hub_troops",
-    "++0": "commitment hub.defence_effort hub.theatre_share challenger_tariff",
-    "++.": "administration",
-    "+0.": "trust_shock trust_push",
-    "+..": "hub_trust tariff access waiver exemption sector_tariff sector_waiver sector_share hub_institution",
-    "+.+": "guarantee treaty pact_with_hub",
-    "+.0": "arms",
-    "0..": "burden_target hub_democracy",
-    "..0": "effort defence_effort nuclear_armed",
-    "..+": "pact_invited pact_open posture signature only_if government government_fixed new_government "
-    "government_orientation government_spread government_turnover dispute assertiveness coercion inducement embargo "
-    "export_controls challenger_access challenger_output reassurance dialogue offers tie_gain",
-    "...": "base_veto",
-}
-LINKS = {name: cells for cells, names in _TABLE.items() for name in names.split()}
 
 
 def find_missing_links(
