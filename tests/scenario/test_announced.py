@@ -11,6 +11,7 @@ import yaml
 import sim
 from sim.common.schema.stored_policies import ANNOUNCEABLE_TYPES
 from sim.errors import InputError
+from sim.model.mechanisms.threats import ONLY_THREATS_FORESEEN
 from sim.output.compare.answer.reactions import describe_all_reactions, describe_reactions
 from sim.policy.builtin import BUILTIN_TYPES, get_policy_type_name
 from sim.scenario.ineffective import find_ineffective_settings
@@ -18,7 +19,7 @@ from sim.scenario.loader import load_scenario
 from sim.scenario.wording.description import get_or_generate_scenario_texts
 
 BOYCOTT = "{id: boycott, type: embargo, share: 100%, when: member, announced: true}"
-NOTE = "Countries may believe announced threats only in part, and foresee nothing else."
+NOTE = ONLY_THREATS_FORESEEN.sentence
 SHORT: dict[str, Any] = {"until": 2029, "workers": 1, "replicates": 10}
 
 

@@ -10,6 +10,7 @@ import pytest
 from figure_values import read_words
 
 import sim
+from sim.model.mechanisms.blockade import BLOCKADE_AS_CRISIS, UNDECIDED_BLOCKADE
 from sim.output.compare.answer.build import build_summary
 from sim.output.compare.answer.futures import find_futures
 
@@ -17,7 +18,7 @@ pytestmark = pytest.mark.slow
 
 RUNS = 80
 OPTIONS = {"replicates": RUNS, "until": 2031, "workers": 1}
-LIMIT = "The model does not decide who prevails in a blockade."
+LIMIT = UNDECIDED_BLOCKADE.sentence
 
 
 def blockade(**terms: Any) -> dict[str, Any]:
@@ -72,5 +73,5 @@ def test_user_is_told_where_a_blockade_is_only_a_serious_crisis(caplog: pytest.L
     study = sim.compare("status_quo", scenario, replicates=4, until=2030, workers=1)
     assert "a blockade around the South China Sea only a serious crisis" in caplog.text
     caveats = build_summary(study.material).caveats
-    assert "Around the South China Sea, a blockade is only a serious crisis." in caveats
+    assert BLOCKADE_AS_CRISIS.sentence.format(places="the South China Sea") in caveats
     assert LIMIT not in caveats
