@@ -12,7 +12,7 @@ if TYPE_CHECKING:
     from rich.console import Console, RenderableType
 
     from sim.common.utils.page import Block
-    from sim.studies.analysis.results import StudyResults
+    from sim.output.compare.answer.study import StudyAnswer
 
 TEXT_WIDTH = 80
 _NOTEBOOK_DPI = 100
@@ -30,24 +30,21 @@ def render_rich_as_html(view: RenderableType) -> str:
     return _print_to_recording_console(view).export_html(inline_styles=True, code_format=_HTML_TEMPLATE)
 
 
-def render_summary_as_html(results: StudyResults, scenario: str) -> str:
+def render_summary_as_html(answer: StudyAnswer, scenario: str) -> str:
     """Render a scenario's summary as a heading, paragraphs and a table."""
     from sim.output.compare.answer.blocks import list_summary_blocks
-    from sim.output.compare.answer.build import build_summary
 
-    summary = build_summary(results, scenario)
-    return _render_blocks_as_html(summary.heading, list_summary_blocks(summary))
+    summary = answer.summarise(scenario)
+    changes = answer.context_after_sentences.list_opening(names_what_if=True)
+    return _render_blocks_as_html(summary.heading, list_summary_blocks(summary, changes))
 
 
-def render_split_as_html(results: StudyResults) -> str:
+def render_split_as_html(answer: StudyAnswer) -> str:
     """Render why a comparison came out as it did: the finding, paragraphs and tables."""
-    from sim.output.compare.answer.context import build_context
     from sim.output.explain.effect_parts import EffectPage
 
-    page = EffectPage(results)
-    return _render_blocks_as_html(
-        f"{page.state_finding()}.", page.build_blocks(build_context(page.results).list_changes())
-    )
+    page = EffectPage(answer.results)
+    return _render_blocks_as_html(f"{page.state_finding()}.", page.build_blocks(answer.context.list_changes()))
 
 
 def _render_blocks_as_html(heading: str, blocks: Iterable[Block]) -> str:

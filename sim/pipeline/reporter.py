@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, Protocol
 
 if TYPE_CHECKING:
     from sim.common.storage.studies import StoredStudy
+    from sim.output.compare.answer.study import StudyAnswer
     from sim.studies.analysis.results import StudyResults
 
 
@@ -54,7 +55,7 @@ class ProgressReporter(Protocol):
         """Show the headline from in-memory results, before anything is saved. Not called for very large studies."""
         return
 
-    def show_results(self, results: StudyResults, *, is_complete: bool) -> None:
+    def show_results(self, answer: StudyAnswer, *, is_complete: bool) -> None:
         """Show the results saved so far. Called only if `shows_results` is set."""
         return
 

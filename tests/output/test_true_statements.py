@@ -12,6 +12,7 @@ from matplotlib.text import Text
 import sim
 from sim.output.compare.answer.build import build_summary
 from sim.output.compare.answer.focus import scope_outcome
+from sim.output.compare.answer.study import StudyAnswer
 from sim.output.compare.answer.subjects import find_usual_posture, state_levels
 from sim.output.compare.answer.title import find_conquests, find_new_conquests
 from sim.output.details import build_details_page
@@ -82,7 +83,7 @@ def test_verdict_follows_the_effect_and_not_the_rounding_of_levels(tweak, before
 def test_tweak_leaves_drawn_values_to_the_details(tweak):
     assert "Trust in the US" in read(tweak)
     assert "normally drawn" not in read(tweak)
-    assert "normally drawn" in str(build_details_page(tweak.material))
+    assert "normally drawn" in str(build_details_page(StudyAnswer(tweak.material)))
 
 
 def test_tie_of_postures_does_not_depend_on_the_order_of_a_table(tweak):

@@ -186,5 +186,5 @@ class Explanation(Study):
 
     def _repr_html_(self) -> str:
         if "effect_parts" in self.tables:
-            return render_split_as_html(self.material)
+            return render_split_as_html(self._answer)
         return render_rich_as_html(self._build_view())

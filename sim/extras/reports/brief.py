@@ -28,7 +28,7 @@ from sim.extras.reports.opening import Opening, build_opening, build_page_css, r
 from sim.extras.reports.public_command import format_public_command
 from sim.extras.reports.question import compose_comparison_question
 from sim.extras.reports.templating import REPORT_PACKAGE, render_template
-from sim.output.compare.answer.context import build_context
+from sim.output.compare.answer.study import StudyAnswer
 from sim.output.compare.details.options import find_selected_options
 from sim.output.plotting.figures.comparisons.votes import group_pact_votes_by_scenario
 from sim.output.ranking.ranking import tabulate_ranking_in_full
@@ -79,7 +79,7 @@ class ComparisonBrief:
             return self.opening.proposal
         results = self.material
         outlines = [_outline_scenario(results, scenario) for scenario in results.scenarios]
-        return [*outlines, *build_context(results, after_sentences=True).state_changes()]
+        return [*outlines, *self.opening.source.context_after_sentences.state_changes()]
 
     @property
     def answer(self) -> Sequence[str]:
@@ -114,13 +114,13 @@ class ComparisonBrief:
 
         buffer = io.BytesIO()
         with use_figure_style():
-            figure = next(iter(draw_figure_by_name(self.shown, self.material).values()))
+            figure = next(iter(draw_figure_by_name(self.shown, self.opening.source).values()))
             figure.savefig(buffer, format="png")
         return buffer.getvalue()
 
     def chart(self) -> Markup:
         """Return the chart as HTML."""
-        return render_lead_figure(self.material, self.shown, "lead")
+        return render_lead_figure(self.opening.source, self.shown, "lead")
 
     def markdown(self, picture: str = "") -> str:
         """Return the brief as Markdown. `picture` is the file name of the chart, if it should be included."""
@@ -146,7 +146,7 @@ class ComparisonBrief:
 
     def html(self) -> str:
         """Return the brief as a self-contained HTML page."""
-        opening = render_opening(self.material, replace(self.opening, proposal=self.proposal), [self.opening.outcomes])
+        opening = render_opening(replace(self.opening, proposal=self.proposal), [self.opening.outcomes])
         style = build_page_css("brief.css")
         return render_template(REPORT_PACKAGE, "brief.html.j2", brief=self, opening=opening, style=style)
 
@@ -178,12 +178,13 @@ def build_brief_from_study(study: StoredStudy) -> ComparisonBrief:
     if manifest.kind != "compare":
         message = f"is a study of kind '{manifest.kind}', but a brief needs a comparison; run pactsim compare first"
         raise InputError.at(manifest.study, message)
-    return build_brief(analyse_stored_worlds(study))
+    return build_brief(StudyAnswer(analyse_stored_worlds(study)))
 
 
-def build_brief(results: StudyResults) -> ComparisonBrief:
+def build_brief(answer: StudyAnswer) -> ComparisonBrief:
     """Build the brief of a comparison."""
-    opening = build_opening(results)
+    results = answer.results
+    opening = build_opening(answer)
     parts = {REVERSAL_HEADING: [opening.reversal]} if opening.reversal else {}
     parts["Limitations"] = _list_model_limitations(results)
     question = compose_comparison_question(results)

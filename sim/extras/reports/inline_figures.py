@@ -20,6 +20,7 @@ from sim.common.schema.registry import get_figure_spec, get_table_schema
 from sim.common.utils.formatting import format_with_thousands_separator, format_year
 from sim.common.utils.text_table import TextTable
 from sim.extras.reports.markup import render_collapsible_section, render_html_table
+from sim.output.compare.answer.study import StudyAnswer
 from sim.output.plotting.captioned_figure import SOURCE_ID, SUBTITLE_ID, TITLE_ID
 from sim.output.plotting.renderer import draw_figure_by_name
 from sim.output.plotting.style import FIXED_COLOUR_ID, SCENARIO_COLOURS, darken_for_text, use_figure_style
@@ -58,13 +59,13 @@ class HtmlFigureRenderer:
     def __init__(self) -> None:
         self._ids: set[str] = set()
 
-    def render(self, results: StudyResults, names: Iterable[str]) -> Markup:
+    def render(self, answer: StudyAnswer, names: Iterable[str]) -> Markup:
         """Draw registered figures and return their HTML."""
         rendered = []
         with use_figure_style():
             for name in names:
-                for stem, figure in draw_figure_by_name(name, results).items():
-                    rendered.append(_render_captioned_figure(results, name, figure, self._reserve_id(stem)))
+                for stem, figure in draw_figure_by_name(name, answer).items():
+                    rendered.append(_render_captioned_figure(answer.results, name, figure, self._reserve_id(stem)))
         return Markup().join(rendered)
 
     def _reserve_id(self, stem: str) -> str:
@@ -79,13 +80,13 @@ class HtmlFigureRenderer:
         return figure_id
 
 
-def render_lead_figure(results: StudyResults, name: str, figure_id: str, caption: str = "") -> Markup:
+def render_lead_figure(answer: StudyAnswer, name: str, figure_id: str, caption: str = "") -> Markup:
     """Render the figure that opens a page. The page has its finding and its numbers, so it needs no title or table.
 
     A `caption` replaces the figure's subtitle.
     """
     with use_figure_style():
-        figure = next(iter(draw_figure_by_name(name, results).values()), None)
+        figure = next(iter(draw_figure_by_name(name, answer).values()), None)
         if figure is None:
             return Markup()
         captions = _lift_captions(figure)

@@ -11,6 +11,7 @@ from sim.common.storage.layout import MANIFEST_FILE
 from sim.common.storage.studies import StoredStudy, mark_study_as_latest, open_study
 from sim.common.utils.hashing import hash_file_content
 from sim.errors import InputError
+from sim.output.compare.answer.study import StudyAnswer
 from sim.pipeline.question import Answer, AnswerBasis, QuestionSession
 from sim.pipeline.saved.skipped_tables import add_skipped_tables
 from sim.pipeline.stages.simulate import build_simulation_manifest, count_requested_worlds
@@ -66,7 +67,7 @@ def show_saved_study(session: QuestionSession, study: StoredStudy, *, is_brief: 
     with session.progress_bar(1, "reading the saved study") as bar:
         if not is_brief:
             add_skipped_tables(study, bar.set_stage)
-        session.reporter.show_results(load_stored_study_results(study), is_complete=True)
+        session.reporter.show_results(StudyAnswer(load_stored_study_results(study)), is_complete=True)
         session.reporter.show_study(study)
     manifest = study.manifest
     data = {

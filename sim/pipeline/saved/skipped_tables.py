@@ -21,6 +21,7 @@ from sim.common.utils.hashing import hash_file_content
 from sim.common.utils.model_fingerprint import MODEL_FINGERPRINT
 from sim.errors import RunFailed, log_warning
 from sim.evidence.loader import load_evidence
+from sim.output.compare.answer.study import StudyAnswer
 from sim.pipeline.answer import StageCallback
 from sim.pipeline.saved.rerun import restore_scenario_from_manifest
 from sim.pipeline.stages.pact_reruns import PactReruns
@@ -96,8 +97,8 @@ def _save_in_study(folder: Path, tables: Mapping[str, TableData]) -> None:
         manifest = extension.study.manifest
         summary = folder / SUMMARY_FILE
         if summary.is_file() and hash_file_content(summary.read_bytes()) == manifest.generated_files.get(SUMMARY_FILE):
-            results = load_stored_study_results(extension.study)
-            write_summary_markdown(extension.staging_dir, results, _list_saved_figures(folder, manifest))
+            answer = StudyAnswer(load_stored_study_results(extension.study))
+            write_summary_markdown(extension.staging_dir, answer, _list_saved_figures(folder, manifest))
 
 
 def _list_saved_figures(folder: Path, manifest: Manifest) -> list[Path]:

@@ -84,9 +84,8 @@ def test_arrows_and_minus_signs_survive_an_ascii_terminal(run_cli_subprocess: Ru
 
 @pytest.mark.slow
 def test_headline_does_not_wait_for_pandas() -> None:
-    program = (
-        "import sys, sim.output.compare.screen.screen; print(*{'pandas', 'pyarrow', 'matplotlib'} & set(sys.modules))"
-    )
+    modules = "sim.output.compare.screen.screen, sim.output.compare.answer.study"
+    program = f"import sys, {modules}; " + "print(*{'pandas', 'pyarrow', 'matplotlib'} & set(sys.modules))"
     assert subprocess.run([sys.executable, "-c", program], capture_output=True, text=True, check=True).stdout == "\n"
 
 

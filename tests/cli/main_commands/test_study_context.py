@@ -7,6 +7,7 @@ from study_folders import load_and_analyse_study
 
 import sim
 from sim.output.compare.answer.context import build_context
+from sim.output.compare.answer.study import StudyAnswer
 from sim.output.plotting.renderer import draw_figure_by_name
 from sim.pipeline.stages.simulate import build_simulation_manifest
 from sim.scenario.comparison.study import load_and_harmonise_scenarios
@@ -33,7 +34,7 @@ def show(run_cli):
 
 def read_saved_views(home, kind, figure_name):
     (folder,) = home.glob(f"results/{kind}-*")
-    figure, *_ = draw_figure_by_name(figure_name, load_and_analyse_study(folder)).values()
+    figure, *_ = draw_figure_by_name(figure_name, StudyAnswer(load_and_analyse_study(folder))).values()
     caption = " ".join(word for text in figure.texts for word in text.get_text().split())
     return [caption, (folder / "summary.md").read_text(encoding="utf-8").replace("\\", "")]
 

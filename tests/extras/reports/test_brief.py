@@ -10,6 +10,7 @@ import pytest
 import sim
 from sim.extras.reports.brief import ComparisonBrief, build_brief
 from sim.extras.reports.countries import tabulate_country
+from sim.output.compare.answer.study import StudyAnswer
 from sim.output.shared.limitations import describe_model_limitations, load_validation_scores
 from sim.output.summary_file import format_study_summary_markdown
 from sim.studies.analysis.results import StudyResults
@@ -44,7 +45,7 @@ def test_printed_brief_is_its_text(brief: ComparisonBrief) -> None:
 
 
 def test_brief_shows_the_summary_in_order(before_after: sim.Comparison) -> None:
-    brief = build_brief(before_after.material)
+    brief = build_brief(StudyAnswer(before_after.material))
     assert brief.question == "Asian NATO: what is the effect of this change?"
     opening = [
         "2027 the United States offers",
@@ -63,7 +64,7 @@ def test_brief_shows_the_summary_in_order(before_after: sim.Comparison) -> None:
 
 def test_brief_describes_a_policy_that_an_override_adds() -> None:
     study = sim.compare("status_quo", sets=["tariff=25"], replicates=3, until=2029)
-    (changes,) = build_brief(study.material).happens
+    (changes,) = build_brief(StudyAnswer(study.material)).happens
     assert changes == "In 2027 the United States sets its tariffs on the region at 25% (5.5\N{EN DASH}15.3% in 2026)."
 
 
@@ -72,7 +73,7 @@ def test_brief_says_what_reverses_a_conclusion(before_after: sim.Comparison) -> 
     reversal = {"verdict": "reverses", "parameter": "parameters.provocation", "side": "below", "turning_point": 0.5}
     reversal |= {"sign": 1, "difference": 1, "ci_low": 0.9, "reversed_share": 0.3, "reversed_difference": -0.2}
     table = results.frame("reversals").query("outcome == 'crises.sum'").assign(**reversal)
-    brief = build_brief(StudyResults(results.manifest, {**results.tables, "reversals": table}))
+    brief = build_brief(StudyAnswer(StudyResults(results.manifest, {**results.tables, "reversals": table})))
     assert "China is provoked” is below about 0.5" in brief.parts["What would change the answer"][0]
 
 
@@ -131,13 +132,13 @@ def test_japans_trust_is_mentioned_only_for_a_present_day_pact(baseline: str, sc
 
 def test_numbers_match_the_tables(before_after: sim.Comparison) -> None:
     before, after = before_after.levels("crises.sum")["mean"][list(before_after.scenarios)]
-    text = build_brief(before_after.material).markdown().replace("\N{MINUS SIGN}", "-")
+    text = build_brief(StudyAnswer(before_after.material)).markdown().replace("\N{MINUS SIGN}", "-")
     (numbers,) = re.findall(r"Crises by 2045 \| ([\d.]+) \| ([\d.]+) \| ([-+\d.]+)", text)
     assert [*map(float, numbers)] == pytest.approx([before, after, after - before], abs=0.051)
 
 
 def test_outcomes_of_the_region_do_not_stand_under_the_heading_of_alignment(before_after: sim.Comparison) -> None:
-    brief = build_brief(before_after.material)
+    brief = build_brief(StudyAnswer(before_after.material))
     assert "Alignment" not in " ".join(brief.opening.outcomes.headers)
     assert "Crises by 2045" in [row[0] for row in brief.opening.outcomes.rows]
     assert len(brief.opening.countries.rows) == len(before_after.material.countries)
@@ -145,11 +146,11 @@ def test_outcomes_of_the_region_do_not_stand_under_the_heading_of_alignment(befo
 
 def test_documents_give_one_measure_of_conquest(before_after: sim.Comparison) -> None:
     results = before_after.material
-    for text in (build_brief(results).markdown(), format_study_summary_markdown(results)):
+    for text in (build_brief(StudyAnswer(results)).markdown(), format_study_summary_markdown(StudyAnswer(results))):
         assert "| Expected conquest of Taiwan by 2045" in text
         assert "Taiwan conquered" not in text
     rows = [row for row in tabulate_country(results, "TWN").rows if "conque" in row[0].lower()]
-    (row,) = [row for row in build_brief(results).opening.outcomes.rows if "Taiwan" in row[0]]
+    (row,) = [row for row in build_brief(StudyAnswer(results)).opening.outcomes.rows if "Taiwan" in row[0]]
     assert rows == [["Expected conquest by 2045, %", *row[1:4]]]
 
 
@@ -164,7 +165,7 @@ def test_brief_outlines_a_long_scenario_and_the_report_describes_it(tmp_path: Pa
 
 
 def test_brief_states_its_change_once(before_after: sim.Comparison) -> None:
-    text = re.sub(r"<[^>]*>", " ", build_brief(before_after.material).html())
+    text = re.sub(r"<[^>]*>", " ", build_brief(StudyAnswer(before_after.material)).html())
     assert text.count("Japan, trust in the US: 0.48 →") == 1
     assert text.count("Changed:") == 1
 
@@ -191,6 +192,6 @@ def test_study_that_is_not_a_comparison_is_rejected() -> None:
 def test_older_comparison_without_a_ranking_shows_postures(comparison: sim.Comparison) -> None:
     results = comparison.material
     tables = {name: table for name, table in results.tables.items() if name != "ranking"}
-    brief = build_brief(StudyResults(results.manifest, tables))
+    brief = build_brief(StudyAnswer(StudyResults(results.manifest, tables)))
     assert brief.shown == "sides"
     assert "<svg" in brief.chart()

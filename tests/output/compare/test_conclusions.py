@@ -11,8 +11,10 @@ import sim
 from sim.common.schema.tables import ALL_RUNS, IF_IMPOSED, WHERE_FORMED
 from sim.extras.web.first_screen import serialize_results
 from sim.output.compare.answer.build import build_summary
+from sim.output.compare.answer.findings import build_findings
 from sim.output.compare.answer.reversal_phrases import Conclusion, find_effect_rows
 from sim.output.compare.answer.reversals import build_reversals
+from sim.output.compare.answer.study import StudyAnswer
 from sim.output.compare.answer.title import choose_country
 from sim.output.compare.details.reversal_tables import tabulate_conclusions
 from sim.output.compare.screen.screen import lay_out_findings
@@ -110,9 +112,9 @@ def test_reversal_appears_in_every_text(pact: sim.Comparison) -> None:
         "fewer crises if “How easily China is provoked” is below about 0.5 (range 0 to 2)."
     )
     assert build_summary(results).reversal_sentence == sentence
-    assert sentence in format_study_summary_markdown(results)
-    assert f"{PROVOCATION}: if below 0.5, fewer crises" in format_study_summary_markdown(results)
-    assert study_to_dict(results)["pact_reversals"] == [REVERSAL]
+    assert sentence in format_study_summary_markdown(StudyAnswer(results))
+    assert f"{PROVOCATION}: if below 0.5, fewer crises" in format_study_summary_markdown(StudyAnswer(results))
+    assert study_to_dict(StudyAnswer(results))["pact_reversals"] == [REVERSAL]
 
 
 def set_all_join(results: StudyResults, reversal: dict[str, Any], margin: float = 0.1) -> StudyResults:
@@ -127,7 +129,8 @@ def set_all_join(results: StudyResults, reversal: dict[str, Any], margin: float 
 
 
 def read_findings(results: StudyResults) -> str:
-    return " ".join(line.text for line in lay_out_findings(results, build_summary(results)))
+    summary = build_summary(results)
+    return " ".join(line.text for line in lay_out_findings(summary, build_findings(results, summary)))
 
 
 def test_screen_summary_and_page_say_what_the_pact_would_change(pact: sim.Comparison) -> None:
@@ -138,7 +141,7 @@ def test_screen_summary_and_page_say_what_the_pact_would_change(pact: sim.Compar
     )
     assert text in read_findings(results)
     assert read_findings(results).count("instead") == 1
-    assert text in format_study_summary_markdown(results).partition("\n## ")[0]
+    assert text in format_study_summary_markdown(StudyAnswer(results)).partition("\n## ")[0]
     assert serialize_results(results, build_summary(results))["allJoin"] == text
 
 

@@ -16,6 +16,7 @@ from scipy import stats
 import sim
 from sim.output.compare.answer.build import build_summary
 from sim.output.compare.answer.futures import find_futures, measure_future
+from sim.output.compare.answer.study import StudyAnswer
 from sim.output.compare.answer.title import choose_country
 from sim.output.details import build_details_page
 from sim.output.plotting.files import save_study_figure
@@ -299,7 +300,7 @@ def test_study_without_yearly_differences_finds_the_same_peaks(passing: sim.Comp
 def test_details_give_the_defenders_chance_at_each_flashpoint(passing: sim.Comparison) -> None:
     table = passing.table("comparison").query("outcome == 'flashpoint_deterrence.mean' and scope == 'taiwan_strait'")
     (expected,) = table.to_dict("records")
-    blocks = [block for section in build_details_page(passing.material) for block in section.blocks]
+    blocks = [block for section in build_details_page(StudyAnswer(passing.material)) for block in section.blocks]
     (shown,) = (block for block in blocks if getattr(block, "headers", [""])[0] == "Flashpoint")
     (levels,) = (row[1] for row in shown.rows if row[0] == "Taiwan Strait")
     before, after = (float(level.removesuffix("%")) for level in levels.split(" to "))

@@ -13,6 +13,7 @@ from figure_values import read_words
 import sim
 from sim.common.storage.studies import open_study
 from sim.extras.reports.brief import build_brief
+from sim.output.compare.answer.study import StudyAnswer
 from sim.output.compare.details.assumptions import describe_key_assumptions
 from sim.output.compare.details.country_tables import tabulate_final_country_alignment, tabulate_final_country_postures
 from sim.output.compare.details.result_tables import tabulate_headline_differences
@@ -62,12 +63,13 @@ def test_ends_match_the_stored_draws_and_runs(pact: sim.Comparison) -> None:
 def test_assumptions_appear_in_every_output(pact: sim.Comparison) -> None:
     results = pact.material
     found = re.search(
-        r"\(readiness\): .{18} is (\d+)% if that is low, and (\d+)% if it is high", build_brief(results).markdown()
+        r"\(readiness\): .{18} is (\d+)% if that is low, and (\d+)% if it is high",
+        build_brief(StudyAnswer(results)).markdown(),
     )
     assert int(found[1]) > int(found[2])  # allies who fight well together anyway need no pact
     assert "readiness" not in str(pact)
-    assert found[0] in str(build_details_page(results))
-    for text in (format_study_summary_markdown(results), str(study_to_dict(results))):
+    assert found[0] in str(build_details_page(StudyAnswer(results)))
+    for text in (format_study_summary_markdown(StudyAnswer(results)), str(study_to_dict(StudyAnswer(results)))):
         assert "parameters.readiness" in text
 
 
@@ -102,9 +104,9 @@ def test_range_is_a_finding_only_if_it_stands_out(pact: sim.Comparison, lead: fl
 def test_study_without_the_table_has_no_section_or_chart(pact: sim.Comparison) -> None:
     tables = {name: table for name, table in pact.material.tables.items() if name != "assumptions"}
     results = replace(pact.material, tables=tables)
-    assert "Key assumptions" not in format_study_summary_markdown(results)
+    assert "Key assumptions" not in format_study_summary_markdown(StudyAnswer(results))
     assert not plot_key_assumptions(results)
-    assert build_brief(results).answer
+    assert build_brief(StudyAnswer(results)).answer
 
 
 def test_run_uses_the_runs_that_are_not_kept() -> None:

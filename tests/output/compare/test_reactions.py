@@ -16,6 +16,7 @@ import sim
 from sim.errors import Interrupted
 from sim.output.compare.answer.build import build_summary
 from sim.output.compare.answer.reactions import describe_all_reactions, describe_reactions
+from sim.output.compare.answer.study import StudyAnswer
 from sim.output.plotting.figures.comparisons.war import plot_war_outcomes
 from sim.output.ranking.ranking import build_ranking_page
 from sim.output.summary_file import format_study_summary_markdown
@@ -161,7 +162,7 @@ def test_ranking_has_the_table_of_a_comparison(study: sim.Comparison, tmp_path: 
     assert ranking.kind == "ranking"
     assert ranking.table("reactions").to_csv() == study.table("reactions").to_csv()
     assert f"Mine: {LINE_2029}" in build_ranking_page(ranking.material)[0].blocks[-1]
-    assert f"Before: {LINE_NEVER}" in format_study_summary_markdown(ranking.material).replace("\\", "")
+    assert f"Before: {LINE_NEVER}" in format_study_summary_markdown(StudyAnswer(ranking.material)).replace("\\", "")
     assert describe_all_reactions(ranking.material, max_lines=2) == [
         f"Before: {LINE_NEVER}",
         "When each policy with a condition starts: see --details.",
@@ -201,7 +202,7 @@ def test_sweep_pools_its_points() -> None:
 def test_summary_has_a_line_for_each_policy_and_one_note(study: sim.Comparison) -> None:
     lines = build_summary(study.material).reactions
     assert lines[1:] == (LINE_2029, f"Baseline: {LINE_NEVER}", NOTE)
-    assert format_study_summary_markdown(study.material).count(NOTE) == 1
+    assert format_study_summary_markdown(StudyAnswer(study.material)).count(NOTE) == 1
     assert LINE_2029 in study.in_short()
 
 

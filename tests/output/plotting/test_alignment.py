@@ -8,6 +8,7 @@ from legible import RenderedFigure
 from study_folders import load_and_analyse_study
 
 import sim
+from sim.output.compare.answer.study import StudyAnswer
 from sim.output.plotting.options import FigureOptions
 from sim.output.plotting.renderer import draw_figure_by_name
 from sim.output.plotting.style import use_figure_style
@@ -22,7 +23,7 @@ def study():
 
 def draw(results):
     with use_figure_style():
-        return draw_figure_by_name("alignment", results)["alignment"]
+        return draw_figure_by_name("alignment", StudyAnswer(results))["alignment"]
 
 
 def assert_is_legible(figure) -> None:
@@ -48,7 +49,7 @@ def test_each_scenario_has_its_own_line(worlds, tmp_path) -> None:
     names = ("status_quo", *(f"variant_{index}" for index in range(5)))
     results = load_and_analyse_study(worlds.write_random_study(tmp_path, names).path)
     with use_figure_style():
-        (figure,) = draw_figure_by_name("alignment", results, FigureOptions(("JPN", "IND"))).values()
+        (figure,) = draw_figure_by_name("alignment", StudyAnswer(results), FigureOptions(("JPN", "IND"))).values()
     assert [len({line.get_color() for line in axes.lines}) for axes in figure.axes] == [6, 6]
     assert_is_legible(figure)
 

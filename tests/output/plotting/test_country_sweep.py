@@ -13,6 +13,7 @@ from matplotlib.figure import Figure
 
 import sim
 from sim.cli.app import run_cli_app
+from sim.output.compare.answer.study import StudyAnswer
 from sim.output.plotting.renderer import draw_figure_by_name
 from sim.output.plotting.style import use_figure_style
 
@@ -92,7 +93,7 @@ def test_sensitivity_figures_draw_the_named_country(tmp_path: Path) -> None:
     # Without a clear effect, the country is still drawn.
     results = study.material
     tables = {**results.tables, "effects": results.frame("effects").assign(clear=False)}
-    (figure,) = draw_figure_by_name("tornado", replace(results, tables=tables)).values()
+    (figure,) = draw_figure_by_name("tornado", StudyAnswer(replace(results, tables=tables))).values()
     assert "(Vietnam)" in read_text(figure)
 
 

@@ -13,6 +13,7 @@ from matplotlib.text import Text
 from other_terms import compute_other_terms
 
 import sim
+from sim.output.compare.answer.study import StudyAnswer
 from sim.output.plotting.renderer import draw_figure_by_name
 from sim.output.plotting.style import use_figure_style
 
@@ -34,7 +35,7 @@ def draw(study, **tables):
     """Draw the overview with some tables replaced, or removed if they are None."""
     merged = {name: table for name, table in {**study.material.tables, **tables}.items() if table is not None}
     with use_figure_style():
-        return draw_figure_by_name("overview", replace(study.material, tables=merged))["overview"]
+        return draw_figure_by_name("overview", StudyAnswer(replace(study.material, tables=merged)))["overview"]
 
 
 def list_texts(artist) -> list[str]:

@@ -9,6 +9,7 @@ from legible import RenderedFigure
 from matplotlib.colors import to_hex
 
 import sim
+from sim.output.compare.answer.study import StudyAnswer
 from sim.output.plotting.charts import spread_labels
 from sim.output.plotting.renderer import draw_figure_by_name
 from sim.output.plotting.style import use_figure_style
@@ -53,7 +54,7 @@ def test_unclear_and_tiny_effects_have_no_colour_and_no_number(pact) -> None:
         rows = (table["outcome"] == "alignment.end") & (table["scope"] == code)
         table.loc[rows, ["difference", "ci_low", "ci_high"]] = (move, move - error, move + error)
     results = replace(pact.material, tables={**pact.material.tables, "comparison": table})
-    axes = draw_figure_by_name("paths", results)["paths"].axes[1]
+    axes = draw_figure_by_name("paths", StudyAnswer(results))["paths"].axes[1]
     colours = {name: to_hex(line.get_color()) for name, line in read_lines(axes).items()}
     assert (colours.pop("Australia"), colours.pop("Vietnam")) == ("#d55e00", "#0072b2")
     assert len(set(colours.values())) == 1

@@ -7,7 +7,7 @@ from functools import partial
 
 from sim.common.utils.formatting import format_count
 from sim.common.utils.page import Block, Section
-from sim.output.compare.answer.context import build_context
+from sim.output.compare.answer.context import StudyContext
 from sim.output.shared.holds import describe_study_holds
 from sim.output.shared.terminal_layout import format_compact_table
 from sim.scenario.comparison.calibration_mode import describe_calibration_modes, describe_replaced_ranges
@@ -15,10 +15,9 @@ from sim.scenario.wording.setting_labels import label_path
 from sim.studies.analysis.results import StudyResults
 
 
-def build_changes_section(results: StudyResults, screen: Sequence[str]) -> Section:
+def build_changes_section(context: StudyContext, screen: Sequence[str]) -> Section:
     """List every change and how it is treated, except what the lines of the screen have said."""
-    manifest = results.manifest
-    context = build_context(results)
+    manifest = context.results.manifest
     changes = context.list_policies() + context.list_details() + describe_study_holds(manifest)
     changes += describe_calibration_modes(manifest.modes, partial(label_path, manifest))
     changes += describe_replaced_ranges(manifest.replaced_ranges, partial(label_path, manifest))

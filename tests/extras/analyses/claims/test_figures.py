@@ -13,6 +13,7 @@ from study_folders import load_and_analyse_study
 
 import sim
 from sim.extras.analyses.claims.figures import VERDICT_STYLES
+from sim.output.compare.answer.study import StudyAnswer
 from sim.output.plotting.renderer import draw_figure_by_name
 from sim.output.plotting.style import use_figure_style
 
@@ -24,11 +25,11 @@ def test_figure_groups_and_counts_claims_by_verdict(tmp_path: Path) -> None:
     board = results.tables["scoreboard"]
     verdicts = board[board["deciding"]].set_index("claim")["verdict"].to_dict()
     with use_figure_style():
-        (figure,) = draw_figure_by_name("scoreboard", results).values()
+        (figure,) = draw_figure_by_name("scoreboard", StudyAnswer(results)).values()
         legibility = RenderedFigure(figure)
         repeated = pd.concat([board.assign(claim=f"C{k:03}") for k in range(30)])
         crowded_results = replace(results, tables={**results.tables, "scoreboard": repeated})
-        (crowded,) = draw_figure_by_name("scoreboard", crowded_results).values()
+        (crowded,) = draw_figure_by_name("scoreboard", StudyAnswer(crowded_results)).values()
         crowded_legibility = RenderedFigure(crowded)
     assert legibility.cut_off == legibility.covered == []
     assert crowded_legibility.cut_off == crowded_legibility.covered == []

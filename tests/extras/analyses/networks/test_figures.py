@@ -11,6 +11,7 @@ from study_folders import load_and_analyse_study
 
 import sim
 from sim.extras.analyses.networks.ring_chart import compute_network_node_radii, place_actors_on_arc
+from sim.output.compare.answer.study import StudyAnswer
 from sim.output.plotting.renderer import draw_figure_by_name
 from sim.output.plotting.style import use_figure_style
 
@@ -35,7 +36,9 @@ def test_figure_labels_every_actor(tmp_path: Path, kind: str, count: int) -> Non
     inputs = {"landscape": ("actors", "propensities"), "balance": ("ties",), "stability": ("actors", "ties")}[kind]
     study = sim.ask(kind, *(tmp_path / f"{name}.csv" for name in inputs))
     with use_figure_style():
-        (figure,) = draw_figure_by_name(kind, load_and_analyse_study(study.to_folder(tmp_path, figures=False))).values()
+        (figure,) = draw_figure_by_name(
+            kind, StudyAnswer(load_and_analyse_study(study.to_folder(tmp_path, figures=False)))
+        ).values()
     axes = figure.axes[-1]
     assert set(names) <= {text.get_text() for text in (*axes.texts, *axes.get_xticklabels())}
 

@@ -16,6 +16,7 @@ from study_folders import load_and_analyse_study
 
 from sim.common.schema.registry import default_figure_names
 from sim.common.utils.formatting import MINUS, PERCENT
+from sim.output.compare.answer.study import StudyAnswer
 from sim.output.plotting.renderer import draw_figure_by_name, render_figure_to_folder
 from sim.output.plotting.style import GAIN_COLOUR, LOSS_COLOUR, MUTED_COLOUR, use_figure_style
 
@@ -57,8 +58,8 @@ def draw_scorecard(small: ModuleType, root: Path, rows: list[dict[str, Any]]) ->
         small.write_small_study(root, {"scorecard": pd.DataFrame(rows)}, kind="validate").path
     )
     with use_figure_style():
-        (figure,) = draw_figure_by_name("validation", results).values()
-        files = render_figure_to_folder(root, "validation", results)
+        (figure,) = draw_figure_by_name("validation", StudyAnswer(results)).values()
+        files = render_figure_to_folder(root, "validation", StudyAnswer(results))
     assert [file.suffix for file in files] == [".png", ".svg"]
     return figure
 
@@ -92,7 +93,8 @@ def test_labels_are_not_cut_off_or_overlapping(small: ModuleType, tmp_path: Path
 def test_no_figure_without_a_scorecard(small: ModuleType, tmp_path: Path) -> None:
     assert (
         draw_figure_by_name(
-            "validation", load_and_analyse_study(small.write_small_study(tmp_path, small.make_frames()).path)
+            "validation",
+            StudyAnswer(load_and_analyse_study(small.write_small_study(tmp_path, small.make_frames()).path)),
         )
         == {}
     )
@@ -105,7 +107,7 @@ def test_calibration_figure_writes_each_range(small: ModuleType, tmp_path: Path)
     row |= {"posterior_low": 1.23, "posterior_median": 3.56, "posterior_high": 8.41}
     study = small.write_small_study(tmp_path, {"coefficients": pd.DataFrame([row])}, kind="calibrate")
     with use_figure_style():
-        (figure,) = draw_figure_by_name("posterior", load_and_analyse_study(study.path)).values()
+        (figure,) = draw_figure_by_name("posterior", StudyAnswer(load_and_analyse_study(study.path))).values()
     heights = {text.get_text(): text.get_position()[1] for text in figure.axes[0].texts}
     assert "How much costs count" in heights
     assert heights["values tried"] == heights["10 (1 to 19)"]

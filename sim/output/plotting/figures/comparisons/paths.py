@@ -14,8 +14,8 @@ from matplotlib.transforms import ScaledTranslation
 from sim.common.schema.tables import CONQUERED
 from sim.common.utils.formatting import MINUS, SMALLEST_MOVE, format_fixed_decimals, format_year, truncate_text
 from sim.output.compare.answer.build import warn_of_few_runs
-from sim.output.compare.answer.context import build_context
 from sim.output.compare.answer.moves import MIN_RELIABLE_RUNS, describe_moves
+from sim.output.compare.answer.study import StudyAnswer
 from sim.output.plotting.charts import EDGE_COORDS, FigureLayout, add_text_annotation, format_year_axis, spread_labels
 from sim.output.plotting.colours import POSTURE_COLOURS
 from sim.output.plotting.differences import choose_direction_colour, format_signed_tick
@@ -58,16 +58,17 @@ _EFFECT_WIDTH = 0.55
 _HEADING_AND_AXIS_HEIGHT = 0.6
 
 
-def plot_country_paths(results: StudyResults, *, countries: Sequence[str] = ()) -> dict[str, Figure]:
+def plot_country_paths(answer: StudyAnswer, *, countries: Sequence[str] = ()) -> dict[str, Figure]:
     """Draw a labelled line for each country, or for those with the given codes. Only clear effects have colour."""
+    results = answer.results
     if explain_missing_paths(results):
         return {}
     paths = read_yearly_paths(results, ALIGNMENT)
     codes = [code for code in countries or choose_most_changed_scopes(paths) if code in paths]
     if not codes:
         return {}
-    panels = list(iter_paths_panels(results, ALIGNMENT))
-    notes = _write_notes(results, panels, codes)
+    panels = list(iter_paths_panels(answer, ALIGNMENT))
+    notes = _write_notes(answer, panels, codes)
     if not countries and len(codes) < len(paths):
         notes += f" The {len(codes)} of {len(paths)} countries that move most are shown."
 
@@ -75,7 +76,7 @@ def plot_country_paths(results: StudyResults, *, countries: Sequence[str] = ()) 
     n_columns = math.ceil(len(panels) / n_rows)
     captions = [_write_caption(panel, codes) for panel in panels]
     n_caption_lines = max(len(caption.splitlines()) for caption in captions)
-    paragraphs = [[sentence] for sentence in describe_simulation(results)]
+    paragraphs = [[sentence] for sentence in describe_simulation(answer)]
     n_slots = max(_MIN_LABEL_SLOTS, 1.8 * len(codes))
     layout = FigureLayout(
         title=_state_moves(results, panels, codes) or f"Where countries stand, {format_study_period(results)}",
@@ -113,7 +114,8 @@ def _state_moves(results: StudyResults, panels: Sequence[PathsPanel], codes: Seq
     return f"In {results.last_year}, {describe_moves(results, moves, with_levels=False)}" if moves else ""
 
 
-def _write_notes(results: StudyResults, panels: Sequence[PathsPanel], codes: Sequence[str]) -> str:
+def _write_notes(answer: StudyAnswer, panels: Sequence[PathsPanel], codes: Sequence[str]) -> str:
+    results = answer.results
     notes = "Means of runs, not a forecast."
     baseline = f"“{panels[0].heading}”"
     year = results.last_year
@@ -124,7 +126,7 @@ def _write_notes(results: StudyResults, panels: Sequence[PathsPanel], codes: Seq
             notes += f" Colours: clear effects in {year} if all join, against no pact."
     elif results.is_comparison and results.world_count >= MIN_RELIABLE_RUNS:
         notes += f" In {year}, no country shown clearly differs from {baseline} by {SMALLEST_MOVE} or more."
-    return " ".join([notes, *build_context(results).list_caveats(), *warn_of_few_runs(results)])
+    return " ".join([notes, *answer.context.list_caveats(), *warn_of_few_runs(results)])
 
 
 def _write_caption(panel: PathsPanel, codes: Sequence[str]) -> str:

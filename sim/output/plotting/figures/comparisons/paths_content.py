@@ -9,10 +9,10 @@ import pandas as pd
 
 from sim.common.schema.outcomes import ALL
 from sim.common.schema.tables import ALL_RUNS, IF_IMPOSED
-from sim.output.compare.answer.build import build_summary
 from sim.output.compare.answer.moves import MIN_RELIABLE_RUNS
 from sim.output.compare.answer.parts import Change, ScenarioSummary
 from sim.output.compare.answer.shares import format_share_of_runs
+from sim.output.compare.answer.study import StudyAnswer
 from sim.output.compare.answer.title import find_moves, find_new_conquests
 from sim.output.plotting.quantities import YearlyQuantity
 from sim.output.shared.changes import is_before_after
@@ -51,8 +51,9 @@ class PathsPanel:
     moves: dict[str, Change] = field(default_factory=dict)
 
 
-def iter_paths_panels(results: StudyResults, quantity: YearlyQuantity) -> Iterator[PathsPanel]:
+def iter_paths_panels(answer: StudyAnswer, quantity: YearlyQuantity) -> Iterator[PathsPanel]:
     """Yield a panel for each scenario, and a second one if it offers a pact that the baseline lacks."""
+    results = answer.results
     for scenario, starts in _find_policy_starts(results).items():
         is_after = is_before_after(results) and scenario != results.scenarios[0]
         name = "After the change" if is_after else results.scenario_title(scenario, _MAX_HEADING_LENGTH)
@@ -63,7 +64,7 @@ def iter_paths_panels(results: StudyResults, quantity: YearlyQuantity) -> Iterat
         if scenario not in list_scenarios_needing_own_answer(results):
             yield panel
             continue
-        summary = build_summary(results, scenario)
+        summary = answer.summarise(scenario)
         if chance and summary.pact and summary.pact.change and not summary.pact.change.is_clear:
             panel = replace(panel, caption=[*chance, "That is no clear change."])
         yield _add_effects(panel, results, summary, ALL_RUNS)

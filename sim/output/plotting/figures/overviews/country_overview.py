@@ -7,16 +7,14 @@ from dataclasses import replace
 from matplotlib.figure import Figure
 
 from sim.output.compare.answer.build import warn_of_few_runs
-from sim.output.compare.answer.context import build_context
 from sim.output.compare.answer.focus import find_selected_country
-from sim.output.compare.answer.parts import ScenarioSummary
+from sim.output.compare.answer.study import StudyAnswer
 from sim.output.plotting.figures.comparisons.yearly import read_mean_paths
 from sim.output.plotting.figures.level_panels import LevelPanel, choose_styles_with_baseline, draw_level_panels
 from sim.output.plotting.figures.overviews.overview_subtitle import describe_simulation, name_compared_scenarios
 from sim.output.plotting.panel_grid import build_year_axis
 from sim.output.plotting.quantities import find_yearly_quantity
 from sim.output.shared.figure_titles import name_scenario
-from sim.studies.analysis.results import StudyResults
 
 _PANEL_TITLES = {
     "alignment": "Alignment ({challenger} \N{MINUS SIGN}1, {hub} +1)",
@@ -28,8 +26,9 @@ _PANEL_TITLES = {
 """By the column of the yearly table."""
 
 
-def draw_country_overview(results: StudyResults, summary: ScenarioSummary) -> Figure | None:
+def draw_country_overview(answer: StudyAnswer) -> Figure | None:
     """Draw the subject in a large panel, and the country's other paths below. None unless one country is changed."""
+    results, summary = answer.results, answer.summary
     focus = summary.headline.focus
     if not (summary.baseline and focus and focus.rule == "changed"):
         return None
@@ -45,8 +44,8 @@ def draw_country_overview(results: StudyResults, summary: ScenarioSummary) -> Fi
 
     country = results.manifest.country(focus.country)
     title, *findings = summary.headline.sentences
-    sentences = [*findings, name_compared_scenarios(results), *describe_simulation(results)]
-    sentences += [*build_context(results).state_notes(), *summary.reactions, *summary.caveats]
+    sentences = [*findings, name_compared_scenarios(results), *describe_simulation(answer)]
+    sentences += [*answer.context.state_notes(), *summary.reactions, *summary.caveats]
     names = [name_scenario(results, scenario) for scenario in results.scenarios]
     figure = draw_level_panels(
         results,

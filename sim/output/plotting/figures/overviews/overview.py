@@ -22,12 +22,12 @@ from sim.common.utils.formatting import (
     join_words,
     truncate_text,
 )
-from sim.output.compare.answer.build import build_summary, has_summary
-from sim.output.compare.answer.context import build_context
+from sim.output.compare.answer.build import has_summary
 from sim.output.compare.answer.focus import find_selected_country
 from sim.output.compare.answer.futures import find_futures, measure_future
 from sim.output.compare.answer.moves import is_move
 from sim.output.compare.answer.parts import UNCLEAR_NOTE, Change, ScenarioSummary
+from sim.output.compare.answer.study import StudyAnswer
 from sim.output.compare.answer.title import PACT_MOVES_NOTE, compose_figure_title, find_new_conquests
 from sim.output.plotting.charts import (
     EDGE_COORDS,
@@ -109,21 +109,22 @@ def has_overview(results: StudyResults) -> bool:
     return has_summary(results) and len(results.scenarios) == (2 if results.is_comparison else 1)
 
 
-def plot_overview(results: StudyResults) -> dict[str, Figure]:
+def plot_overview(answer: StudyAnswer) -> dict[str, Figure]:
     """Draw a study's summary: a changed country's paths, four panels on an offered pact, or a row per country."""
-    if not has_overview(results):
+    if not has_overview(answer.results):
         return {}
-    summary = build_summary(results)
-    if figure := draw_country_overview(results, summary):
+    results, summary = answer.results, answer.summary
+    if figure := draw_country_overview(answer):
         return {"overview": figure}
     if summary.pact and is_about_offered_pact(results, summary):
         return {"overview": draw_pact_overview(results, summary, summary.pact)}
     marks = _mark_moves(results, summary) if summary.baseline else _mark_levels(results, summary)
-    return {"overview": _draw_overview(results, summary, marks)} if marks else {}
+    return {"overview": _draw_overview(answer, marks)} if marks else {}
 
 
-def _draw_overview(results: StudyResults, summary: ScenarioSummary, marks: Marks) -> Figure:
+def _draw_overview(answer: StudyAnswer, marks: Marks) -> Figure:
     """Draw the countries that move or pay. A single scenario shows every country's levels."""
+    results, summary = answer.results, answer.summary
     futures = _mark_futures_of_victim(results, summary)
     rows: list[MarkedRow] = []
     spans = {}  # the top and bottom of each country's rows
@@ -145,7 +146,7 @@ def _draw_overview(results: StudyResults, summary: ScenarioSummary, marks: Marks
         notes.append(
             f"Not drawn: {format_count(len(marks) - len(spans), 'country', 'countries')} with tiny or unclear effects."
         )
-    notes += _list_notes(results, summary, marks, futures)
+    notes += _list_notes(answer, marks, futures)
     inner_width = _WIDTH - 2 * FIGURE_MARGIN
     note = wrap_to_width(" ".join(notes), inner_width, char_width=0.06)
     details = [summary.pact.chance_details if summary.pact else "", *summary.futures, summary.faded_sentence]
@@ -155,7 +156,7 @@ def _draw_overview(results: StudyResults, summary: ScenarioSummary, marks: Marks
     note_top = rows_top + _ROW_HEIGHT * len(rows) + _AXIS_HEIGHT if rows else rule_top
     layout = FigureLayout(
         title=compose_figure_title(results, summary),
-        subtitle=wrap_subtitle([[name_compared_scenarios(results), *describe_simulation(results)], details], _WIDTH),
+        subtitle=wrap_subtitle([[name_compared_scenarios(results), *describe_simulation(answer)], details], _WIDTH),
         source=results.format_source_note(),
         height=note_top + 0.15 * count_wrapped_text_lines(note) - 0.05,
         width=_WIDTH,
@@ -209,8 +210,9 @@ def _draw_overview(results: StudyResults, summary: ScenarioSummary, marks: Marks
 # --- Content ---
 
 
-def _list_notes(results: StudyResults, summary: ScenarioSummary, marks: Marks, victims: Collection[str]) -> list[str]:
-    notes = [f"{note.removesuffix('.')}." for note in build_context(results).list_notes()]
+def _list_notes(answer: StudyAnswer, marks: Marks, victims: Collection[str]) -> list[str]:
+    results, summary = answer.results, answer.summary
+    notes = [f"{note.removesuffix('.')}." for note in answer.context.list_notes()]
     pact = summary.pact
     if pact and not pact.is_imposed:
         notes.append("The numbers include the runs in which no pact forms.")

@@ -22,8 +22,8 @@ from sim.common.utils.formatting import (
 )
 from sim.common.utils.page import Section
 from sim.common.utils.text_table import TextTable
-from sim.output.compare.answer.build import build_summary, warn_of_few_runs
-from sim.output.compare.answer.context import build_context, open_several_scenarios
+from sim.output.compare.answer.build import warn_of_few_runs
+from sim.output.compare.answer.context import open_several_scenarios
 from sim.output.compare.answer.country_rows import list_country_rows, write_legend
 from sim.output.compare.answer.focus import Focus, choose_focus, pick_selected
 from sim.output.compare.answer.futures import describe_faded_effects
@@ -32,6 +32,7 @@ from sim.output.compare.answer.parts import MARKS_LEGEND, UNCLEAR_MARK
 from sim.output.compare.answer.reactions import describe_all_reactions
 from sim.output.compare.answer.rows import build_change, rounds_to_zero
 from sim.output.compare.answer.simulated import describe_scenarios, describe_study_size, name_scenarios
+from sim.output.compare.answer.study import StudyAnswer
 from sim.output.compare.answer.subjects import state_levels
 from sim.output.compare.details.hub_options import find_hub_options
 from sim.output.compare.details.options import CountryOptions
@@ -93,8 +94,9 @@ def find_selected_focus(results: StudyResults, selected: SelectedValues) -> Focu
     return focus.with_effect(state_levels(results, focus.selected, row) if is_reliable else "", row)
 
 
-def build_outcome_page(results: StudyResults, selected: SelectedValues) -> list[Section]:
+def build_outcome_page(answer: StudyAnswer, selected: SelectedValues) -> list[Section]:
     """Return the study's heading and changes, its answer, a table for each outcome or country, and how to read them."""
+    results = answer.results
     scopes = dict.fromkeys(row.scope for row in selected.rows if selected.is_by_country)
     codes = [scope for scope in scopes if scope in results.countries]  # the two powers have only their outcomes
     others = [row for row in selected.rows if row.scope not in codes]
@@ -103,15 +105,15 @@ def build_outcome_page(results: StudyResults, selected: SelectedValues) -> list[
     if is_hub_only and (hub := find_hub_options(results)):  # beside the challenger, it keeps the tables of both
         advised, others = [*advised, hub], []
 
-    sections = [_build_opening(results, [] if others else advised)]
+    sections = [_build_opening(answer, [] if others else advised)]
     if others or codes or not advised:
-        sections += _state_effect(results, selected, codes)
+        sections += _state_effect(answer, selected, codes)
     sections += [_build_section(results, rows, selected) for rows in headings.group_by_outcome(others)]
     if advised and results.is_comparison:
-        return [*sections, *_build_options(advised, build_context(results).list_caveats(others))]
+        return [*sections, *_build_options(advised, answer.context.list_caveats(others))]
     tables = [_tabulate_country_of_run(results, code) for code in codes]
     scales = write_legend(results)[:-1] if codes else []
-    return [*sections, Section("", [*tables, "\n".join([*scales, *_list_legend(results, others)])])]
+    return [*sections, Section("", [*tables, "\n".join([*scales, *_list_legend(answer, others)])])]
 
 
 def _build_options(advised: Sequence[CountryOptions], caveats: Sequence[str]) -> Iterator[Section]:
@@ -125,13 +127,14 @@ def _build_options(advised: Sequence[CountryOptions], caveats: Sequence[str]) ->
         yield Section(options.headline, tables)
 
 
-def _state_effect(results: StudyResults, selected: SelectedValues, codes: Sequence[str]) -> list[Section]:
+def _state_effect(answer: StudyAnswer, selected: SelectedValues, codes: Sequence[str]) -> list[Section]:
     """State the effect on the subject, or that it is not modelled. A country's options have their own headline."""
+    results = answer.results
     focus = find_selected_focus(results, selected)
     if focus and focus.sentence and focus.country not in codes:
         aligned = [row.scope for row in selected.rows if row.outcome.name == ALIGNMENT and row.scope not in codes]
         is_measured = "postures" in results.tables and bool(results.level_rows(results.scenarios[0], ALIGNMENT))
-        faded = build_summary(results).faded if aligned and is_measured else ()
+        faded = answer.summary.faded if aligned and is_measured else ()
         own = [effect for effect in faded if effect.country in aligned]
         return [Section(focus.sentence, [describe_faded_effects(results, own)] if own else [])]
     if selected.is_by_country or not selected.rows:
@@ -141,8 +144,9 @@ def _state_effect(results: StudyResults, selected: SelectedValues, codes: Sequen
     return [Section(describe_omission(results, subject, is_identical=is_unaffected), [])]
 
 
-def _build_opening(results: StudyResults, advised: Sequence[CountryOptions]) -> Section:
+def _build_opening(answer: StudyAnswer, advised: Sequence[CountryOptions]) -> Section:
     """Say what was simulated. The heading names the country, if the page has only the options of one."""
+    results = answer.results
     scenario = results.scenarios[-1]
     if len(results.scenarios) > 2:
         count = format_count(len(results.scenarios) - 1, "scenario")
@@ -150,7 +154,7 @@ def _build_opening(results: StudyResults, advised: Sequence[CountryOptions]) -> 
         lines = open_several_scenarios(results)
     else:
         title = name_scenarios(results, scenario)
-        lines = [*describe_scenarios(results, scenario), *build_context(results, after_sentences=True).list_opening()]
+        lines = [*describe_scenarios(results, scenario), *answer.context_after_sentences.list_opening()]
     reactions = describe_all_reactions(results, _MAX_REACTION_LINES)
     heading = f"{title}: {describe_study_size(results)}"
     if len(advised) == 1 and len(results.scenarios) > 2:
@@ -295,9 +299,9 @@ def _list_notes(results: StudyResults, rows: Sequence[ScopedOutcome], lines: Seq
     return notes
 
 
-def _list_legend(results: StudyResults, rows: Sequence[ScopedOutcome]) -> list[str]:
-    notes = [*build_context(results).list_caveats(rows), *warn_of_few_runs(results)]
-    if not results.is_comparison:
+def _list_legend(answer: StudyAnswer, rows: Sequence[ScopedOutcome]) -> list[str]:
+    notes = [*answer.context.list_caveats(rows), *warn_of_few_runs(answer.results)]
+    if not answer.results.is_comparison:
         return [*notes, "Means of runs, not a forecast. Only a comparison shows a cause."]
     if any(row.outcome.display == "percent" for row in rows):
         notes.append("The effect on a percentage is in percentage points.")
