@@ -156,7 +156,7 @@ def _describe_unstable_postures(results: StudyResults, own: Sequence[ChoiceKey])
 
 def build_explanation_details_page(results: StudyResults, screen: Sequence[str]) -> list[Section]:
     """Build the full list of changes and the full explanation, without what the lines of the screen have said."""
-    page = [build_changes_section(results, screen)]
+    page = [build_changes_section(build_context(results), screen)]
     for index, section in enumerate(choices.build_explanation_sections(results)):
         # The same words can be true of a second scenario, so its section is kept whole.
         blocks = [block for block in section.blocks if index or not is_printed(block, screen)]
