@@ -14,6 +14,8 @@ from typing import Any
 
 import sim
 from sim.common.schema.causes import CAUSE_LABELS, DIRECTED_PHRASES
+from sim.common.schema.outcomes.labels import label_conquest
+from sim.common.schema.outcomes.lists import CONQUESTS, PACT_CHANCES, SUMMARY_OUTCOMES
 from sim.common.utils.formatting import attach_unit
 from sim.common.utils.messages import Message
 from sim.evidence.loader import load_evidence
@@ -48,9 +50,11 @@ _DOUBLE_QUOTED = re.compile(r'"(?:[^"\\]|\\.)*"')
 
 
 def find_python_templates() -> set[str]:
-    """Return the string literals in `sim/` that are passed to `Message` or `translatable`, and a split's labels."""
+    """Return the string literals in `sim/` that are passed to `Message` or `translatable`, and composed labels."""
     labels = [template for *_, template in POLICY_LABELS]
     templates = {*labels, *CAUSE_LABELS.values(), *chain(*DIRECTED_PHRASES.values())}
+    templates.update(outcome.dated_label for outcome in (*SUMMARY_OUTCOMES, *PACT_CHANCES))
+    templates.update(label_conquest(outcome, "", "").template for outcome in CONQUESTS)
     for path in Path(sim.__file__).parent.rglob("*.py"):
         source = path.read_text(encoding="utf-8")
         if "translatable(" not in source and "Message(" not in source:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from sim.common.schema.outcomes import ALL
+from sim.common.schema.outcomes.lists import PACT_REVERSAL_OUTCOMES, names_of
 from sim.evidence.loader import Evidence
 from sim.studies.analysis.leading_results import choose_main_differences
 from sim.studies.analysis.results import StudyResults
@@ -17,7 +18,7 @@ from sim.studies.analysis.uncertainty.assumptions import (
     read_outcome_by_scenario,
 )
 from sim.studies.analysis.uncertainty.reversals import assess_differences, build_pact_reversal_rows
-from sim.studies.explanation.pact_terms import PACT_REVERSAL_OUTCOMES, OutcomePairs
+from sim.studies.explanation.pact_terms import OutcomePairs
 from sim.studies.simulation.factory import WorldIds
 from sim.studies.simulation.parameter_table import tabulate_parameters_from_scenarios
 
@@ -42,7 +43,7 @@ def add_assumption_tables(
 
     if imposed:
         effects = {}
-        for name in PACT_REVERSAL_OUTCOMES:
+        for name in names_of(PACT_REVERSAL_OUTCOMES):
             without, in_force = imposed[name, ALL, ALL]
             effects[name, ALL] = in_force - without
         tables["pact_reversals"] = build_pact_reversal_rows(scenario, effects, numbers, read_draws)

@@ -10,11 +10,12 @@ from typing import Any
 
 import numpy as np
 
+from sim.common.schema.outcomes.builtin import ALIGNMENT, CONQUERED_AT_END
 from sim.common.utils.statistics import CONFIDENCE_LEVEL, student_t_quantile
 from sim.model.numerics import Floats
 from sim.studies.analysis.runs.in_memory import InMemoryOutcomes
 
-_FINAL_OUTCOMES = ("alignment.end", "conquered.end")
+_FINAL_OUTCOMES = (ALIGNMENT.name, CONQUERED_AT_END.name)
 _DECIMALS = 4
 
 FinalAlignments = Mapping[str, list[float | None]]

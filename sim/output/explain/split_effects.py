@@ -10,6 +10,8 @@ from operator import itemgetter
 from typing import NamedTuple
 
 from sim.common.schema.outcomes import ALL, Outcome
+from sim.common.schema.outcomes.builtin import ALIGNMENT
+from sim.common.schema.outcomes.lists import PACT_CHANCES, names_of
 from sim.common.schema.outcomes.resolver import ScopedOutcome
 from sim.common.schema.risk_causes import is_risk
 from sim.common.utils.formatting import MINUS, ZERO_MARK, format_outcome_difference
@@ -21,7 +23,6 @@ from sim.output.compare.answer.rows import is_clear_effect, rounds_to_zero
 from sim.output.compare.answer.shown_outcomes import show_outcome
 from sim.output.shared.outcome_headings import find_outcome_years
 from sim.output.shared.phrases import is_significant_row
-from sim.studies.analysis.main_outcomes import ALIGNMENT, PACT_CHANCES
 from sim.studies.analysis.outcome_resolvers import build_study_outcome_resolver
 from sim.studies.analysis.results import Row, StudyResults
 from sim.studies.analysis.scenario_facts import get_pact_formation_outcome, list_pact_policies
@@ -75,12 +76,12 @@ def has_split_effects(results: StudyResults) -> bool:
 
 def is_alignment(results: StudyResults, selected: ScopedOutcome) -> bool:
     """Return whether an outcome is the alignment in one year."""
-    return results.get_builtin_name(selected.outcome.name) == ALIGNMENT
+    return results.get_builtin_name(selected.outcome.name) == ALIGNMENT.name
 
 
 def is_pact_chance(results: StudyResults, selected: ScopedOutcome) -> bool:
     """Return whether an outcome is the chance that a pact forms by some year."""
-    return results.get_builtin_name(selected.outcome.name) in PACT_CHANCES
+    return results.get_builtin_name(selected.outcome.name) in names_of(PACT_CHANCES)
 
 
 def find_last_year(results: StudyResults, selected: ScopedOutcome) -> int:

@@ -12,6 +12,7 @@ from numpy.typing import NDArray
 from sim.common.schema.labels import build_power_name_placeholders
 from sim.common.schema.metadata import StudyReferenceData
 from sim.common.schema.outcomes import ALL, PACT_ONLY_PARAMETERS
+from sim.common.schema.outcomes.builtin import PACT_EVER
 from sim.common.utils.formatting import (
     COEFFICIENT_LABELS,
     format_count,
@@ -216,7 +217,7 @@ def scenario_involves_pact(results: StudyResults, scenario: str) -> bool:
     """Return whether a scenario offers a pact or has one in force in any world."""
     if results.scenario_rows("pact_votes", scenario):
         return True
-    ever_in_force = results.level_rows(scenario, "pact_in_force.ever")
+    ever_in_force = results.level_rows(scenario, PACT_EVER.name)
     return bool(ever_in_force and ever_in_force[ALL]["mean"] > 0)
 
 

@@ -7,9 +7,11 @@ from typing import Any
 
 import numpy as np
 
+from sim.common.schema.outcomes.builtin import MEAN_TRUST
+from sim.common.schema.outcomes.on_request import GDP
 from sim.common.schema.outcomes.resolver import ScopedOutcome
 from sim.output.compare.answer.focus import scope_outcome
-from sim.output.sweep.country_rows import MEAN_TRUST, read_country_rows
+from sim.output.sweep.country_rows import read_country_rows
 from sim.output.sweep.outcomes import SweptOutcome
 from sim.output.sweep.row_reader import SweepRowReader
 from sim.output.sweep.summary import build_sweep_summary
@@ -25,7 +27,7 @@ def list_baseline_effects(results: StudyResults, selected: Sequence[ScopedOutcom
     subjects = [*selected, summary.focus.selected] if summary.focus else selected
     for code in dict.fromkeys(subject.scope for subject in subjects if subject.members == (subject.scope,)):
         rows += [row for row, _ in read_country_rows(reader, code)]
-        for name in (MEAN_TRUST, "gdp.end"):  # the screen has no row for these
+        for name in (MEAN_TRUST.name, GDP.name):  # the screen has no row for these
             if name in results.outcomes and name not in results.custom_outcomes:
                 rows.append(reader.read(SweptOutcome.from_scoped(scope_outcome(results, name, code)), ""))
 

@@ -6,9 +6,10 @@ from dataclasses import replace
 
 import numpy as np
 
-from sim.common.schema.outcomes.builtin import CONQUERED_AT_END, EXPECTED_CONQUESTS
+from sim.common.schema.outcomes.builtin import ALIGNMENT, CONQUERED_AT_END, ECONOMIC_LOSS, EFFORT, EXPECTED_CONQUESTS
+from sim.common.schema.outcomes.lists import INDEXED, names_of
 from sim.common.utils.messages import capitalize_first
-from sim.output.compare.answer.country_rows import INDEXED, label_willingness, list_country_rows
+from sim.output.compare.answer.country_rows import label_willingness, list_country_rows
 from sim.output.compare.answer.focus import scope_outcome
 from sim.output.compare.answer.standings import MEMBER
 from sim.output.compare.answer.subjects import name_subject
@@ -16,11 +17,8 @@ from sim.output.sweep.outcomes import SweptOutcome
 from sim.output.sweep.pact_offers import find_fixed_year_of_offer
 from sim.output.sweep.row_reader import SweepRowReader
 from sim.output.sweep.summary_parts import SweepRow, SweepSummary
-from sim.studies.analysis.main_outcomes import ALIGNMENT, ECONOMIC_LOSS
 from sim.studies.analysis.results import StudyResults
 from sim.studies.sweeps.overview import WILLING
-
-MEAN_TRUST = "trust.mean"
 
 
 def read_country_rows(reader: SweepRowReader, code: str) -> list[tuple[SweepRow, str]]:
@@ -31,7 +29,7 @@ def read_country_rows(reader: SweepRowReader, code: str) -> list[tuple[SweepRow,
     listed = list_country_rows(results, code, _find_conquest_outcome(reader, code), has_members=has_members)
     rows = []
     for selected, label, posture in listed:
-        is_heading = selected.outcome.name == ALIGNMENT
+        is_heading = selected.outcome.name == ALIGNMENT.name
         label = capitalize_first(name_subject(results, selected)) if is_heading else f"  {label}"
         row = reader.read(SweptOutcome.from_scoped(selected), label)
         rows.append((row, posture))
@@ -59,11 +57,11 @@ def narrow_to_country(results: StudyResults, summary: SweepSummary, code: str) -
     rows = {}
     for row, posture in read_country_rows(SweepRowReader(results), code):
         name = row.selected.outcome.name
-        if name in (*INDEXED, ECONOMIC_LOSS):
-            row = row.relate_to_baseline(as_index=name in INDEXED)
+        if name in (*names_of(INDEXED), ECONOMIC_LOSS.name):
+            row = row.relate_to_baseline(as_index=name in names_of(INDEXED))
         if not posture or _is_held(row):
             rows[row.selected.key] = row
     for row in summary.outcomes:
-        if row.selected.key != "effort.mean" or row.is_requested:  # as in a comparison, costs are shown by country
+        if row.selected.key != EFFORT.name or row.is_requested:  # as in a comparison, costs are shown by country
             rows.setdefault(row.selected.key, row)
     return replace(summary, countries=(), outcomes=tuple(rows.values()))

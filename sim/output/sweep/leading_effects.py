@@ -7,15 +7,15 @@ from collections.abc import Iterable, Sequence
 import numpy as np
 from numpy.typing import NDArray
 
+from sim.common.schema.outcomes.builtin import ALIGNMENT
+from sim.common.schema.outcomes.lists import SECURITY_OUTCOMES, names_of
 from sim.common.utils.statistics import CONFIDENCE_LEVEL, bonferroni_confidence_level, student_t_quantile
 from sim.output.compare.answer.moves import MIN_RELIABLE_RUNS, is_large_enough
 from sim.output.compare.answer.rows import rounds_to_zero
 from sim.output.sweep.summary_parts import BASELINE, SweepEffect, SweepFactor, SweepRow
 from sim.studies.analysis.results import StudyResults
 from sim.studies.sweeps.design import Floats
-from sim.studies.sweeps.overview import ALIGNMENT, BASELINE_TABLE, SCENARIO_NUMBER
-
-_SECURITY = ("crises.sum", "flashpoint_deterrence.mean")
+from sim.studies.sweeps.overview import BASELINE_TABLE, SCENARIO_NUMBER
 
 _MIN_SECURITY_SHARE = 0.02
 """A smaller relative effect on these is less of a finding than that no country moves."""
@@ -49,7 +49,7 @@ class EffectFinder:
         """Return the largest clear effect on a country, or else one on security."""
         if effect := self.find(self.select_named(countries)) or self.find(countries):
             return effect
-        for key in _SECURITY:
+        for key in names_of(SECURITY_OUTCOMES):
             effect = self.find([row for row in outcomes if row.selected.key == key])
             if effect and effect.size >= _MIN_SECURITY_SHARE * effect.change.before:
                 return effect
@@ -137,6 +137,6 @@ class EffectFinder:
 
     def _is_worth_stating(self, row: SweepRow, difference: float) -> bool:
         outcome = row.selected.outcome
-        if self._results.get_builtin_name(outcome.name) == ALIGNMENT:
+        if self._results.get_builtin_name(outcome.name) == ALIGNMENT.name:
             return is_large_enough(difference)
         return not rounds_to_zero(outcome, difference)

@@ -9,6 +9,8 @@ from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
 from sim.common.schema.outcomes import ALL
+from sim.common.schema.outcomes.builtin import ALIGNMENT, PACT_IN_TEN_YEARS
+from sim.common.schema.outcomes.lists import KEY_OUTCOMES, PACT_OUTCOMES, names_of
 from sim.common.schema.outcomes.resolver import ScopedOutcome
 from sim.common.utils.formatting import append_unit_to_label, format_outcome_value
 from sim.errors import InputError, SourceLocation
@@ -16,7 +18,6 @@ from sim.output.compare.answer.shown_outcomes import abbreviate_unit
 from sim.output.sweep.effects import SweepDimensionEffect, rank_effect_rows
 from sim.output.sweep.labels import relabel_outcome
 from sim.output.sweep.pact_offers import (
-    PACT_OUTCOMES,
     choose_first_pact_column,
     choose_pact_chance,
     is_pact_offered,
@@ -24,13 +25,11 @@ from sim.output.sweep.pact_offers import (
 )
 from sim.studies.analysis.caveats import is_void
 from sim.studies.analysis.results import SELECTION_OPTION, Row, StudyResults, dataframe_to_dicts
-from sim.studies.sweeps.overview import ALIGNMENT, OVERVIEW_TABLES, PACT_IN_TEN_YEARS
+from sim.studies.sweeps.overview import OVERVIEW_TABLES
 
 if TYPE_CHECKING:
     import pandas as pd
 
-KEY_OUTCOMES = ("flashpoint_deterrence.mean", "alignment.end", "crises.sum", "effort.mean")
-"""The outcomes that are shown beside the chance of the pact, unless a sweep lists its own."""
 
 MAX_DEFAULT_OUTCOMES = 6
 
@@ -123,7 +122,7 @@ def find_overview_outcome(results: StudyResults, text: str) -> SweptOutcome | No
 
 def _label_as_in_comparison(results: StudyResults, selected: ScopedOutcome) -> SweptOutcome:
     """Give an outcome of the region, or a country's alignment, its label in a comparison."""
-    if selected.scope == ALL or selected.outcome.name == ALIGNMENT:
+    if selected.scope == ALL or selected.outcome.name == ALIGNMENT.name:
         selected = replace(selected, outcome=relabel_outcome(results.manifest, selected.outcome))
     return SweptOutcome.from_scoped(selected)
 
@@ -142,7 +141,7 @@ def _list_keys(results: StudyResults, table: str) -> list[tuple[str, str]]:
 
 def is_country_alignment(selected: ScopedOutcome) -> bool:
     """Return whether an outcome is one country's final alignment."""
-    return selected.outcome.name == ALIGNMENT and selected.scope in selected.members
+    return selected.outcome.name == ALIGNMENT.name and selected.scope in selected.members
 
 
 def list_selected_outcomes(results: StudyResults) -> list[SweptOutcome]:
@@ -182,10 +181,10 @@ def select_shown_outcomes(results: StudyResults) -> tuple[list[SweptOutcome], bo
 
     scoped = list_scoped_outcomes(results)
     others = list({outcome.key: outcome for outcome in (*scoped, *_list_key_outcomes(results))}.values())
-    listed = [name for name in PACT_OUTCOMES if name in options["outcomes"]]
+    listed = [name for name in names_of(PACT_OUTCOMES) if name in options["outcomes"]]
     if listed and (not others or is_pact_offered(results)):
         names = [choose_pact_chance(results, listed) or listed[0]]
-        if PACT_IN_TEN_YEARS not in listed:  # within a period, a pact may also be in force only for a while
+        if PACT_IN_TEN_YEARS.name not in listed:  # within a period, a pact may also be in force only for a while
             names = listed
         pacts = [SweptOutcome(relabel_outcome(results.manifest, results.outcomes[name])) for name in names]
         return [*pacts, *others], False
@@ -210,7 +209,7 @@ def list_outcomes_in_table_order(results: StudyResults, tabulated: Collection[st
         positions = {key: position for position, key in enumerate(requested)}
         return sorted(shown, key=lambda outcome: positions.get(outcome.key, len(positions)))
 
-    pacts = [outcome for outcome in shown if outcome.key in PACT_OUTCOMES]
+    pacts = [outcome for outcome in shown if outcome.key in names_of(PACT_OUTCOMES)]
     if not pacts:
         return shown
     first = SweptOutcome(relabel_outcome(results.manifest, results.outcomes[choose_first_pact_column(results)]))
@@ -220,13 +219,13 @@ def list_outcomes_in_table_order(results: StudyResults, tabulated: Collection[st
 def _list_key_outcomes(results: StudyResults) -> list[SweptOutcome]:
     """Return the measured key outcomes, filled up with other headline outcomes if the sweep lacks some of them."""
     options = results.manifest.options
-    measured = [name for name in options["outcomes"] if name not in PACT_OUTCOMES]
-    names = [name for name in KEY_OUTCOMES if name in measured]
-    if len(names) < len(KEY_OUTCOMES):
+    measured = [name for name in options["outcomes"] if name not in names_of(PACT_OUTCOMES)]
+    names = [name for name in names_of(KEY_OUTCOMES) if name in measured]
+    if len(names) < len(names_of(KEY_OUTCOMES)):
         headlines = results.select_headline_outcomes(measured)
         names += [name for name in measured if name in headlines and name not in names]
     outcomes = [SweptOutcome(relabel_outcome(results.manifest, results.outcomes[name])) for name in names]
-    if "alignment.end" in measured:
+    if ALIGNMENT.name in measured:
         # A country that is measured separately is the one of interest.
         outcomes[:0] = [find_swept_outcome(results, f"alignment.end.{code}") for code in options["countries"][:2]]
     return outcomes[:MAX_DEFAULT_OUTCOMES]

@@ -6,12 +6,11 @@ from collections.abc import Collection
 
 from sim.common.schema.manifest import find_measured_years
 from sim.common.schema.outcomes import FIRST_YEARS
+from sim.common.schema.outcomes.builtin import PACT_AT_END, PACT_EVER, PACT_IN_TEN_YEARS
+from sim.common.schema.outcomes.lists import PACT_OUTCOMES, names_of
 from sim.common.schema.stored_policies import is_conditional, read_start_year
 from sim.studies.analysis.results import Row, StudyResults
 from sim.studies.analysis.scenario_facts import find_year_of_offer, list_pact_policies
-from sim.studies.sweeps.overview import PACT_EVER, PACT_IN_TEN_YEARS
-
-PACT_OUTCOMES = (PACT_IN_TEN_YEARS, PACT_EVER, "pact_in_force.end")
 
 _LATE_OFFER = "A later offer has fewer years to succeed"
 _TIMING_FIELDS = ("", ".start", ".when", ".while")
@@ -25,12 +24,12 @@ def choose_pact_chance(results: StudyResults, measured: Collection[str]) -> str 
     is_late = years is None or any(map(is_conditional, pacts)) or max(starts, default=0) >= years[0] + FIRST_YEARS
     is_unequal = len(starts) > 1 or bool(_list_varied_terms(results, *_TIMING_FIELDS))
     candidates = PACT_OUTCOMES[1:] if is_late or is_unequal else PACT_OUTCOMES
-    return next((name for name in candidates if name in measured), None)
+    return next((name for name in names_of(candidates) if name in measured), None)
 
 
 def choose_first_pact_column(results: StudyResults) -> str:
     """Return the measured outcome of the pact that leads a workbook, whatever the date of the offer."""
-    names = [PACT_IN_TEN_YEARS, "pact_in_force.end", PACT_EVER]
+    names = [PACT_IN_TEN_YEARS.name, PACT_AT_END.name, PACT_EVER.name]
     if any(map(is_conditional, _list_pacts(results))):
         names.reverse()
     return next(name for name in names if name in results.manifest.options["outcomes"])

@@ -9,8 +9,9 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from sim.common.schema.outcomes import ALL
+from sim.common.schema.outcomes.builtin import ALIGNMENT, CONQUERED_AT_END, MEAN_TRUST, MEMBERS, NUCLEAR
+from sim.common.schema.outcomes.lists import COST_OUTCOMES, names_of
 from sim.common.schema.outcomes.on_request import POWER_COLUMNS, find_power_role
-from sim.common.schema.tables import CONQUERED
 from sim.errors import InputError, SourceLocation
 from sim.pipeline.outcome_selection import COUNTRY_OPTION, OUTCOME_OPTION, OutcomeSelection
 
@@ -114,8 +115,8 @@ def _list_units(resolver: OutcomeResolver, outcome: Outcome) -> list[str]:
 def _list_main_outcomes(resolver: OutcomeResolver, code: str) -> list[ScopedOutcome]:
     """Return what `--country` alone shows of a country."""
     postures = [name for name, outcome in resolver.outcomes.items() if _is_final_posture(name, outcome)]
-    names = ["alignment.end", *reversed(postures), f"{CONQUERED}.end", "members.end", "nuclear.end"]
-    names += ["trust.mean", "effort.mean", "economic_loss.sum"]
+    others = (CONQUERED_AT_END, MEMBERS, NUCLEAR, MEAN_TRUST, *COST_OUTCOMES)
+    names = [ALIGNMENT.name, *reversed(postures), *names_of(others)]
     example = "alignment"
     if code in resolver.countries.powers:
         names, example = list(POWER_COLUMNS), POWER_COLUMNS[0]

@@ -3,12 +3,9 @@
 from __future__ import annotations
 
 from sim.common.schema.outcomes import ALL
-from sim.studies.analysis.main_outcomes import (
-    ALIGNMENT,
-    FIXED_OUTCOMES,
-    choose_stored_outcomes,
-    list_side_outcomes,
-)
+from sim.common.schema.outcomes.builtin import ALIGNMENT, CONQUERED_AT_END
+from sim.common.schema.outcomes.lists import FIXED_OUTCOMES, names_of
+from sim.studies.analysis.main_outcomes import choose_stored_outcomes, list_side_outcomes
 from sim.studies.analysis.results import OutcomeAndScope, StudyResults
 from sim.studies.analysis.scenario_facts import get_pact_formation_outcome, list_scenarios_needing_own_answer
 from sim.studies.analysis.uncertainty.assumptions import ScenarioHeadlineQuantity
@@ -27,7 +24,7 @@ def choose_main_differences(results: StudyResults) -> dict[str, list[OutcomeAndS
     in_details = choose_stored_outcomes(results)
     chosen = {}
     for scenario in results.scenarios[1:]:
-        names = (ALIGNMENT, *list_side_outcomes(results, scenario), *FIXED_OUTCOMES)
+        names = names_of([ALIGNMENT, *list_side_outcomes(results, scenario), *FIXED_OUTCOMES])
         in_summary = [(name, ALL) for name in names if results.level_rows(results.scenarios[0], name)]
         headline = _choose_headline_result(results, scenario)
         leading = [(headline.outcome, headline.scope)] if headline and headline.measure == "difference" else []
@@ -39,11 +36,11 @@ def _choose_headline_result(results: StudyResults, scenario: str) -> ScenarioHea
     """Choose the outcome of a war, the formation of a pact that is in doubt, or else the change in mean alignment."""
     wars = results.scenario_rows("wars", scenario)
     if wars and results.is_comparison:
-        return ScenarioHeadlineQuantity("conquered.end", wars[0]["attacked"], "difference")
+        return ScenarioHeadlineQuantity(CONQUERED_AT_END.name, wars[0]["attacked"], "difference")
     if results.scenario_rows("pact_votes", scenario):
         outcome, _ = get_pact_formation_outcome(results, scenario)
         if 0 < results.level_rows(scenario, outcome)[ALL]["mean"] < 1:
             return ScenarioHeadlineQuantity(outcome, ALL, "level")
     if not results.is_comparison:
         return None
-    return ScenarioHeadlineQuantity(ALIGNMENT, ALL, "difference")
+    return ScenarioHeadlineQuantity(ALIGNMENT.name, ALL, "difference")

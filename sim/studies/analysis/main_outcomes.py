@@ -2,8 +2,21 @@
 
 from __future__ import annotations
 
-from sim.common.schema.outcomes import ALL
-from sim.common.schema.outcomes.builtin import EXPECTED_WARS
+from sim.common.schema.outcomes import ALL, Outcome
+from sim.common.schema.outcomes.builtin import (
+    ATTACK_RISK,
+    COUNTED_WARS,
+    CRISES,
+    DEFENDERS_WIN,
+    EFFORT,
+    EXPECTED_WARS,
+    MEAN_TRUST,
+    MEMBERS,
+    NUCLEAR,
+    TRADE_LOSS,
+    WAR_LOSS,
+)
+from sim.common.schema.outcomes.lists import SIDES, names_of
 from sim.studies.analysis.caveats import list_imposed_conquests
 from sim.studies.analysis.results import OutcomeAndScope, StudyResults
 from sim.studies.analysis.scenario_facts import (
@@ -14,29 +27,8 @@ from sim.studies.analysis.scenario_facts import (
     offers_pact,
 )
 
-ALIGNMENT = "alignment.end"
-ECONOMIC_LOSS = "economic_loss.sum"
-MEMBERS = "members.end"
-PACT_CHANCES = ("pact_in_force.ten_years", "pact_in_force.ever")
-TRADE_LOSS = "trade_loss.mean"
 
-COST_OUTCOMES = ("effort.mean", ECONOMIC_LOSS)
-"""The outcomes that a summary has for each country too."""
-
-FIXED_OUTCOMES = (
-    "flashpoint_deterrence.mean",
-    "crises.sum",
-    EXPECTED_WARS.name,
-    "effort.mean",
-    "nuclear.end",
-    ECONOMIC_LOSS,
-)
-"""The outcomes of the region that every summary has."""
-
-SIDES = ("hub_countries.end", "challenger_countries.end")
-
-
-def list_side_outcomes(results: StudyResults, scenario: str) -> tuple[str, ...]:
+def list_side_outcomes(results: StudyResults, scenario: str) -> tuple[Outcome, ...]:
     """List the counts of countries. Two pacts with the same chance can differ in size, so their members count too."""
     if results.is_comparison and has_pact(results, results.scenarios[0]) and has_pact(results, scenario):
         return (*SIDES, MEMBERS)
@@ -46,22 +38,16 @@ def list_side_outcomes(results: StudyResults, scenario: str) -> tuple[str, ...]:
 def choose_stored_outcomes(results: StudyResults) -> list[OutcomeAndScope]:
     """List the user's own outcomes, the pact, and then the region's outcomes, as far as the study has them."""
     scenarios = results.scenarios
-    names = [
-        *_choose_pact_outcome(results),
-        "flashpoint_deterrence.mean",
-        "crises.sum",
-        "wars.sum",
-        "expected_wars.sum",
-    ]
+    outcomes = [DEFENDERS_WIN, CRISES, COUNTED_WARS, EXPECTED_WARS]
     if any(imposes_war(results, scenario) for scenario in scenarios):  # otherwise the losses are too noisy
-        names.append("war_loss.sum")
-    builtin = [(name, ALL) for name in (*names, "effort.mean")]
+        outcomes.append(WAR_LOSS)
+    builtin = [(name, ALL) for name in (*_choose_pact_outcome(results), *names_of(outcomes), EFFORT.name)]
     # The yearly risk of attack does not include a war that a scenario starts, so it would mislead beside one.
     is_misleading = results.rows("wars") or any(has_conditional_war(results, name) for name in scenarios)
     target = None if is_misleading else _find_most_threatened_country(results)
     if target is not None and not _has_imposed_conquest(results, target):
-        builtin.append(("attack_risk.mean", target))
-    builtin += [(name, ALL) for name in ("trust.mean", TRADE_LOSS, "nuclear.end")]
+        builtin.append((ATTACK_RISK.name, target))
+    builtin += [(outcome.name, ALL) for outcome in (MEAN_TRUST, TRADE_LOSS, NUCLEAR)]
 
     own = results.custom_outcomes
     chosen = [(name, ALL) for name in own if all(results.level_rows(scenario, name) for scenario in scenarios)]
@@ -93,8 +79,6 @@ def _has_imposed_conquest(results: StudyResults, code: str) -> bool:
 
 def _find_most_threatened_country(results: StudyResults) -> str | None:
     """Return the country with the highest yearly risk of attack in any scenario, if any country has a risk."""
-    rows = [
-        row for name in results.scenarios for row in results.level_rows(name, "attack_risk.mean", "country").values()
-    ]
+    rows = [row for name in results.scenarios for row in results.level_rows(name, ATTACK_RISK.name, "country").values()]
     highest = max(rows, key=lambda row: float(row["mean"]), default=None)
     return str(highest["scope"]) if highest and highest["mean"] > 0 else None

@@ -45,7 +45,7 @@ def assert_same_series(actual: dict[str, Any], expected: dict[str, Any]) -> None
             assert actual_values[name] == pytest.approx(values, abs=1.01 * ROUNDING), name
 
 
-@pytest.mark.parametrize(("name", "outcome"), REGIONAL_SERIES.items())
+@pytest.mark.parametrize(("name", "outcome"), [(name, outcome.name) for name, outcome in REGIONAL_SERIES.items()])
 def test_regional_series_agree_with_the_levels_table(
     study: sim.Comparison, series: dict[str, Any], name: str, outcome: str
 ) -> None:

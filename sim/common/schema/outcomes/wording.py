@@ -6,11 +6,11 @@ from typing import NamedTuple
 
 
 class Caption(NamedTuple):
-    """The label of a row with its unit, the decimals of its numbers, and the group of countries if it is about one."""
+    """The label of a row with its unit, the decimals of its numbers, and its scope if that is not the table's."""
 
     label: str
     decimals: int
-    group: str = ""
+    scope: str = ""
 
 
 class Directions(NamedTuple):
@@ -40,6 +40,7 @@ class Wording(NamedTuple):
         country_subject: The same for one country, whose possessive is `{owner}`.
         split_title: The region's value in a `{year}`, as the title of an effect that is split by cause.
         country_split_title: The same for one country, whose possessive is `{owner}`.
+        series_label: The label of a line over time, which names the powers by their roles.
         column_heading: The two lines above a column of the countries' values.
         country_row: The row in the table of a country's options.
         hub_row: The row in the table of the hub's options.
@@ -62,6 +63,7 @@ class Wording(NamedTuple):
     country_subject: str = ""
     split_title: str = ""
     country_split_title: str = ""
+    series_label: str = ""
     column_heading: tuple[str, str] = ("", "")
     country_row: Caption | None = None
     hub_row: Caption | None = None

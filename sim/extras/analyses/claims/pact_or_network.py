@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
+from sim.common.schema.outcomes.builtin import DEFENDERS_WIN, HAZARD
 from sim.common.storage.tables import replace_non_finite
 from sim.common.utils.formatting import PERCENT, format_percent, format_signed
 from sim.common.utils.text_table import TextTable
@@ -21,8 +22,8 @@ JIMBOS_CLAIM = "C033"
 
 
 _RATNERS_CASE = (
-    ClaimPrediction(outcome="flashpoint_deterrence.mean", change="higher"),
-    ClaimPrediction(outcome="hazard.mean", change="lower"),
+    ClaimPrediction(outcome=DEFENDERS_WIN.name, change="higher"),
+    ClaimPrediction(outcome=HAZARD.name, change="lower"),
 )
 
 

@@ -14,6 +14,7 @@ from typing import Any
 
 from sim.common.parsing.csv_reader import InputTable
 from sim.common.parsing.yaml_reader import read_yaml
+from sim.common.schema.outcomes.builtin import ALIGNMENT, MEAN_ALIGNMENT, MEAN_SIDE, SIDE
 from sim.common.schema.outcomes.catalogue import build_outcome_catalogue
 from sim.evidence.loader import Evidence
 from sim.evidence.paths import find_evidence_folder
@@ -31,7 +32,7 @@ from sim.studies.simulation.measurement import OutcomeToMeasure, simulate_and_me
 TEST_NAME = "development checks"
 DEFAULT_BASELINE = "status_quo"
 
-ALIGNMENT_OUTCOMES = {"side.end": "alignment.end", "side.mean": "alignment.mean"}
+ALIGNMENT_OUTCOMES = {SIDE.name: ALIGNMENT.name, MEAN_SIDE.name: MEAN_ALIGNMENT.name}
 """The continuous counterpart of each outcome that is scored twice. Checks of a named posture have none."""
 
 NEAR_MISS_TOLERANCE = 0.15

@@ -8,6 +8,7 @@ from dataclasses import dataclass
 import numpy as np
 
 from sim.common.parsing.yaml_reader import read_yaml
+from sim.common.schema.outcomes.builtin import MEMBERS_EVER, PACT_IN_TEN_YEARS
 from sim.evidence.loader import Evidence
 from sim.evidence.paths import find_evidence_folder
 from sim.extras.analyses.validation.scoring import Progress, ValidationTestStatistic, compare_loss_with_benchmarks
@@ -57,8 +58,8 @@ NATO_TERMS = "no treaties yet, a majority ratifies"
 
 N_FORMATION_VARIANTS = len(FORMATION_SCENARIOS) * len(INITIAL_RELATIONS) * len(QUORUM_RULES)
 FORMATION_YEARS = 10
-PACT_IN_FORCE = OutcomeToMeasure("pact_in_force.ten_years")
-JAPAN_JOINS = OutcomeToMeasure("members.ever", ("JPN",))
+PACT_IN_FORCE = OutcomeToMeasure(PACT_IN_TEN_YEARS.name)
+JAPAN_JOINS = OutcomeToMeasure(MEMBERS_EVER.name, ("JPN",))
 
 
 # --- Which states sign ---

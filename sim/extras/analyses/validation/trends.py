@@ -8,6 +8,7 @@ from itertools import groupby
 
 import numpy as np
 
+from sim.common.schema.outcomes.builtin import EFFORT_AT_END, EXPORT_SHARE
 from sim.evidence.loader import Evidence
 from sim.extras.analyses.validation.hindcast import load_historical_scenario
 from sim.extras.analyses.validation.scoring import ValidationTestStatistic, compare_loss_with_benchmarks
@@ -53,7 +54,7 @@ TRENDS = (
         target="defence_spending_2024",
         first_year=2015,
         last_year=2024,
-        outcome="effort.end",
+        outcome=EFFORT_AT_END.name,
         measure="defence spending, 2015-24",
         unit="% of GDP",
         note="data from SIPRI; how much spending responds to a threat was set knowing these years",
@@ -63,7 +64,7 @@ TRENDS = (
         target="export_share_2024",
         first_year=2015,
         last_year=2024,
-        outcome="export_share.end",
+        outcome=EXPORT_SHARE.name,
         measure="China's export share, 2015-24, in sample",
         unit="points",
         note="data from the IMF; in sample, because `trade_trend_sd` was derived from the same data",
@@ -73,7 +74,7 @@ TRENDS = (
         target="defence_spending_2014",
         first_year=2000,
         last_year=2014,
-        outcome="effort.end",
+        outcome=EFFORT_AT_END.name,
         measure="defence spending, 2000-14, in sample",
         unit="% of GDP",
         note="data from SIPRI; 2000-14 is in sample, because `arming` and `appetite` were lowered on these years",

@@ -12,6 +12,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from sim.common.schema.outcomes import ALL
+from sim.common.schema.outcomes.builtin import CONQUERED_AT_END, CRISES, PACT_IN_TEN_YEARS, SIDE
 from sim.common.utils.formatting import format_outcome_value, format_percent
 from sim.common.utils.messages import Message, join_commas
 from sim.common.utils.statistics import MIN_RUNS_FOR_SHARE, wilson_interval
@@ -32,7 +33,6 @@ from sim.studies.analysis.uncertainty.trends import rank_trends, read_disputed_d
 MIN_VIEW_WORLDS = MIN_RUNS_FOR_SHARE
 """Smallest number of worlds for which an answer is given."""
 
-_PACT_OUTCOME = "pact_in_force.ten_years"
 
 _DARKEST_EFFECT = 0.3
 """Effect size, as a share of runs or a change in alignment, at which a table cell is darkest."""
@@ -84,7 +84,7 @@ class WorldSubsetAnalyser:
         source = open_outcome_source(worlds)
         self.results = results
         self.replicates = source.replicates.astype(np.int64)
-        (final_sides,) = source.read(["side.end"])
+        (final_sides,) = source.read([SIDE.name])
         finished = np.asarray(~np.isnan(final_sides.total).any(axis=0))
         self._in_memory = StudyResults(
             results.manifest,
@@ -155,13 +155,13 @@ def choose_belief_table_outcome(results: StudyResults, scenario: str) -> BeliefT
         attacked = str(wars[0]["attacked"])
         country = format_country_name(results, attacked)
         title = Message("How often {country} is conquered by {year}", country=country, year=results.last_year)
-        return BeliefTableMeasure("conquered.end", attacked, title)
+        return BeliefTableMeasure(CONQUERED_AT_END.name, attacked, title)
     if scenario_involves_pact(results, scenario):
         title = Message("How often a pact is in force by {year}", year=format_first_decade_end(results))
-        return BeliefTableMeasure(_PACT_OUTCOME, ALL, title)
+        return BeliefTableMeasure(PACT_IN_TEN_YEARS.name, ALL, title)
     alignment = build_alignment(results, scenario)
     if alignment.mean is None:  # the study did not record it
-        return BeliefTableMeasure("crises.sum", ALL, Message("Crises by {year}", year=results.last_year))
+        return BeliefTableMeasure(CRISES.name, ALL, Message("Crises by {year}", year=results.last_year))
     return BeliefTableMeasure(alignment.mean.outcome.name, ALL, join_commas([alignment.mean.label, alignment.heading]))
 
 
@@ -173,7 +173,7 @@ def build_belief_table_cell(results: StudyResults, scenario: str, measure: Belie
     levels = (float(row["level_a"]), float(row["level_b"]))
     before, after = (format_outcome_value(outcome, one) if kind == ALL else format_percent(one) for one in levels)
 
-    if measure.outcome == _PACT_OUTCOME:
+    if measure.outcome == PACT_IN_TEN_YEARS.name:
         low, high = wilson_interval(np.array(row["level_b"] * results.world_count), results.world_count)
         interval = format_share_interval(float(low), float(high))
         return BeliefTableCell(after, interval, min(1.0, row["level_b"] / _DARKEST_EFFECT))

@@ -3,6 +3,9 @@
 from __future__ import annotations
 
 from sim.common.schema.outcomes import ALL
+from sim.common.schema.outcomes.builtin import CRISES
+from sim.common.schema.outcomes.lists import PACT_CHANGE_OUTCOMES, names_of
+from sim.common.schema.outcomes.wording import Directions
 from sim.common.schema.tables import IF_IMPOSED
 from sim.common.utils.formatting import format_percent
 from sim.common.utils.messages import Message, join_list, make_possessive, translatable
@@ -15,18 +18,8 @@ from sim.output.shared.phrases import format_country_name, get_great_power_names
 from sim.studies.analysis.results import StudyResults
 from sim.studies.analysis.scenario_facts import is_pact_the_only_change
 
-_CRISES = "crises.sum"
-
-# The words for a lower and for a higher level.
-_CONQUEST = translatable(("{owner} conquest is less likely ({levels})", "{owner} conquest is likelier ({levels})"))
-_REGION = translatable(
-    {
-        "flashpoint_deterrence.mean": (
-            "defenders win fewer clashes ({levels})",
-            "defenders win more clashes ({levels})",
-        ),
-        _CRISES: ("there are fewer crises to {year} ({levels})", "there are more crises to {year} ({levels})"),
-    }
+_CONQUEST = translatable(
+    Directions("{owner} conquest is likelier ({levels})", "{owner} conquest is less likely ({levels})")
 )
 
 
@@ -36,7 +29,7 @@ def state_all_join(results: StudyResults, summary: ScenarioSummary) -> str:
     if not is_pact_the_only_change(results, summary.scenario) or summary.runs < MIN_RELIABLE_RUNS:
         return ""
     gains, losses = [], []
-    for row in filter(None, [*map(summary.find_row, _REGION), *summary.conquests]):
+    for row in filter(None, [*map(summary.find_row, names_of(PACT_CHANGE_OUTCOMES)), *summary.conquests]):
         change = find_clear_change(row, IF_IMPOSED)
         if change is None:
             continue
@@ -44,10 +37,10 @@ def state_all_join(results: StudyResults, summary: ScenarioSummary) -> str:
         if before == after:
             continue
         rises = change.difference > 0
-        template = _REGION.get(row.outcome.name, _CONQUEST)[rises]
+        clauses = row.outcome.wording.clauses or _CONQUEST
         owner = "" if row.scope == ALL else make_possessive(format_country_name(results, row.scope))
         levels = Message("{before} → {after}", before=before, after=after)
-        clause = Message(template, levels=levels, year=summary.last_year, owner=owner)
+        clause = Message(clauses.rise if rises else clauses.fall, levels=levels, year=summary.last_year, owner=owner)
         if rises == (row.outcome.better == "higher"):
             gains.append(clause)
         else:
@@ -63,14 +56,14 @@ def state_all_join(results: StudyResults, summary: ScenarioSummary) -> str:
 
 def state_reversal_of_crises(results: StudyResults, summary: ScenarioSummary) -> str:
     """Say under which assumption the study's runs reverse the effect on crises. Empty if they show none."""
-    row = summary.find_row(_CRISES)
+    row = summary.find_row(CRISES.name)
     if row is None:
         return ""
     reversal = find_exception(results, summary.scenario, IF_IMPOSED, row)
     if reversal is None:
         return ""
 
-    conclusion = Conclusion(results, find_effect_rows(results, summary.scenario, IF_IMPOSED)[_CRISES, ALL])
+    conclusion = Conclusion(results, find_effect_rows(results, summary.scenario, IF_IMPOSED)[CRISES.name, ALL])
     name, label = reversal.assumption.name, reversal.assumption.meaning
     condition = Message("the assumption “{name}” were {threshold}", name=label, threshold=describe_threshold(reversal))
     share = round_down(conclusion.threshold / conclusion.central_value, 1) if conclusion.central_value else 0

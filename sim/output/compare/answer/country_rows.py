@@ -6,7 +6,8 @@ from collections.abc import Sequence
 from dataclasses import replace
 from typing import NamedTuple
 
-from sim.common.schema.outcomes.builtin import EXPECTED_CONQUESTS
+from sim.common.schema.outcomes.builtin import ECONOMIC_LOSS, EXPECTED_CONQUESTS, TRUST
+from sim.common.schema.outcomes.lists import INDEXED, OPTION_OUTCOMES, names_of
 from sim.common.schema.outcomes.resolver import ScopedOutcome
 from sim.common.schema.tables import CONQUERED
 from sim.common.utils.formatting import MINUS, MISSING_VALUE, PERCENT, format_outcome_difference, format_outcome_value
@@ -15,34 +16,13 @@ from sim.output.compare.answer.futures import find_faded_peak, list_yearly_effec
 from sim.output.compare.answer.parts import MARKS_LEGEND, PEAK_MARK
 from sim.output.compare.answer.rows import build_change, format_effect
 from sim.output.compare.answer.standings import ALLY
-from sim.studies.analysis.main_outcomes import ALIGNMENT, ECONOMIC_LOSS
 from sim.studies.analysis.results import Row, StudyResults
-
-TRUST = "trust.end"
-CAPABILITY = "capability.end"
-GDP = "gdp.end"
-
-INDEXED = (GDP, CAPABILITY)
-"""The measures that are shown relative to the baseline."""
 
 MIN_POSTURE_SHARE = 0.05
 """A headline says that a country goes either way if each side gains this share of runs."""
 
 PERIODS_NOTE = "Spending and holding out are means. Losses are a total, in % of one year's GDP."
 MEANS_NOTE = f"Means of all runs, not a forecast.   {MARKS_LEGEND}"
-
-# The label and the decimals of each measure. Trust, exports and forces are the drivers of alignment.
-_MEASURES = {
-    ALIGNMENT: ("Alignment", 2),
-    TRUST: ("Trust in {hub}, 0 to 1", 2),
-    "export_share.end": ("Exports to {challenger}, % of all", 1),
-    GDP: ("GDP before losses, baseline = 100", 0),
-    CAPABILITY: ("Forces, baseline = 100", 0),
-    "effort.mean": ("Mean spending, % of GDP", 2),
-    "deterrence.mean": ("Holds out against {challenger}, %", 1),
-    ECONOMIC_LOSS: ("Lost to trade and war, % of a year", 1),
-    "nuclear.end": ("Nuclear-armed, % of runs", 0),
-}
 
 
 class CountryRow(NamedTuple):
@@ -65,7 +45,8 @@ class CountryCells(NamedTuple):
 
 def list_country_rows(results: StudyResults, code: str, conquests: str, *, has_members: bool) -> list[CountryRow]:
     """List a country's measures, its postures from the hub's side down, and the outcome `conquests`."""
-    listed = [(name, label, decimals, "") for name, (label, decimals) in _MEASURES.items()]
+    captions = [(outcome.name, outcome.wording.country_row) for outcome in OPTION_OUTCOMES]
+    listed = [(name, caption.label, caption.decimals, "") for name, caption in captions if caption]
     for posture in [name for name in reversed(results.postures) if name != CONQUERED]:
         label = results.posture_label(posture) + (", no pact" if has_members and posture == ALLY else "")
         listed.append((f"posture.{posture}.end", f"{label}, % of runs", 0, posture))
@@ -90,7 +71,7 @@ def read_country_effect(
     """
     outcome, code = selected.outcome, selected.scope
     path = list_yearly_effects(results, scenario, outcome.column, code) if outcome.when == "end" else []
-    if outcome.name not in INDEXED:
+    if outcome.name not in names_of(INDEXED):
         return results.effect_rows(outcome.name, scenario, "country").get(code), path
     path = [  # only `paths` has these
         {**row, **{key: 100 * row[key] / size for key in ("mean", "difference", "ci_low", "ci_high")}}
@@ -108,7 +89,7 @@ def read_country_cells(results: StudyResults, scenario: str, selected: ScopedOut
         return CountryCells()
 
     before, after = (format_outcome_value(outcome, row[key]).removesuffix(PERCENT) for key in ("level_a", "level_b"))
-    if outcome.name == ECONOMIC_LOSS:  # the base year's tariffs count as no loss, so a level would mislead
+    if outcome.name == ECONOMIC_LOSS.name:  # the base year's tariffs count as no loss, so a level would mislead
         before = after = ""
     cells = CountryCells(before, after, format_effect(outcome, build_change(outcome, row)))
     if peak := find_faded_peak(results, outcome, path, row["difference"]):
@@ -118,10 +99,10 @@ def read_country_cells(results: StudyResults, scenario: str, selected: ScopedOut
 
 def format_trust(results: StudyResults, scenario: str, code: str) -> str:
     """Format a country's final trust in a run. A comparison gives the effect on it, or the peak of one that passes."""
-    level = results.level_rows(scenario, TRUST, "country").get(code)
+    level = results.level_rows(scenario, TRUST.name, "country").get(code)
     if level is None:
         return MISSING_VALUE
-    selected = scope_outcome(results, TRUST, code)
+    selected = scope_outcome(results, TRUST.name, code)
     if not results.is_comparison:
         return format_outcome_value(selected.outcome, level["mean"])
     cells = read_country_cells(results, scenario, selected)

@@ -7,6 +7,8 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from statistics import NormalDist
 
+from sim.common.schema.outcomes.builtin import MEMBERS
+from sim.common.schema.outcomes.lists import COST_OUTCOMES, names_of
 from sim.common.schema.tables import ALL_RUNS, IF_IMPOSED
 from sim.common.utils.formatting import MINUS, MISSING_VALUE, ZERO_MARK, format_percent_without_symbol, format_signed
 from sim.common.utils.messages import capitalize_first
@@ -28,7 +30,7 @@ from sim.output.compare.answer.parts import (
     SummaryRow,
 )
 from sim.output.compare.answer.reversals import find_exception
-from sim.output.compare.answer.rows import COST_HEADINGS, format_effect
+from sim.output.compare.answer.rows import format_effect
 from sim.output.compare.answer.shares import format_share
 from sim.output.compare.answer.standings import MEMBER, read_final_posture_shares
 from sim.output.compare.answer.title import find_moves
@@ -37,7 +39,6 @@ from sim.output.shared.changes import is_before_after
 from sim.output.shared.terminal_layout import (
     format_change,
 )
-from sim.studies.analysis.main_outcomes import MEMBERS
 from sim.studies.analysis.results import Row, StudyResults
 from sim.studies.analysis.scenario_facts import has_pact, list_pact_policies
 
@@ -104,7 +105,7 @@ def _write_legend(results: StudyResults, summary: ScenarioSummary, code: str) ->
 def _list_screen_rows(summary: ScenarioSummary) -> list[SummaryRow]:
     """List the region's rows. Members and costs are shown by country."""
     rows = (*summary.sides, *summary.outcomes, *summary.conquests, *summary.powers)
-    return [row for row in rows if row.outcome.name not in (MEMBERS, *COST_HEADINGS)]
+    return [row for row in rows if row.outcome.name not in names_of([MEMBERS, *COST_OUTCOMES])]
 
 
 def compares_only_a_pact(summary: ScenarioSummary) -> bool:

@@ -19,6 +19,8 @@ from typing import Any, Literal, NamedTuple
 
 from sim.common.schema.manifest import Manifest
 from sim.common.schema.outcomes import ALL, define_for_scope
+from sim.common.schema.outcomes.builtin import ALIGNMENT
+from sim.common.schema.outcomes.lists import PACT_CHANCES, names_of
 from sim.common.schema.outcomes.resolver import ScopedOutcome
 from sim.common.schema.outcomes.undefended import lacks_defenders
 from sim.common.schema.risk_causes import has_yearly_causes
@@ -27,7 +29,6 @@ from sim.common.utils.statistics import paired_difference
 from sim.errors import InputError, SourceLocation
 from sim.output.shared.changed_countries import count_changes, list_changed_countries, list_unsimulated_changes
 from sim.studies.analysis.caveats import is_void
-from sim.studies.analysis.main_outcomes import ALIGNMENT, PACT_CHANCES
 from sim.studies.analysis.results import FOCUS_OPTION, Row, StudyResults
 
 
@@ -59,7 +60,7 @@ class Focus(NamedTuple):
         """Return the `--outcome` with which `explain COUNTRY` opens with this subject."""
         if self.country == ALL:
             return (self.selected.key,)
-        return () if self.selected.outcome.name == ALIGNMENT else (self.selected.outcome.name,)
+        return () if self.selected.outcome.name == ALIGNMENT.name else (self.selected.outcome.name,)
 
     def to_dict(self) -> dict[str, Any]:
         """Return the keys that name the subject in `--json`."""
@@ -93,12 +94,12 @@ def choose_focus(
     if subject:
         return Focus("subject", subject)
     if code := find_changed_country(results, scenario):
-        return Focus("changed", scope_outcome(results, ALIGNMENT, code))
+        return Focus("changed", scope_outcome(results, ALIGNMENT.name, code))
     if pact_outcome:
         return Focus("pact", scope_outcome(results, pact_outcome))
     largest = find_largest()
     if largest and (code := _find_deserted_country(results, scenario)) and code != largest.country:
-        return Focus("changed", scope_outcome(results, ALIGNMENT, code))
+        return Focus("changed", scope_outcome(results, ALIGNMENT.name, code))
     return largest
 
 
@@ -168,14 +169,14 @@ def _find_deserted_country(results: StudyResults, scenario: str) -> str | None:
 def find_selected_country(manifest: Manifest) -> str | None:
     """Return the country whose alignment the latest command on a study asked about, if there is one."""
     name, _, code = manifest.options.get(FOCUS_OPTION, "").rpartition(".")
-    return str(code) if name == ALIGNMENT and code in manifest.facts.countries else None
+    return str(code) if name == ALIGNMENT.name and code in manifest.facts.countries else None
 
 
 def has_causes(results: StudyResults, selected: ScopedOutcome) -> bool:
     """Return whether `explain` can split the effect on an outcome by cause."""
     name = results.get_builtin_name(selected.outcome.name)
-    is_alignment = name == ALIGNMENT and selected.members == (selected.scope,)
-    return is_alignment or name in PACT_CHANCES or has_yearly_causes(selected.outcome)
+    is_alignment = name == ALIGNMENT.name and selected.members == (selected.scope,)
+    return is_alignment or name in names_of(PACT_CHANCES) or has_yearly_causes(selected.outcome)
 
 
 def is_worth_explaining(results: StudyResults, focus: Focus) -> bool:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from sim.common.schema.outcomes.builtin import MINILATERALS
 from sim.common.schema.stored_policies import Settings, is_conditional, list_builtin_policies
 from sim.common.schema.tables import CONQUERED
 from sim.common.utils.formatting import format_percent
@@ -70,7 +71,7 @@ def _measure_partnership(results: StudyResults, scenario: str, code: str) -> flo
         return [policy for policy in policies if policy["type"] == "institution" or code in policy["members"]]
 
     offers = list_ties(scenario)
-    row = results.effect_rows("minilaterals.end", scenario, "country").get(code)
+    row = results.effect_rows(MINILATERALS.name, scenario, "country").get(code)
     if row is None or list_ties(results.scenarios[0]):
         return None
     for policy in offers:

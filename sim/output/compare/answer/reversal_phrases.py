@@ -9,6 +9,7 @@ import math
 from dataclasses import dataclass
 
 from sim.common.schema.outcomes import ALL
+from sim.common.schema.outcomes.wording import Directions
 from sim.common.schema.tables import ALL_RUNS, IF_IMPOSED
 from sim.common.utils.formatting import attach_unit, format_number, format_unit
 from sim.common.utils.messages import Message, translatable
@@ -22,38 +23,8 @@ _MAX_EXCEPTIONAL_SHARE = 0.4
 _MAX_EXTRA_DECIMALS = 3
 """A threshold near an end of its range needs more decimals to lie inside it."""
 
-_REGIONAL_DIRECTIONS = translatable(
-    {
-        "flashpoint_deterrence.mean": ("defenders win more often", "defenders win less often"),
-        "crises.sum": ("more crises", "fewer crises"),
-        "wars.sum": ("more wars", "fewer wars"),
-        "expected_wars.sum": ("more wars", "fewer wars"),
-        "war_loss.sum": ("higher losses from wars", "lower losses from wars"),
-        "effort.mean": ("higher defence spending", "lower defence spending"),
-        "trust.mean": ("more trust in {hub}", "less trust in {hub}"),
-        "trade_loss.mean": ("higher trade losses", "lower trade losses"),
-        "alignment.end": ("closer alignment with {hub}", "looser alignment with {hub}"),
-        "hub_countries.end": ("more countries with {hub}", "fewer countries with {hub}"),
-        "challenger_countries.end": ("more countries with {challenger}", "fewer countries with {challenger}"),
-        "members.end": ("more pact members", "fewer pact members"),
-        "economic_loss.sum": ("higher economic losses", "lower economic losses"),
-        "nuclear.end": ("more nuclear-armed countries", "fewer nuclear-armed countries"),
-        "pact_in_force.ten_years": ("a pact forms more often", "a pact forms less often"),
-    }
-)
-"""The words for a rise and for a fall in each outcome of the region."""
-
-_COUNTRY_DIRECTIONS = translatable(
-    {
-        "attack_risk.mean": ("more risk of attack on {country}", "less risk of attack on {country}"),
-        "alignment.end": ("{country} is closer to {hub}", "{country} is further from {hub}"),
-        "nuclear.end": ("{country} goes nuclear more often", "{country} goes nuclear less often"),
-        "conquered.end": ("{country} is conquered more often", "{country} is conquered less often"),
-    }
-)
-
-_POSTURE_DIRECTIONS = translatable(("{country} {predicate} more often", "{country} {predicate} less often"))
-_OTHER_DIRECTIONS = translatable(("{outcome} is higher", "{outcome} is lower"))
+_POSTURE_DIRECTIONS = translatable(Directions("{country} {predicate} more often", "{country} {predicate} less often"))
+_OTHER_DIRECTIONS = translatable(Directions("{outcome} is higher", "{outcome} is lower"))
 
 
 @dataclass(frozen=True)
@@ -77,19 +48,16 @@ class Conclusion:
     def direction(self) -> str:
         """The usual direction of the effect, such as "more crises"."""
         results = self.results
-        outcome = self.row["outcome"]
-        is_custom = outcome in results.custom_outcomes
-        arguments = {**get_great_power_names(results), "outcome": results.outcomes[outcome].label}
-        if is_custom:
-            templates = _OTHER_DIRECTIONS
-        elif self.row["scope"] == ALL:
-            templates = _REGIONAL_DIRECTIONS.get(outcome, _OTHER_DIRECTIONS)
+        outcome = results.outcomes[self.row["outcome"]]
+        arguments = {**get_great_power_names(results), "outcome": outcome.label}
+        if self.row["scope"] == ALL or outcome.name in results.custom_outcomes:
+            templates = outcome.wording.directions or _OTHER_DIRECTIONS
         else:
             arguments["country"] = format_country_name(results, self.row["scope"])
-            templates = _COUNTRY_DIRECTIONS.get(outcome, _POSTURE_DIRECTIONS)
-            if outcome.startswith("posture."):
-                arguments["predicate"] = format_posture_as_verb_phrase(results, outcome.split(".")[1])
-        return Message(templates[0 if self.row["sign"] > 0 else 1], **arguments)
+            templates = outcome.wording.country_directions or _POSTURE_DIRECTIONS
+            if outcome.column == "posture":
+                arguments["predicate"] = format_posture_as_verb_phrase(results, str(outcome.equals))
+        return Message(templates.rise if self.row["sign"] > 0 else templates.fall, **arguments)
 
     @property
     def reversed_direction(self) -> str:

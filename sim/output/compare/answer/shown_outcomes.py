@@ -4,27 +4,15 @@ from __future__ import annotations
 
 from dataclasses import dataclass, replace
 
-from sim.common.schema.outcomes import ALL, Outcome
-from sim.common.schema.outcomes.labels import (
-    CONQUEST_LABELS,
-    MATRIX_LABELS,
-    PACT_CHANCE_LABEL,
-    SUMMARY_LABELS,
-    remove_year,
-)
+from sim.common.schema.outcomes import ALL, YEAR_SEPARATOR, Outcome, round_for_summary
+from sim.common.schema.outcomes.lists import POSITIONS, names_of
 from sim.common.schema.outcomes.resolver import ScopedOutcome
 from sim.common.utils.formatting import format_unit
 from sim.errors import SourceLocation
-from sim.output.compare.answer.rows import MEAN_ALIGNMENT_DECIMALS, SUMMARY_DECIMALS
 from sim.output.shared.outcome_headings import find_outcome_years, name_outcome, qualify_count_of_allies
-from sim.studies.analysis.main_outcomes import ALIGNMENT, PACT_CHANCES
 from sim.studies.analysis.results import StudyResults
 
-_MEAN_POSITIONS = (ALIGNMENT, "side.end")
-_REGIONAL_NAMES = SUMMARY_LABELS | MATRIX_LABELS | dict.fromkeys(PACT_CHANCES, PACT_CHANCE_LABEL)
-_REGIONAL_DECIMALS = SUMMARY_DECIMALS | dict.fromkeys(_MEAN_POSITIONS, MEAN_ALIGNMENT_DECIMALS) | {"war_loss.sum": 1}
 _PREPOSITIONS = {"end": "in", "mean": "mean to"}
-_NAMED_AS_MEAN = ("effort.mean",)
 _UNITS_IN_LABEL = ("countries", "crises over the horizon", "wars over the horizon")
 """Units that would repeat the outcome's label."""
 
@@ -71,32 +59,39 @@ def show_stored_outcome(results: StudyResults, name: str, scope: str = ALL) -> S
 def show_outcome(results: StudyResults, selected: ScopedOutcome) -> ShownOutcome:
     """Return how to print an outcome of the region, or of a country, a group or a flashpoint."""
     outcome = selected.outcome
-    builtin = results.get_builtin_name(outcome.name)
+    wording = outcome.wording
     name = name_outcome(results, selected)
-    undated = replace(outcome, unit=outcome.unit.replace(f"to {outcome.until}", "over the horizon"))
-    unit = abbreviate_unit(replace(selected, outcome=undated)).removesuffix(" over the horizon")
-    unit = qualify_count_of_allies(results, selected) or unit
+    unit = qualify_count_of_allies(results, selected) or _name_undated_unit(results, selected)
     preposition = _PREPOSITIONS.get(outcome.when, "by")
 
-    if selected.kind != "country" and builtin in _REGIONAL_NAMES:
-        name = results.insert_power_names(remove_year(_REGIONAL_NAMES[builtin]))
-        if builtin in _NAMED_AS_MEAN:
+    if selected.kind != "country" and wording.short_label:
+        name = results.insert_power_names(wording.short_label)
+        if wording.says_mean:
             preposition = "to"
     if selected.scope == ALL:
-        outcome = replace(outcome, decimals=_REGIONAL_DECIMALS.get(builtin, outcome.decimals))
-        if builtin in _MEAN_POSITIONS:
+        outcome = round_for_summary(outcome)
+        if results.get_builtin_name(outcome.name) in names_of(POSITIONS):
             unit = ""
             name += " of unconquered countries" if outcome.omits_conquered else ""
-    elif builtin in CONQUEST_LABELS and not selected.is_group:
-        name = remove_year(CONQUEST_LABELS[builtin]).format(country=selected.scope_name)
+    elif wording.conquest_label and not selected.is_group:
+        name = wording.conquest_label.format(country=results.manifest.country(selected.scope))
         outcome = replace(outcome, decimals=1)
         preposition = "by"
-    else:
+    elif selected.scope_name:
         name += f" ({selected.scope_name})"
 
     years = find_outcome_years(results, outcome)
     last_year = years[1] if years else outcome.until or "the last year"
     return ShownOutcome(replace(selected, outcome=outcome), name, unit, f"{preposition} {last_year}")
+
+
+def _name_undated_unit(results: StudyResults, selected: ScopedOutcome) -> str:
+    """Abbreviate an outcome's unit, without the period of a total."""
+    whole = results.outcomes[selected.outcome.name.partition(YEAR_SEPARATOR)[0]]
+    if whole.undated_unit != whole.unit:
+        unit = "" if whole.unit in _UNITS_IN_LABEL else whole.undated_unit
+        selected = replace(selected, outcome=replace(selected.outcome, unit=unit))
+    return abbreviate_unit(selected)
 
 
 def abbreviate_unit(selected: ScopedOutcome) -> str:

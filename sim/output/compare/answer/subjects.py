@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from sim.common.schema.outcomes import ALL
-from sim.common.schema.outcomes.labels import SUMMARY_LABELS
+from sim.common.schema.outcomes.lists import PACT_CHANCES, SUMMARY_OUTCOMES, names_of
 from sim.common.schema.outcomes.resolver import ScopedOutcome
 from sim.common.utils.formatting import format_outcome_value, format_outcome_value_pair, format_percent
 from sim.common.utils.messages import Message, join_commas, join_sentences, make_possessive, make_sentence, translatable
@@ -15,7 +15,6 @@ from sim.output.compare.answer.standings import ALLY, MEMBER, count_allies_and_m
 from sim.output.shared.changed_countries import list_unsimulated_changes
 from sim.output.shared.outcome_headings import find_outcome_years
 from sim.output.shared.phrases import format_country_name, get_great_power_names, is_identical_row
-from sim.studies.analysis.main_outcomes import ALIGNMENT, PACT_CHANCES
 from sim.studies.analysis.results import Row, StudyResults
 
 # A verb such as "falls" would read as a change over time, although the line in a figure may rise.
@@ -36,27 +35,6 @@ _LABELLED_LEVELS = translatable(
         "run": "{subject}: {level}",
     }
 )
-# The subjects that a headline names in plain words, by outcome and kind of scope. Any other is named by its label.
-_HEADLINE_NAMES = translatable(
-    {
-        ("crises.sum", ALL): "the number of crises to {year}",
-        ("flashpoint_deterrence.mean", ALL): "the share of clashes to {year} that defenders win",
-        ("expected_wars.sum", ALL): "the number of expected wars to {year}",
-        ("nuclear.end", ALL): "the number of nuclear-armed countries in {year}",
-        ("trust.end", ALL): "mean trust in {hub} in {year}",
-        (ALIGNMENT, "country"): "{owner} alignment in {year}",
-        ("capability.end", "country"): "{owner} military capability in {year} (billion US dollars a year)",
-        ("economic_loss.sum", "country"): "{owner} economic loss by {year} (% of a year's GDP)",
-        ("economic_loss.sum", ALL): "the region's economic loss by {year} (% of a year's GDP)",
-        ("effort.mean", "country"): "{owner} mean defence spending to {year} (% of GDP)",
-        ("expected_conquests.sum", "country"): "{owner} risk of conquest by {year}",
-        ("members.end", "country"): "{owner} chance of being a pact member in {year}",
-        ("minilaterals.end", "country"): "{owner} number of minilateral memberships in {year}",
-        ("nuclear.end", "country"): "{owner} chance of having nuclear weapons in {year}",
-        ("posture.pact.end", "country"): "{owner} chance of being a pact member in {year}",
-        ("trust.end", "country"): "{owner} trust in {hub} in {year}",
-    }
-)
 _KEPT_POSTURES = translatable(
     {
         ALLY: "It is a {posture} in {share} of runs.",
@@ -75,10 +53,11 @@ def name_subject(results: StudyResults, selected: ScopedOutcome) -> str:
 
 
 def _name_in_words(results: StudyResults, selected: ScopedOutcome) -> str:
-    """Name the pact's chance or one of the `_HEADLINE_NAMES`. Empty for any other outcome."""
-    if selected.key in PACT_CHANCES:
+    """Name the pact's chance or an outcome whose wording has a subject. Empty for any other outcome."""
+    if selected.key in names_of(PACT_CHANCES):
         return f"the pact's chance {show_outcome(results, selected).period}"
-    template = _HEADLINE_NAMES.get((results.get_builtin_name(selected.outcome.name), selected.kind))
+    wording = selected.outcome.wording
+    template = {ALL: wording.subject, "country": wording.country_subject}.get(selected.kind)
     if not template or selected.is_group:
         return ""
     years = find_outcome_years(results, selected.outcome)
@@ -115,7 +94,7 @@ def describe_subject(results: StudyResults, selected: ScopedOutcome, row: Row) -
         return Message(_LEVELS[kind], subject=subject, **levels)
     name = results.get_builtin_name(selected.outcome.name)
     is_regional = selected.scope == ALL and selected.outcome.across != "only"
-    place = Message("the region") if is_regional and name not in SUMMARY_LABELS else ""
+    place = Message("the region") if is_regional and name not in names_of(SUMMARY_OUTCOMES) else ""
     details = join_commas(list(filter(None, [place, shown.unit])))
     label = Message("{label} ({details})", label=shown.dated_name, details=details) if details else shown.dated_name
     return Message(_LABELLED_LEVELS[kind], subject=label, **levels)

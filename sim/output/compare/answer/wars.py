@@ -6,7 +6,7 @@ import math
 from collections.abc import Iterable, Mapping
 
 from sim.common.schema.outcomes import ALL
-from sim.common.schema.outcomes.builtin import CONQUERED_AT_END
+from sim.common.schema.outcomes.builtin import ATTACKED, CONQUERED_AT_END
 from sim.common.schema.tables import HUB_COMES, HUB_STAYS_OUT
 from sim.common.utils.formatting import format_percent
 from sim.common.utils.messages import Message, capitalize_first, join_list, make_sentence, translatable
@@ -72,7 +72,7 @@ def _build_conditional_war(results: StudyResults, scenario: str, code: str) -> S
         template, country=country, year=results.last_year, runs=format_share_of_runs(holds, runs), before=before
     )
 
-    attacked = read_level("attacked.any")
+    attacked = read_level(ATTACKED.name)
     sentences = [
         capitalize_first(result),
         Message("It is attacked in {runs}.", runs=format_share_of_runs(attacked, runs)),

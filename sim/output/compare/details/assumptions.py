@@ -8,6 +8,7 @@ from functools import cached_property
 
 from sim.common.schema.labels import replace_roles_with_power_names
 from sim.common.schema.outcomes import ALL
+from sim.common.schema.outcomes.builtin import ALIGNMENT, DEFENDERS_WIN
 from sim.common.schema.outcomes.resolver import ScopedOutcome
 from sim.common.utils.formatting import (
     attach_unit,
@@ -27,7 +28,6 @@ from sim.errors import SourceLocation
 from sim.output.compare.answer.assumptions import label_assumption
 from sim.output.compare.answer.pact import stands_out
 from sim.output.shared.phrases import format_country_name, format_posture_as_verb_phrase
-from sim.studies.analysis.main_outcomes import ALIGNMENT
 from sim.studies.analysis.results import Row, StudyResults
 from sim.studies.analysis.runs.aggregate_conditions import format_inline_outcome_label
 from sim.studies.analysis.scenario_facts import get_pact_formation_outcome
@@ -40,9 +40,6 @@ ENDS = ("low", "high")
 ENDS_NOTE = "Low and high are the fifth of runs with the lowest and the highest values; all other assumptions vary."
 
 UNCLEAR_NOTE = "Those shown barely differ from noise, so their ranges are probably too wide; use more runs."
-
-
-_COUNTRY_EVENTS = {"conquered.end": "is conquered", "nuclear.end": "has nuclear weapons"}
 
 
 @dataclass(frozen=True)
@@ -93,16 +90,16 @@ class KeyAssumptions:
         if self.is_level:
             pact_outcome, deadline = get_pact_formation_outcome(results, row["scenario"])
             return f"the chance of a pact by {deadline}" if name == pact_outcome else label
-        if (name, row["scope"]) == ("flashpoint_deterrence.mean", ALL):
+        if (name, row["scope"]) == (DEFENDERS_WIN.name, ALL):
             return "the effect on the chance that defenders prevail"
-        if (name, row["scope"]) == (ALIGNMENT, ALL):
+        if (name, row["scope"]) == (ALIGNMENT.name, ALL):
             return f"the effect on mean alignment in {results.last_year}"
         if row["scope"] in results.manifest.facts.countries:
             country = format_country_name(results, row["scope"])
-            if name == "alignment.end":
+            if name == ALIGNMENT.name:
                 return f"the effect on the alignment of {country} in {results.last_year}"
-            if name in _COUNTRY_EVENTS:
-                return f"the effect on the chance that {country} {_COUNTRY_EVENTS[name]}"
+            if (event := self.selected.outcome.wording.event) and not self.selected.outcome.until:
+                return f"the effect on the chance that {country} {event}"
             if name.startswith("posture.") and name.endswith(".end"):
                 predicate = format_posture_as_verb_phrase(results, name.split(".")[1])
                 return f"the effect on the chance that {country} {predicate}"

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
+from sim.common.schema.outcomes.builtin import ALIGNMENT, MARGIN_AT_END, TRUST
 from sim.common.utils.formatting import (
     MINUS,
     MISSING_VALUE,
@@ -58,12 +59,12 @@ def format_posture_cells(shares: Sequence[PostureShares], postures: Sequence[str
 
 def format_alignment_cell(results: StudyResults, scenarios: Sequence[str], code: str) -> str:
     """Format a country's mean final alignment in one or two scenarios."""
-    return _format_country_means(results, scenarios, "alignment.end", code)
+    return _format_country_means(results, scenarios, ALIGNMENT.name, code)
 
 
 def format_trust_cell(results: StudyResults, scenarios: Sequence[str], code: str) -> str:
     """Format a country's mean final trust in one or two scenarios, on the scale from 0 to 1 that `--set` takes."""
-    return _format_country_means(results, scenarios, "trust.end", code)
+    return _format_country_means(results, scenarios, TRUST.name, code)
 
 
 def _format_country_means(results: StudyResults, scenarios: Sequence[str], outcome: str, code: str) -> str:
@@ -77,7 +78,7 @@ def _format_country_means(results: StudyResults, scenarios: Sequence[str], outco
 
 def sort_countries_by_alignment(results: StudyResults, scenario: str) -> list[str]:
     """Return the country codes, starting with the country that ends closest to the hub."""
-    rows = results.level_rows(scenario, "alignment.end", "country")
+    rows = results.level_rows(scenario, ALIGNMENT.name, "country")
     return sorted(results.countries, key=lambda code: -round(rows[code]["mean"], 9) if code in rows else 0)
 
 
@@ -116,9 +117,9 @@ def tabulate_final_country_postures(results: StudyResults, scenario: str) -> Tex
 def tabulate_final_country_alignment(results: StudyResults, scenario: str, *codes: str) -> TextTable:
     """Tabulate the final alignment and trust of the given countries, or of all, and how firm their postures are."""
     scenarios = list_shown_scenarios(results, scenario)
-    changes = results.effect_rows("alignment.end", scenario, "country")
-    differences = {code: OutcomeDifference(results.outcomes["alignment.end"], row) for code, row in changes.items()}
-    margins = results.level_rows(scenario, "margin.end", "country")
+    changes = results.effect_rows(ALIGNMENT.name, scenario, "country")
+    differences = {code: OutcomeDifference(results.outcomes[ALIGNMENT.name], row) for code, row in changes.items()}
+    margins = results.level_rows(scenario, MARGIN_AT_END.name, "country")
 
     rows = []
     styles = []

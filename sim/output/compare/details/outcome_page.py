@@ -8,6 +8,7 @@ from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, NamedTuple
 
 from sim.common.schema.outcomes import YEAR_SEPARATOR, Outcome
+from sim.common.schema.outcomes.builtin import ALIGNMENT, PACT_EVER, PACT_IN_TEN_YEARS
 from sim.common.schema.outcomes.on_request import find_power_role
 from sim.common.utils.formatting import (
     IDENTICAL,
@@ -41,10 +42,8 @@ from sim.output.shared import outcome_headings as headings
 from sim.output.shared.changes import is_before_after
 from sim.output.shared.phrases import IDENTICAL_NOTE, is_identical_row
 from sim.output.shared.terminal_layout import wrap_lines
-from sim.studies.analysis.main_outcomes import ALIGNMENT
 from sim.studies.analysis.omissions import describe_omission
 from sim.studies.analysis.scenario_facts import get_pact_formation_outcome
-from sim.studies.sweeps.overview import PACT_EVER, PACT_IN_TEN_YEARS
 
 if TYPE_CHECKING:
     from sim.common.schema.outcomes.resolver import ScopedOutcome
@@ -132,8 +131,8 @@ def _state_effect(answer: StudyAnswer, selected: SelectedValues, codes: Sequence
     results = answer.results
     focus = find_selected_focus(results, selected)
     if focus and focus.sentence and focus.country not in codes:
-        aligned = [row.scope for row in selected.rows if row.outcome.name == ALIGNMENT and row.scope not in codes]
-        is_measured = "postures" in results.tables and bool(results.level_rows(results.scenarios[0], ALIGNMENT))
+        aligned = [row.scope for row in selected.rows if row.outcome.name == ALIGNMENT.name and row.scope not in codes]
+        is_measured = "postures" in results.tables and bool(results.level_rows(results.scenarios[0], ALIGNMENT.name))
         faded = answer.summary.faded if aligned and is_measured else ()
         own = [effect for effect in faded if effect.country in aligned]
         return [Section(focus.sentence, [describe_faded_effects(results, own)] if own else [])]
@@ -292,9 +291,9 @@ def _list_notes(results: StudyResults, rows: Sequence[ScopedOutcome], lines: Seq
     elif rows[0].outcome.when == "mean" and "paths" in results.tables:
         name = rows[0].outcome.name.partition(YEAR_SEPARATOR)[0]
         notes.append(f"For single years: pactsim plot STUDY --outcome {name}")
-    if rows[0].outcome.name == PACT_IN_TEN_YEARS:
+    if rows[0].outcome.name == PACT_IN_TEN_YEARS.name:
         chances = {get_pact_formation_outcome(results, scenario)[0] for scenario in results.scenarios}
-        if PACT_EVER in chances:
+        if PACT_EVER.name in chances:
             notes.append(headings.LATE_OFFER_NOTE)
     return notes
 

@@ -10,6 +10,8 @@ from dataclasses import dataclass, replace
 from typing import Literal
 
 from sim.common.schema.outcomes import ALL, Outcome
+from sim.common.schema.outcomes.builtin import CRISES, DEFENDERS_WIN, EXPECTED_WARS, HAZARD
+from sim.common.schema.outcomes.lists import OUTCOME_GROUPS, names_of
 from sim.common.utils.formatting import (
     IDENTICAL,
     MAX_EXTRA_DECIMALS,
@@ -26,32 +28,6 @@ from sim.output.shared.figure_titles import format_study_period
 from sim.studies.analysis.results import Row, StudyResults
 
 DifferenceVerdict = Literal["better", "worse", "higher", "lower", "unclear"]
-
-OUTCOME_GROUPS: dict[str, tuple[str, ...]] = {
-    "The pact": ("pact_in_force.ten_years", "pact_in_force.end", "members.end"),
-    "Sides": (
-        "hub_side.end",
-        "challenger_side.end",
-        "unaligned.end",
-        "side.end",
-        "alignment.end",
-        "margin.mean",
-        "polarisation.mean",
-    ),
-    "War and peace": (
-        "flashpoint_deterrence.mean",
-        "deterrence.mean",
-        "hazard.mean",
-        "crises_minor.sum",
-        "crises_serious.sum",
-        "expected_wars.sum",
-        "attack_risk.mean",
-        "conquest_risk.mean",
-        "nuclear.end",
-    ),
-    "Trust and cost": ("trust.mean", "trade_loss.mean", "effort.mean"),
-}
-"""The headline outcomes, in the order in which tables show them."""
 
 VERDICT_TONES: dict[DifferenceVerdict, RowStyle] = {
     "better": "better",
@@ -167,7 +143,7 @@ def is_formatted_number_zero(text: str) -> bool:
 def group_headline_differences(results: StudyResults, scenario: str) -> dict[str, list[OutcomeDifference]]:
     """Return a scenario's differences in the headline outcomes and the user's own outcomes, by group."""
     differences: dict[str, list[OutcomeDifference]] = {}
-    builtin = dict(OUTCOME_GROUPS)
+    builtin = {group: names_of(outcomes) for group, outcomes in OUTCOME_GROUPS.items()}
     builtin["Sides"] = tuple(name for name in builtin["Sides"] if not results.manifest.miscounts_allies(name))
     for group, names in {**builtin, "Your own": results.custom_outcomes}.items():
         differences[group] = []
@@ -217,7 +193,7 @@ def tabulate_outcome_differences(
         f"{probability}: share of runs in which the outcome is higher under {b}, ties counted half. Intervals are "
         "Monte Carlo error only. Percentages differ in points. Differences are computed before rounding."
     )
-    if any(row[0] == results.outcomes["hazard.mean"].label for row in rows):
+    if any(row[0] == results.outcomes[HAZARD.name].label for row in rows):
         note += f" {HAZARD_NOTE}"
     if unchanged:
         note += f" Negligible or not statistically significant: {'; '.join(unchanged)}."
@@ -254,14 +230,14 @@ def tabulate_outcome_mean_and_spread(results: StudyResults, scenario: str) -> Te
 
 def build_flashpoint_table(results: StudyResults, scenario: str) -> TextTable:
     """Tabulate deterrence, crises and wars at each flashpoint, under the baseline and a scenario."""
-    totals = [name for name in ("crises.sum", "expected_wars.sum") if results.level_rows(scenario, name)]
-    outcomes = [results.outcomes[name] for name in ("flashpoint_deterrence.mean", *totals)]
+    totals = [name for name in (CRISES.name, EXPECTED_WARS.name) if results.level_rows(scenario, name)]
+    outcomes = [results.outcomes[name] for name in (DEFENDERS_WIN.name, *totals)]
     headers = ["Flashpoint"]
     for outcome in outcomes:
         headers += [outcome.label, "Difference [90% CI]"]
 
     rows = []
-    for flashpoint in results.effect_rows("crises.sum", scenario, "flashpoint"):
+    for flashpoint in results.effect_rows(CRISES.name, scenario, "flashpoint"):
         cells = [results.manifest.flashpoint(flashpoint)]
         for outcome in outcomes:
             if row := results.effect_rows(outcome.name, scenario, "flashpoint").get(flashpoint):

@@ -165,7 +165,9 @@ def parse_outcome_condition(text: str, resolver: OutcomeResolver) -> OutcomeThre
 
 def format_inline_outcome_label(selected: ScopedOutcome) -> str:
     """Return an outcome's label for use inside a sentence, such as "side taken at the end (Japan)"."""
-    label = selected.label.replace(", end", " at the end")
+    base_label = selected.outcome.base_label
+    words = base_label if base_label == selected.outcome.label else f"{base_label} at the end"
+    label = replace(selected, outcome=replace(selected.outcome, label=words)).label
     return label[:1].lower() + label[1:]
 
 

@@ -6,7 +6,7 @@ import numpy as np
 import pandas as pd
 
 from sim.common.schema.outcomes import Array
-from sim.common.schema.outcomes.builtin import BUILTIN_OUTCOMES, HUB_OUTCOMES
+from sim.common.schema.outcomes.lists import HUB_OUTCOMES
 from sim.common.schema.outcomes.measurement import measure_outcome, sum_in_index_order
 from sim.common.schema.tables import ALL_RUNS, TOTAL, UTILITY_COLUMNS, WHERE_FORMED
 from sim.common.utils.statistics import paired_difference
@@ -55,8 +55,7 @@ def _measure_terms(worlds: StoredWorldTrajectories) -> tuple[list[tuple[str, str
     blocks = list(means.values())
 
     if (hub := worlds.study.manifest.facts.hub) is not None:
-        for outcome in BUILTIN_OUTCOMES:
-            if outcome.name in HUB_OUTCOMES:
-                keys.append((hub.code, outcome.name))
-                blocks.append(measure_outcome(outcome, worlds.panel("theatre").arrays).total[None])
+        for outcome in HUB_OUTCOMES:
+            keys.append((hub.code, outcome.name))
+            blocks.append(measure_outcome(outcome, worlds.panel("theatre").arrays).total[None])
     return keys, np.concatenate(blocks)

@@ -18,6 +18,7 @@ from numpy.typing import NDArray
 
 from sim.common.schema.manifest import Manifest
 from sim.common.schema.outcomes import ALL, Array
+from sim.common.schema.outcomes.builtin import PACT_AT_END
 from sim.common.schema.tables import ALL_RUNS, IF_IMPOSED, SIGN_ERROR_RATE, WHERE_FORMED
 from sim.common.utils.statistics import mean_with_confidence_interval, student_t_quantile
 from sim.studies.analysis.results import OutcomeAndScope, PerWorldOutcomeProvider, Row, dataframe_to_dicts
@@ -43,7 +44,7 @@ MIN_TAIL_RUNS = 20
 _TEST_LEVEL = SIGN_ERROR_RATE - 2 * FALSE_DISCOVERY_RATE
 """The level of the one-sided t tests. The rest of the error rate covers false trends and the tests' approximation."""
 
-_PACT_AT_END = ("pact_in_force.end", ALL)
+_PACT_AT_END = (PACT_AT_END.name, ALL)
 
 
 @dataclass(frozen=True)

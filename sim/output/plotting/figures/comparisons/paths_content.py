@@ -8,6 +8,7 @@ from dataclasses import dataclass, field, replace
 import pandas as pd
 
 from sim.common.schema.outcomes import ALL
+from sim.common.schema.outcomes.builtin import CONQUERED_AT_END
 from sim.common.schema.tables import ALL_RUNS, IF_IMPOSED
 from sim.output.compare.answer.moves import MIN_RELIABLE_RUNS
 from sim.output.compare.answer.parts import Change, ScenarioSummary
@@ -129,5 +130,5 @@ def _find_victims(results: StudyResults, scenario: str) -> set[str]:
     resolved = results.manifest.scenarios[scenario]
     targets = {code for _, code in group_war_rows_by_year_and_target(results, scenario)}
     targets.update(list_countries_attacked_on_condition(resolved), list_imposed_conquests(resolved))
-    shares = results.level_rows(scenario, "conquered.end", "country")
+    shares = results.level_rows(scenario, CONQUERED_AT_END.name, "country")
     return {code for code, row in shares.items() if code in targets and row["mean"] > 0}

@@ -8,7 +8,8 @@ from typing import Any, NamedTuple
 from matplotlib.axes import Axes
 
 from sim.common.schema.outcomes import ALL
-from sim.common.schema.outcomes.labels import PACT_CHANCE_LABEL
+from sim.common.schema.outcomes.builtin import PACT_IN_TEN_YEARS
+from sim.common.schema.outcomes.lists import SECURITY_OUTCOMES, names_of
 from sim.common.schema.tables import ALL_RUNS
 from sim.common.utils.formatting import format_percent
 from sim.output.compare.answer.parts import Change, Pact, ScenarioSummary, SummaryRow
@@ -18,7 +19,6 @@ from sim.output.compare.answer.shares import format_share_pair
 from sim.output.plotting.style import MUTED_COLOUR, count_wrapped_text_lines, wrap_label
 from sim.studies.analysis.results import StudyResults
 
-_KEY_OUTCOMES = ("crises.sum", "flashpoint_deterrence.mean")
 _N_KEY_NUMBERS = 4
 _NO_CLEAR_CHANGE = "no clear change"
 _ARROW = "\N{RIGHTWARDS ARROW}"
@@ -49,7 +49,7 @@ def list_key_numbers(results: StudyResults, summary: ScenarioSummary) -> tuple[l
         numbers.append(_describe_chance(summary.pact, summary.runs))
     conquests = sorted(summary.conquests, key=_find_highest_level, reverse=True)
     unchanged = []
-    for row in filter(None, [*summary.powers, *map(summary.find_row, _KEY_OUTCOMES), *conquests]):
+    for row in filter(None, [*summary.powers, *map(summary.find_row, names_of(SECURITY_OUTCOMES)), *conquests]):
         change = row.changes.get(ALL_RUNS)
         if summary.baseline is None or (
             change and change.is_clear and not rounds_to_zero(row.outcome, change.difference)
@@ -76,7 +76,9 @@ def _describe_chance(pact: Pact, runs: int) -> KeyNumber:
         low, high = sorted((pact.range.if_low, pact.range.if_high))
         span = f"{format_percent(low)} to {format_percent(high)}"
         remarks.append(f"{span} as one assumption alone varies")
-    return KeyNumber(PACT_CHANCE_LABEL.format(year=pact.deadline), value, ["; ".join(filter(None, remarks))])
+    return KeyNumber(
+        PACT_IN_TEN_YEARS.dated_label.format(year=pact.deadline), value, ["; ".join(filter(None, remarks))]
+    )
 
 
 def _describe_outcome(results: StudyResults, summary: ScenarioSummary, row: SummaryRow) -> KeyNumber:

@@ -12,6 +12,7 @@ from typing import Any, NamedTuple
 from matplotlib.axes import Axes
 from matplotlib.figure import Figure
 
+from sim.common.schema.outcomes.builtin import CONQUERED_AT_END
 from sim.common.schema.tables import ALL_RUNS, CONQUERED
 from sim.common.utils.formatting import (
     MINUS,
@@ -254,7 +255,7 @@ def _mark_move(change: Change, *, is_conquest: bool) -> CountryMark:
 
 
 def _mark_levels(results: StudyResults, summary: ScenarioSummary) -> Marks:
-    conquered = results.level_rows(summary.scenario, "conquered.end", "country")
+    conquered = results.level_rows(summary.scenario, CONQUERED_AT_END.name, "country")
     marks = {}
     for row in summary.alignment.countries:
         is_conquered = row.scope in conquered and conquered[row.scope]["mean"] >= _MIN_CONQUERED_SHARE
