@@ -227,5 +227,5 @@ def _list_key_outcomes(results: StudyResults) -> list[SweptOutcome]:
     outcomes = [SweptOutcome(relabel_outcome(results.manifest, results.outcomes[name])) for name in names]
     if ALIGNMENT.name in measured:
         # A country that is measured separately is the one of interest.
-        outcomes[:0] = [find_swept_outcome(results, f"alignment.end.{code}") for code in options["countries"][:2]]
+        outcomes[:0] = [find_swept_outcome(results, f"{ALIGNMENT.name}.{code}") for code in options["countries"][:2]]
     return outcomes[:MAX_DEFAULT_OUTCOMES]

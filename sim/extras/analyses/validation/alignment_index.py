@@ -15,6 +15,7 @@ from typing import NamedTuple
 
 import numpy as np
 
+from sim.common.schema.outcomes.builtin import ALIGNMENT
 from sim.common.utils.formatting import format_percent
 from sim.evidence.history_records import AlignmentHistory
 from sim.evidence.loader import Evidence
@@ -129,7 +130,7 @@ def simulate_changes(evidence: Evidence, period: Period, countries: Sequence[str
     scenario = load_historical_scenario(evidence, period.origin, events=True, end=period.end)
     factory = ModelFactory(scenario.evidence, (scenario.model_copy(update={"seed": seed}),))
     outcomes = [
-        [OutcomeToMeasure(f"alignment.end@{year}", (code,)) for code in countries]
+        [OutcomeToMeasure(ALIGNMENT.by(year).name, (code,)) for code in countries]
         for year in range(period.origin, period.end + 1)
     ]
     values, _ = simulate_and_measure_outcomes(factory, [{item for row in outcomes for item in row}], range(worlds), 1)

@@ -32,8 +32,8 @@ from sim.studies.simulation.measurement import OutcomeToMeasure, simulate_and_me
 TEST_NAME = "development checks"
 DEFAULT_BASELINE = "status_quo"
 
-ALIGNMENT_OUTCOMES = {SIDE.name: ALIGNMENT.name, MEAN_SIDE.name: MEAN_ALIGNMENT.name}
-"""The continuous counterpart of each outcome that is scored twice. Checks of a named posture have none."""
+ALIGNMENT_OUTCOMES = ((SIDE, ALIGNMENT), (MEAN_SIDE, MEAN_ALIGNMENT))
+"""Each outcome that is scored twice, with its continuous counterpart. Checks of a named posture have none."""
 
 NEAR_MISS_TOLERANCE = 0.15
 """Distance from an end of the expected range, relative to that end, within which a miss counts as near."""
@@ -185,9 +185,10 @@ def run_model_behaviour_checks(
     expectations = read_behaviour_check_expectations()
     experiments = read_development_check_experiments()
     counterparts = {
-        expectation: replace(expectation, outcome=ALIGNMENT_OUTCOMES[expectation.outcome])
+        expectation: replace(expectation, outcome=alignment.name)
         for expectation in expectations
-        if expectation.outcome in ALIGNMENT_OUTCOMES
+        for side, alignment in ALIGNMENT_OUTCOMES
+        if expectation.outcome == side.name
     }
     measured = [*expectations, *counterparts.values()]
     means = simulate_experiment_means(evidence, measured, worlds, seed, workers, progress)

@@ -5,6 +5,7 @@ from __future__ import annotations
 import math
 from collections.abc import Iterator
 
+from sim.common.schema.outcomes.builtin import TRUST
 from sim.evidence.loader import Evidence
 from sim.evidence.records import ALL_COUNTRIES
 from sim.extras.analyses.validation.scoring import (
@@ -36,8 +37,8 @@ def score_australian_trust_vs_polls(evidence: Evidence, worlds: int, seed: int) 
         ],
     }
     factory = ModelFactory(evidence, (load_scenario(definition, (), evidence),))
-    trust_before = OutcomeToMeasure("trust.end@2026", ("AUS",))
-    trust_after = OutcomeToMeasure("trust.end@2027", ("AUS",))
+    trust_before = OutcomeToMeasure(TRUST.by(2026).name, ("AUS",))
+    trust_after = OutcomeToMeasure(TRUST.by(2027).name, ("AUS",))
     values, _ = simulate_and_measure_outcomes(factory, [{trust_before, trust_after}], range(worlds), 1)
 
     model_change = 100 * float((values[0, trust_after] - values[0, trust_before]).mean())
