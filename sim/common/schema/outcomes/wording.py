@@ -28,6 +28,7 @@ class Wording(NamedTuple):
     Attributes:
         short_label: The label of the region's value, without its year.
         short_unit: The unit beside a short name, unless the name implies it or the value is in per cent.
+        total_of: For a total over the years, its unit without the period.
         summary_decimals: The decimals of the region's value in comparisons, rankings and sweeps.
         says_mean: Whether the short label says that the value is a mean, so that its period need not.
         conquest_label: The label of one `{country}`'s conquest, without its year.
@@ -51,6 +52,7 @@ class Wording(NamedTuple):
 
     short_label: str = ""
     short_unit: str = ""
+    total_of: str = ""
     summary_decimals: int | None = None
     says_mean: bool = False
     conquest_label: str = ""

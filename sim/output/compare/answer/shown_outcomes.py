@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 
 from sim.common.schema.outcomes import ALL, YEAR_SEPARATOR, Outcome, round_for_summary
+from sim.common.schema.outcomes.builtin import CRISES, EXPECTED_WARS
 from sim.common.schema.outcomes.lists import POSITIONS, names_of
 from sim.common.schema.outcomes.resolver import ScopedOutcome
 from sim.common.utils.formatting import format_unit
@@ -13,7 +14,7 @@ from sim.output.shared.outcome_headings import find_outcome_years, name_outcome,
 from sim.studies.analysis.results import StudyResults
 
 _PREPOSITIONS = {"end": "in", "mean": "mean to"}
-_UNITS_IN_LABEL = ("countries", "crises over the horizon", "wars over the horizon")
+_UNITS_IN_LABEL = ("countries", CRISES.unit, EXPECTED_WARS.unit)
 """Units that would repeat the outcome's label."""
 
 
