@@ -40,7 +40,7 @@ def prepare(tmp_path, evidence, text):
         (DUTY.replace("rate: 0", "rate: 0.3") + "levers: {policies.duty: [off, on]}", "write 30% or 0.3%"),
         ("levers: {Japan.tariff: {values: [0.1, 0.3]}}", "write 10%,30% or"),
         ("levers: {allies.defence_effort: [0.02, 0.05]}", "write 2%,5% or 0.02%,0.05%"),
-        ("levers: {Japan.trust_in_us: [+0.1, +0.2]}", "write 0.2 for the new value"),
+        ("levers: {Japan.trust_in_us: [+0.1, +0.2]}", "write 0.1 for the new value"),
     ],
 )
 def test_ambiguous_number_is_refused_by_advise_and_by_check(tmp_path, evidence, text, advice) -> None:
