@@ -81,6 +81,27 @@ def test_reasons_and_crises_are_those_of_the_chosen_run_and_map(
     assert "pact member" in heading.text_content()
 
 
+def test_reasons_are_those_of_the_year_on_the_map(live_study: sim.Comparison, url: str, page: Open) -> None:
+    countries = live_study.table("countries").query("scenario == 'asian_nato' and country == 'JPN'")
+    postures = countries.pivot(index="replicate", columns="year", values="posture")
+    run = postures.index[(postures[2027] == "ally") & (postures[LAST_YEAR] == "pact")][0] + 1
+
+    explorer = load_explorer(page(), f"{url}#country=JPN&world={run}")
+    explorer.locator("#country summary", has_text=f"pact member in {LAST_YEAR}, in run {run}").wait_for()
+    explorer.locator("#slide").fill("1")
+    assert f"ally in 2027, in run {run}" in explorer.locator("#country summary").text_content()
+    assert explorer.locator("#country .why h3").text_content() == "For and against signing"
+
+
+def test_unanswered_belief_gives_the_runs_in_use(url: str, page: Open) -> None:
+    explorer = load_explorer(page(), url)
+    explorer.locator("[name=belief-0][value='0']").check()
+    explorer.locator("#sure", has_text="match what you believe").wait_for()
+    in_use = explorer.locator("#sure").text_content().split()[0]
+    assert int(in_use) < RUNS
+    assert explorer.locator("#means-1").text_content().startswith(f"{in_use} of {RUNS} ")
+
+
 def test_stopped_server_is_reported_below_the_map(url: str, chromium: Any) -> None:
     errors: list[Exception] = []
     with chromium.new_context() as context:

@@ -1,8 +1,9 @@
-"""The story of one run in the form that the page shows. This module is part of the browser bundle."""
+"""The story of one run and its reasons, as the page shows them. This module is part of the browser bundle."""
 
 from __future__ import annotations
 
 from collections.abc import Iterable
+from dataclasses import replace
 from typing import Any
 
 import numpy as np
@@ -11,8 +12,10 @@ from sim.common.schema.events import RunEvent
 from sim.common.schema.manifest import Manifest
 from sim.common.utils.formatting import format_year
 from sim.model.events import list_events_of_world
+from sim.output.compare.answer.standings import MEMBER
 from sim.output.story.story_events import describe_how_to_read_reasons, tell_events
 from sim.scenario.models import Scenario
+from sim.studies.explanation.utility_breakdown import UtilityBreakdown, step_and_explain
 from sim.studies.simulation.factory import ModelFactory, WorldIds
 
 
@@ -28,6 +31,28 @@ def simulate_events(scenario: Scenario, ids: WorldIds) -> list[RunEvent]:
         return list_events_of_world(model.events.to_array(None), 0, model.inputs.grid)
     finally:
         model.release()
+
+
+def break_down_each_year(scenario: Scenario, ids: WorldIds) -> list[dict[str, UtilityBreakdown]]:
+    """Simulate the only world in `ids` and return the countries' utilities in each step, by country code.
+
+    An explained step records an offer as if it were the first, so the events need a simulation of their own.
+    """
+    (model,) = ModelFactory(scenario.evidence, (scenario,)).build_models(ids)
+    try:
+        with np.errstate(all="ignore"):  # extreme parameters may overflow
+            steps = [step_and_explain(model, model.inputs.grid.countries) for _ in range(model.inputs.steps)]
+    finally:
+        model.release()
+    return [{code: _compare_with_pact(breakdown) for code, breakdown in step.items()} for step in steps]
+
+
+def _compare_with_pact(breakdown: UtilityBreakdown) -> UtilityBreakdown:
+    """Make the pact the only alternative of a country that is invited and stays out, in the breakdown of one world."""
+    is_pact = np.array(breakdown.postures)[:, None] == MEMBER
+    is_held = np.arange(len(breakdown.postures))[:, None] == breakdown.held
+    stays_out = (breakdown.available & is_pact & ~is_held).any()
+    return replace(breakdown, available=is_pact | is_held) if stays_out else breakdown
 
 
 def serialize_story(

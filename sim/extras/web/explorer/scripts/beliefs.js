@@ -5,6 +5,7 @@ import { byId, element, inputsNamed, query, setText } from "./dom.js";
 import { replaceControls } from "./form-controls.js";
 import { message } from "./messages.js";
 import { answeredBeliefs, BELIEF_SLOTS, beliefKey, findView, state } from "./state.js";
+import { worlds } from "./worlds.js";
 
 /** @import { BeliefAnswer } from "./types.js" */
 
@@ -14,6 +15,12 @@ const MIN_FILLED_CELLS = 5;
 /** Return the index of the stored scenario that the table describes. */
 function tableScenario() {
   return state.startingScenario ?? state.scenario;
+}
+
+/** Say how many runs the answers to all beliefs leave. */
+function describeRunsInUse() {
+  const [number, all] = [worlds.matching.length, data.fullWorlds].map((count) => count.toLocaleString("en"));
+  return number === all ? "All runs are included." : message("{number} of {all} runs are included.", { number, all });
 }
 
 /** Update the belief form from the state. */
@@ -29,7 +36,7 @@ export function renderBeliefForm() {
       input.checked = index === level;
       setText(/** @type {Element} */ (input.nextElementSibling), belief.steps[index]);
     });
-    setText(byId(`means-${slot}`), level === null ? "All runs are included." : belief.means[level]);
+    setText(byId(`means-${slot}`), level === null ? describeRunsInUse() : belief.means[level]);
 
     const chanceNote = byId(`chance-${slot}`);
     const isSignificant = data.significantBeliefs[tableScenario()].includes(beliefIndex);

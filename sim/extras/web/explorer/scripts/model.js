@@ -3,7 +3,8 @@
 import { getAssumedValues } from "./assumptions.js";
 import { BASELINE, data } from "./data.js";
 import { button, setText } from "./dom.js";
-import { serverUrl, startEngine } from "./engine.js";
+import { describeError, serverUrl, startEngine } from "./engine.js";
+import { joinSentences, PhraseError } from "./messages.js";
 import { state } from "./state.js";
 
 /** @import { ModelRequest, Phrase, RunModel } from "./types.js" */
@@ -49,7 +50,7 @@ async function getEngine() {
   } catch (error) {
     engine = undefined;
     showStatus("");
-    throw error;
+    throw new PhraseError(joinSentences("The model did not load. It needs the internet.", describeError(error)));
   }
 }
 

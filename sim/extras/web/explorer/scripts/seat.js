@@ -6,7 +6,7 @@ import { button, byId, element, setText } from "./dom.js";
 import { renderEditor } from "./editor.js";
 import { describeError } from "./engine.js";
 import { currentScenario, requestResults, restoreOriginal, scheduleRefinement, showResponse } from "./live-results.js";
-import { joinSentences, message } from "./messages.js";
+import { message } from "./messages.js";
 import { showStatus } from "./model.js";
 import { renderResults, renderYear } from "./render.js";
 import { resultScreen } from "./seat-results.js";
@@ -137,8 +137,7 @@ export async function renderSeat() {
   try {
     response = await runChoices(seat.country, seat.choices);
   } catch (error) {
-    const reason = joinSentences("The model could not be reached.", describeError(error));
-    if (state.seat === seat) showProblem(seat, reason, button("Try again", retry));
+    if (state.seat === seat) showProblem(seat, describeError(error), button("Try again", retry));
     return;
   }
   // The reader may have moved on while the model ran.
