@@ -230,8 +230,7 @@ def test_gains_that_lack_a_term_keep_their_numbers_and_name_no_winner(folder, pa
     assert "is best" not in details
     assert "expected cost" not in details
     assert "Gain, % of GDP" not in pactsim("results", str(folder), "--country", "US")
-    with pytest.raises(sim.InputError, match="model 17"):
-        study.options("US")
+    assert study.options("US").attrs["verdict"] == options.attrs["verdict"]
 
 
 @pytest.mark.parametrize("name", [OLDEST_EXPLANATION])

@@ -29,11 +29,10 @@ from sim.extras.reports.public_command import format_public_command
 from sim.extras.reports.question import compose_comparison_question
 from sim.extras.reports.templating import REPORT_PACKAGE, render_template
 from sim.output.compare.answer.study import StudyAnswer
-from sim.output.compare.details.options import find_selected_options
+from sim.output.compare.details.option_tables import find_selected_options
 from sim.output.plotting.figures.comparisons.votes import group_pact_votes_by_scenario
 from sim.output.ranking.ranking import tabulate_ranking_in_full
 from sim.output.shared.limitations import describe_model_limitations, explain_the_term_run
-from sim.output.shared.phrases import format_country_name
 from sim.scenario.wording.description import describe_policies, list_policy_clauses
 from sim.studies.analysis.loader import analyse_stored_worlds
 from sim.studies.analysis.results import StudyResults
@@ -189,7 +188,7 @@ def build_brief(answer: StudyAnswer) -> ComparisonBrief:
     parts["Limitations"] = _list_model_limitations(results)
     question = compose_comparison_question(results)
     if len(results.scenarios) > 2 and (options := find_selected_options(results)):
-        question = f"Which option is best for {format_country_name(results, options.code)}?"
+        question = f"Which option is best for {options.name}?"
     return ComparisonBrief(results, question, opening, parts, _format_repeat_command(results))
 
 

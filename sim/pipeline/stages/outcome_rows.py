@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 
 from sim.common.schema.outcomes import ALL
 from sim.common.schema.outcomes.builtin import ALIGNMENT, CONQUERED_AT_END, MEAN_TRUST, MEMBERS, NUCLEAR
-from sim.common.schema.outcomes.lists import COST_OUTCOMES, names_of
+from sim.common.schema.outcomes.lists import COST_OUTCOMES, MAIN_HUB_OUTCOMES, names_of
 from sim.common.schema.outcomes.on_request import POWER_COLUMNS, find_power_role
 from sim.errors import InputError, SourceLocation
 from sim.pipeline.outcome_selection import COUNTRY_OPTION, OUTCOME_OPTION, OutcomeSelection
@@ -44,7 +44,7 @@ def resolve_selection(
     if selection.countries and not codes:
         raise InputError.at(COUNTRY_OPTION, "needs a name")
     if not texts:
-        return [row for code in codes for row in _list_main_outcomes(resolver, code)]
+        return [row for code in codes for row in _list_main_outcomes(resolver, code, codes)]
 
     rows: list[ScopedOutcome] = []
     for text in texts:
@@ -63,7 +63,7 @@ def _expand_postures(text: str, resolver: OutcomeResolver) -> list[str]:
 
 def describe_ignored_countries(selection: OutcomeSelection, rows: Iterable[ScopedOutcome]) -> list[str]:
     """Return a warning for each of the resolved outcomes that `--country` does not apply to."""
-    if not selection.countries:
+    if not (selection.countries and selection.outcomes):
         return []
     outcomes = [row.outcome for row in rows if not find_power_role(row.outcome)]
     names = dict.fromkeys(outcome.name for outcome in outcomes if not _is_by_country(outcome))
@@ -112,20 +112,23 @@ def _list_units(resolver: OutcomeResolver, outcome: Outcome) -> list[str]:
     return sorted(names, key=names.__getitem__)
 
 
-def _list_main_outcomes(resolver: OutcomeResolver, code: str) -> list[ScopedOutcome]:
-    """Return what `--country` alone shows of a country."""
+def _list_main_outcomes(resolver: OutcomeResolver, code: str, selected: Sequence[str]) -> list[ScopedOutcome]:
+    """Return what `--country` alone shows of a country. Beside the challenger, the hub shows what both have."""
     postures = [name for name, outcome in resolver.outcomes.items() if _is_final_posture(name, outcome)]
     others = (CONQUERED_AT_END, MEMBERS, NUCLEAR, MEAN_TRUST, *COST_OUTCOMES)
     names = [ALIGNMENT.name, *reversed(postures), *names_of(others)]
-    example = "alignment"
-    if code in resolver.countries.powers:
-        names, example = list(POWER_COLUMNS), POWER_COLUMNS[0]
+    role = resolver.countries.find_role(code)
+    if role:
+        names = list(POWER_COLUMNS)
+    names = [f"{name}.{code}" for name in names]
+    if role == "hub" and resolver.countries.roles.get("challenger") not in selected:
+        names = list(names_of(MAIN_HUB_OUTCOMES))
     rows = []
     for name in names:
         with suppress(InputError):  # a sweep measures only some of them
-            rows.append(resolver.resolve(f"{name}.{code}", _LOCATION))
+            rows.append(resolver.resolve(name, _LOCATION))
     if not rows:
-        advice = f"run it again with {OUTCOME_OPTION} {example}.{code}"
+        advice = f"run it again with {OUTCOME_OPTION} {names[0]}"
         raise InputError.at(COUNTRY_OPTION, f"the sweep measured no main outcome of {code}; {advice}")
     return rows
 

@@ -26,6 +26,9 @@ INVASION_RISKS = (builtin.ATTACK_RISK, builtin.CONQUEST_RISK, builtin.EXPECTED_C
 HUB_OUTCOMES = (builtin.HUB_WARS, builtin.ALLIED_FORCES, builtin.USABLE_BASES)
 """What the alliances cost the hub and what they give it."""
 
+MAIN_HUB_OUTCOMES = (builtin.HUB_UTILITY, *HUB_OUTCOMES)
+"""What `--country` selects for the hub. The first is the subject of its answer."""
+
 # --- Runs and comparisons ---
 
 FIXED_OUTCOMES = (
@@ -64,7 +67,7 @@ OPTION_OUTCOMES = (
 )
 """The rows of `--country`. A country gets those that have a `country_row`, and the hub those with a `hub_row`."""
 
-INDEXED = (on_request.GDP, on_request.CAPABILITY)
+INDEXED = (on_request.GDP, on_request.CAPABILITY, on_request.HUB_GDP)
 """The rows of a country that are shown relative to the baseline."""
 
 OUTCOME_GROUPS: dict[str, tuple[Outcome, ...]] = {

@@ -1,21 +1,26 @@
-"""The fixed rows about one country, which comparisons, sweeps and `--country` share."""
+"""The fixed rows about one country or the hub, which comparisons, sweeps and `--country` share."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
+from contextlib import suppress
 from dataclasses import replace
 from typing import NamedTuple
 
+from sim.common.schema.outcomes import ALL
 from sim.common.schema.outcomes.builtin import ECONOMIC_LOSS, EXPECTED_CONQUESTS, TRUST
 from sim.common.schema.outcomes.lists import INDEXED, OPTION_OUTCOMES, names_of
 from sim.common.schema.outcomes.resolver import ScopedOutcome
+from sim.common.schema.outcomes.wording import Caption
 from sim.common.schema.tables import CONQUERED
 from sim.common.utils.formatting import MINUS, MISSING_VALUE, PERCENT, format_outcome_difference, format_outcome_value
-from sim.output.compare.answer.focus import scope_outcome
+from sim.errors import InputError, SourceLocation
+from sim.output.compare.answer.focus import is_hub, scope_outcome
 from sim.output.compare.answer.futures import find_faded_peak, list_yearly_effects
 from sim.output.compare.answer.parts import MARKS_LEGEND, PEAK_MARK
 from sim.output.compare.answer.rows import build_change, format_effect
 from sim.output.compare.answer.standings import ALLY
+from sim.output.shared.phrases import format_country_name
 from sim.studies.analysis.results import Row, StudyResults
 
 MIN_POSTURE_SHARE = 0.05
@@ -45,6 +50,8 @@ class CountryCells(NamedTuple):
 
 def list_country_rows(results: StudyResults, code: str, conquests: str, *, has_members: bool) -> list[CountryRow]:
     """List a country's measures, its postures from the hub's side down, and the outcome `conquests`."""
+    if is_hub(results, code):
+        return _list_hub_rows(results, conquests)
     captions = [(outcome.name, outcome.wording.country_row) for outcome in OPTION_OUTCOMES]
     listed = [(name, caption.label, caption.decimals, "") for name, caption in captions if caption]
     for posture in [name for name in reversed(results.postures) if name != CONQUERED]:
@@ -57,6 +64,23 @@ def list_country_rows(results: StudyResults, code: str, conquests: str, *, has_m
     for name, label, decimals, posture in listed:
         if name in results.outcomes and name not in results.custom_outcomes:  # a user's outcome may displace it
             selected = scope_outcome(results, name, code)
+            selected = replace(selected, outcome=replace(selected.outcome, decimals=decimals))
+            rows.append(CountryRow(selected, results.insert_power_names(label), posture))
+    return rows
+
+
+def _list_hub_rows(results: StudyResults, conquests: str) -> list[CountryRow]:
+    """List the hub's measures, and the outcome `conquests` for each country."""
+    listed = [(outcome.name, outcome.wording.hub_row, "") for outcome in OPTION_OUTCOMES if outcome.wording.hub_row]
+    for code in sorted(results.manifest.facts.countries):
+        caption = Caption(f"Conquest of {format_country_name(results, code)}, %", 1, code)
+        listed.append((conquests, caption, CONQUERED))
+
+    resolver = replace(results.outcome_resolver, measured=None)  # a sweep has rows that it does not list
+    rows = []
+    for name, (label, decimals, scope), posture in listed:
+        with suppress(InputError):  # a user's outcome may displace it, and a group may be empty
+            selected = resolver.resolve(f"{name}.{scope or ALL}", SourceLocation(name))
             selected = replace(selected, outcome=replace(selected.outcome, decimals=decimals))
             rows.append(CountryRow(selected, results.insert_power_names(label), posture))
     return rows

@@ -1,6 +1,7 @@
 """Choose what a study's answer is about. The headline, the figure's title, "Why:" and `--json` all read the result.
 
-1. What the user selected: the first `--outcome`, for the first `--country`. A country alone means its alignment.
+1. What the user selected: the first `--outcome`, for the first `--country`. A country alone means its alignment,
+   and the US its gain.
 2. Else the scenario's `subject`. Loading a comparison removes it if the user's own changes are part of the effect.
 3. Else the alignment of the country to which all that the user changed or varied belongs, or its spending if a demand
    is the only change.
@@ -19,8 +20,8 @@ from typing import Any, Literal, NamedTuple
 
 from sim.common.schema.manifest import Manifest
 from sim.common.schema.outcomes import ALL, define_for_scope
-from sim.common.schema.outcomes.builtin import ALIGNMENT
-from sim.common.schema.outcomes.lists import PACT_CHANCES, names_of
+from sim.common.schema.outcomes.builtin import ALIGNMENT, HUB_UTILITY
+from sim.common.schema.outcomes.lists import MAIN_HUB_OUTCOMES, PACT_CHANCES, names_of
 from sim.common.schema.outcomes.resolver import ScopedOutcome
 from sim.common.schema.outcomes.undefended import lacks_defenders
 from sim.common.schema.risk_causes import has_yearly_causes
@@ -170,6 +171,25 @@ def find_selected_country(manifest: Manifest) -> str | None:
     """Return the country whose alignment the latest command on a study asked about, if there is one."""
     name, _, code = manifest.options.get(FOCUS_OPTION, "").rpartition(".")
     return str(code) if name == ALIGNMENT.name and code in manifest.facts.countries else None
+
+
+def find_advised_actor(manifest: Manifest) -> str | None:
+    """Return the selected country, or the hub if the latest command asked about its gain."""
+    if manifest.facts.hub and manifest.options.get(FOCUS_OPTION) == HUB_UTILITY.name:
+        return manifest.facts.hub.code
+    return find_selected_country(manifest)
+
+
+def is_hub(results: StudyResults, code: str) -> bool:
+    """Return whether a code is that of the hub."""
+    hub = results.manifest.facts.hub
+    return hub is not None and hub.code == code
+
+
+def find_owner(results: StudyResults, selected: ScopedOutcome) -> str:
+    """Return the code of the country or the hub for which `--country` selects an outcome, or else `all`."""
+    hub = results.manifest.facts.hub
+    return hub.code if hub and selected.key in names_of(MAIN_HUB_OUTCOMES) else selected.scope
 
 
 def has_causes(results: StudyResults, selected: ScopedOutcome) -> bool:

@@ -7,9 +7,8 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, NamedTuple
 
-from sim.common.schema.outcomes import YEAR_SEPARATOR, Outcome
+from sim.common.schema.outcomes import ALL, YEAR_SEPARATOR, Outcome
 from sim.common.schema.outcomes.builtin import ALIGNMENT, PACT_EVER, PACT_IN_TEN_YEARS
-from sim.common.schema.outcomes.on_request import find_power_role
 from sim.common.utils.formatting import (
     IDENTICAL,
     MISSING_VALUE,
@@ -26,7 +25,7 @@ from sim.common.utils.text_table import TextTable
 from sim.output.compare.answer.build import warn_of_few_runs
 from sim.output.compare.answer.context import open_several_scenarios
 from sim.output.compare.answer.country_rows import list_country_rows, write_legend
-from sim.output.compare.answer.focus import Focus, choose_focus, pick_selected
+from sim.output.compare.answer.focus import Focus, choose_focus, find_owner, pick_selected
 from sim.output.compare.answer.futures import describe_faded_effects
 from sim.output.compare.answer.moves import MIN_RELIABLE_RUNS
 from sim.output.compare.answer.parts import MARKS_LEGEND, UNCLEAR_MARK
@@ -35,7 +34,7 @@ from sim.output.compare.answer.rows import build_change, rounds_to_zero
 from sim.output.compare.answer.simulated import describe_scenarios, describe_study_size, name_scenarios
 from sim.output.compare.answer.study import StudyAnswer
 from sim.output.compare.answer.subjects import state_levels
-from sim.output.compare.details.hub_options import find_hub_options
+from sim.output.compare.details.option_tables import build_options
 from sim.output.compare.details.options import CountryOptions
 from sim.output.compare.details.result_tables import OutcomeDifference
 from sim.output.shared import outcome_headings as headings
@@ -93,25 +92,26 @@ def find_selected_focus(results: StudyResults, selected: SelectedValues) -> Focu
     return focus.with_effect(state_levels(results, focus.selected, row) if is_reliable else "", row)
 
 
-def build_outcome_page(answer: StudyAnswer, selected: SelectedValues) -> list[Section]:
+def list_advised(results: StudyResults, selected: SelectedValues) -> list[CountryOptions]:
+    """Return the options of each country that `--country` alone selects, and those of the hub."""
+    owners = dict.fromkeys(find_owner(results, row) for row in selected.rows if selected.is_by_country)
+    return [build_options(results, code) for code in owners if code != ALL]
+
+
+def build_outcome_page(
+    answer: StudyAnswer, selected: SelectedValues, advised: Sequence[CountryOptions]
+) -> list[Section]:
     """Return the study's heading and changes, its answer, a table for each outcome or country, and how to read them."""
     results = answer.results
-    scopes = dict.fromkeys(row.scope for row in selected.rows if selected.is_by_country)
-    codes = [scope for scope in scopes if scope in results.countries]  # the two powers have only their outcomes
-    others = [row for row in selected.rows if row.scope not in codes]
-    advised = [CountryOptions(results, code) for code in codes]
-    is_hub_only = selected.is_by_country and {find_power_role(row.outcome) for row in others} == {"hub"}
-    if is_hub_only and (hub := find_hub_options(results)):  # beside the challenger, it keeps the tables of both
-        advised, others = [*advised, hub], []
+    codes = [options.code for options in advised]
+    others = [row for row in selected.rows if find_owner(results, row) not in codes]
 
-    sections = [_build_opening(answer, [] if others else advised)]
-    if others or codes or not advised:
-        sections += _state_effect(answer, selected, codes)
+    sections = [_build_opening(answer, [] if others else advised), *_state_effect(answer, selected, codes)]
     sections += [_build_section(results, rows, selected) for rows in headings.group_by_outcome(others)]
     if advised and results.is_comparison:
         return [*sections, *_build_options(advised, answer.context.list_caveats(others))]
-    tables = [_tabulate_country_of_run(results, code) for code in codes]
-    scales = write_legend(results)[:-1] if codes else []
+    tables = list(map(_tabulate_country_of_run, advised))
+    scales = write_legend(results)[:-1] if set(codes) & set(results.countries) else []
     return [*sections, Section("", [*tables, "\n".join([*scales, *_list_legend(answer, others)])])]
 
 
@@ -130,7 +130,7 @@ def _state_effect(answer: StudyAnswer, selected: SelectedValues, codes: Sequence
     """State the effect on the subject, or that it is not modelled. A country's options have their own headline."""
     results = answer.results
     focus = find_selected_focus(results, selected)
-    if focus and focus.sentence and focus.country not in codes:
+    if focus and focus.sentence and find_owner(results, focus.selected) not in codes:
         aligned = [row.scope for row in selected.rows if row.outcome.name == ALIGNMENT.name and row.scope not in codes]
         is_measured = "postures" in results.tables and bool(results.level_rows(results.scenarios[0], ALIGNMENT.name))
         faded = answer.summary.faded if aligned and is_measured else ()
@@ -161,16 +161,18 @@ def _build_opening(answer: StudyAnswer, advised: Sequence[CountryOptions]) -> Se
     return Section(heading, ["\n".join([*lines, *reactions])])
 
 
-def _tabulate_country_of_run(results: StudyResults, code: str) -> TextTable:
-    """Tabulate the fixed rows of a country that have a level."""
+def _tabulate_country_of_run(options: CountryOptions) -> TextTable:
+    """Tabulate the fixed rows of a country or the hub that have a level."""
+    results, code = options.results, options.code
     (scenario,) = results.scenarios
     conquests = results.find_conquest_outcome(scenario)
     rows = []
     for selected, label, _ in list_country_rows(results, code, conquests, has_members=True):
-        if level := results.level_rows(scenario, selected.outcome.name, "country").get(code):
+        level = results.level_rows(scenario, selected.outcome.name, selected.kind).get(selected.scope)
+        if level and (selected.scope == code or level["mean"]):
             cells = _format_level(_Line(label, selected.outcome, {scenario: level}, results.is_modelled(selected)))
             rows.append([label, *(cell.replace(PERCENT, "") for cell in cells)])
-    return TextTable([CountryOptions(results, code).corner, *_LEVEL_HEADERS], rows, is_numeric=True)
+    return TextTable([options.corner, *_LEVEL_HEADERS], rows, is_numeric=True)
 
 
 def _build_section(results: StudyResults, rows: Sequence[ScopedOutcome], selected: SelectedValues) -> Section:
