@@ -41,6 +41,7 @@ class TextTable:
         commands: A command to try for each row; may be empty. Shown below the row in the terminal, and as a last
             column elsewhere.
         is_numeric: Whether all columns after the first are aligned as numbers, even if some cells are words.
+        groups: The heading above each column; may be empty. The terminal joins equal neighbours in one rule.
     """
 
     headers: Sequence[str]
@@ -50,6 +51,7 @@ class TextTable:
     row_styles: Sequence[RowStyle] = ()
     commands: Sequence[str] = ()
     is_numeric: bool = False
+    groups: Sequence[str] = ()
 
     @cached_property
     def numeric_columns(self) -> tuple[bool, ...]:

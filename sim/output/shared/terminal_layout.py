@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 import textwrap
 from collections.abc import Sequence
-from itertools import zip_longest
+from itertools import groupby, zip_longest
 from typing import NamedTuple
 
 from sim.common.utils.formatting import MINUS, MISSING_VALUE, NO_DIFFERENCE, ZERO_MARK, protect_number_spaces
@@ -114,6 +114,8 @@ def lay_out_table(table: TextTable, width: int = SCREEN_WIDTH) -> list[StyledLin
         return shorten_to_width((" " * gap).join(padded).rstrip(), width)
 
     lines = _lay_out_paragraphs(table.title, "bold", width)
+    if table.groups:
+        lines.append(StyledLine(_span_groups(table.groups, widths, gap), "bold"))
     header_columns = split(table.headers)
     header_rows = list(zip_longest(*(column[::-1] for column in header_columns), fillvalue=""))[::-1]
     lines += [StyledLine(join(row), "bold") for row in header_rows]
@@ -128,6 +130,16 @@ def lay_out_table(table: TextTable, width: int = SCREEN_WIDTH) -> list[StyledLin
         options = " ".join(map(keep_together, re.split(" (?=--)", command)))
         lines += [StyledLine(line, "dim") for line in wrap_lines(options, "  ", width=width)]
     return lines + _lay_out_paragraphs(table.note, "dim", width)
+
+
+def _span_groups(groups: Sequence[str], widths: Sequence[int], gap: int) -> str:
+    """Centre the heading of each group of columns in a rule."""
+    spans = []
+    for heading, columns in groupby(zip(groups, widths, strict=True), key=lambda column: column[0]):
+        width = sum(size + gap for _, size in columns) - gap
+        rule = f" {heading} ".center(width, "\N{BOX DRAWINGS LIGHT HORIZONTAL}") if heading else ""
+        spans.append(pad_to_width(rule, width))
+    return (" " * gap).join(spans).rstrip()
 
 
 def _lay_out_paragraphs(text: str, style: str, width: int) -> list[StyledLine]:
@@ -209,7 +221,7 @@ def _fit_columns(table: TextTable, width: int, steps: Sequence[tuple[int, Sequen
         steps: Pairs of a gap and the minimum width of each column, which are tried in order.
     """
     widths = _measure_columns(table)
-    for gap in (3, 2):
+    for gap in (3, 2, 1) if table.groups else (3, 2):  # the rules keep close columns apart
         if _fits(widths, gap, width):
             return widths, gap
     for gap, minimums in steps:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import shutil
 import tempfile
 import weakref
@@ -14,6 +15,7 @@ import numpy as np
 from sim.common.schema.manifest import MODEL_VERSION, Manifest, is_manifest_edited
 from sim.common.schema.registry import default_figure_names, get_figure_spec
 from sim.common.schema.repeating import describe_skipped_tables
+from sim.common.schema.tables import DESIGN_EFFECTS, DESIGNS
 from sim.common.storage.layout import MANIFEST_FILE
 from sim.common.storage.studies import StoredStudy, read_manifest
 from sim.common.storage.study_writer import extend_study, view_with_tables
@@ -24,6 +26,7 @@ from sim.evidence.loader import load_evidence
 from sim.output.compare.answer.study import StudyAnswer
 from sim.pipeline.answer import StageCallback
 from sim.pipeline.saved.rerun import restore_scenario_from_manifest
+from sim.pipeline.stages.designs import PactDesigns, build_factory_of_points
 from sim.pipeline.stages.pact_reruns import PactReruns
 from sim.pipeline.stages.save import FIGURE_FOLDER, SUMMARY_FILE, write_summary_markdown
 from sim.studies.analysis.loader import load_stored_study_results
@@ -49,11 +52,15 @@ def add_skipped_tables(study: StoredStudy, progress: StageCallback, names: Colle
     if obstacle := _find_obstacle(study):
         log_warning(f"{describe_skipped_tables(study.manifest)} It cannot be completed, because {obstacle}.")
         return
-    if not set(wanted).isdisjoint(PACT_EFFECT_TABLES):  # one rerun gives all three
-        wanted += PACT_EFFECT_TABLES
+    effects = [name for name in study.manifest.skipped_tables if name in (*PACT_EFFECT_TABLES, DESIGN_EFFECTS)]
+    if not set(wanted).isdisjoint(effects):  # one rerun gives all of them
+        wanted += effects
 
     progress("reruns of the pact", 0, 1)
-    tables = _restore_reruns(study, wanted).tabulate_slow_tables(progress)
+    designs = _restore_designs(study, wanted)
+    tables = designs.reruns.tabulate_slow_tables(progress)
+    if DESIGN_EFFECTS in wanted:
+        tables[DESIGN_EFFECTS] = designs.tabulate_effects(study)
     try:
         _save_in_study(study.path, tables)
         study.manifest = read_manifest(study.path)
@@ -81,14 +88,23 @@ def _find_obstacle(study: StoredStudy) -> str:
     return ""
 
 
-def _restore_reruns(study: StoredStudy, tables: Sequence[str]) -> PactReruns:
+def _restore_designs(study: StoredStudy, tables: Sequence[str]) -> PactDesigns:
+    """Rebuild the scenarios of a study, or the points of a sweep, with the reruns that give some tables."""
     manifest = study.manifest
     evidence = load_evidence()
+    ids = np.arange(min(manifest.replicates, MAX_PACT_WORLDS))  # a job has designs only if no run has failed
+    if manifest.kind == "sweep":
+        points = study.table(DESIGNS)
+        overrides = dict(zip(points["design"], map(json.loads, points["overrides"]), strict=True))
+        factory = build_factory_of_points(manifest.scenarios[manifest.names[0]], overrides, evidence, manifest.seed)
+        return PactDesigns(PactReruns(factory, ids, {}), overrides)
     scenarios = tuple(restore_scenario_from_manifest(manifest, name, evidence) for name in manifest.names)
     factory = make_rerun_factory(ModelFactory(evidence.for_scenarios(*scenarios), scenarios))
+    if manifest.kind == "ranking":
+        return PactDesigns(PactReruns(factory, ids, {}))
     finished = np.setdiff1d(np.arange(manifest.replicates), study.table("failures")["replicate"])
     ids = finished[:MAX_PACT_WORLDS]
-    return PactReruns(factory, ids, simulate_offers(factory, ids), tuple(tables))
+    return PactDesigns(PactReruns(factory, ids, simulate_offers(factory, ids), tuple(tables)))
 
 
 def _save_in_study(folder: Path, tables: Mapping[str, TableData]) -> None:
@@ -104,7 +120,7 @@ def _save_in_study(folder: Path, tables: Mapping[str, TableData]) -> None:
 def _list_saved_figures(folder: Path, manifest: Manifest) -> list[Path]:
     """List the files of the figures that were saved with a study, in the order in which they were drawn."""
     files = []
-    for name in default_figure_names(manifest.kind):
+    for name in default_figure_names(manifest.kind, manifest.tables):
         files += [folder / file for file in manifest.generated_files if file.startswith(f"{FIGURE_FOLDER}/{name}")]
     return files
 

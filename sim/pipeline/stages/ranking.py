@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from typing import TYPE_CHECKING, Any
 
 import numpy as np
@@ -12,17 +12,25 @@ from sim.common.schema.outcomes.resolver import split_outcome_name
 from sim.common.utils.formatting import format_count
 from sim.errors import SourceLocation
 from sim.pipeline.answer import Answer, AnswerBasis
+from sim.pipeline.stages.designs import PactDesigns, has_designs
+from sim.pipeline.stages.pact_reruns import PactReruns
 from sim.scenario.loader import override_resolved_scenario
 from sim.studies.analysis.main_outcomes import choose_stored_outcomes
 from sim.studies.analysis.outcome_resolvers import build_scenario_outcome_resolver
 from sim.studies.analysis.tables.ranking import build_ranking_rows, get_ranked_outcome, select_ranking_results
 from sim.studies.explanation.counterfactuals import tabulate_pact_politics
-from sim.studies.explanation.pact_terms import scenario_offers_pact, simulate_offers, tabulate_pact_votes
+from sim.studies.explanation.pact_terms import (
+    MAX_PACT_WORLDS,
+    Offers,
+    PactInviteeResponses,
+    scenario_offers_pact,
+    simulate_offers,
+    tabulate_pact_votes,
+)
 from sim.studies.explanation.reruns import make_rerun_factory
-from sim.studies.simulation.factory import ModelFactory
+from sim.studies.simulation.factory import ModelFactory, WorldIds
 
 if TYPE_CHECKING:
-    from sim.common.schema.manifest import Manifest
     from sim.common.storage.tables import TableData
     from sim.pipeline.question import QuestionSession
     from sim.scenario.models import Scenario
@@ -73,14 +81,25 @@ def run_ranking_job(session: QuestionSession, job: SweepJob, cluster: DaskSweepE
         manifest, tables = session.resources.enter_context(execution)
 
     notes = []
+    designs = None
     if manifest.failures:
         notes.append(f"{format_count(manifest.failures, 'run')} failed and had to be excluded; see the table 'failed'")
     else:  # the votes could not leave out failed runs
-        tables = {**tables, **_tabulate_votes(session, manifest)}
+        resolved = manifest.scenarios.values()
+        scenarios = tuple(override_resolved_scenario(scenario, (), session.evidence) for scenario in resolved)
+        ids = np.arange(manifest.replicates)
+        votes, offers = _tabulate_votes(session, scenarios, ids)
+        tables = {**tables, **votes}
+        if has_designs(scenarios):
+            factory = make_rerun_factory(ModelFactory(session.evidence.for_scenarios(*scenarios), scenarios))
+            designs = PactDesigns(PactReruns(factory, ids[:MAX_PACT_WORLDS], offers))
+            designs.limit_reruns(session)
+            manifest = manifest.model_copy(update={"skipped_tables": designs.skipped_tables})
     return Answer(
         heading="",
         basis=AnswerBasis(),
         tables=tables,
+        design_tables=designs.tabulate if designs else None,
         data={
             "asked": plan.replicates,
             "interrupted": False,
@@ -94,19 +113,23 @@ def run_ranking_job(session: QuestionSession, job: SweepJob, cluster: DaskSweepE
     )
 
 
-def _tabulate_votes(session: QuestionSession, manifest: Manifest) -> dict[str, TableData]:
-    """Return the tables on who refuses each pact and why, which the job runner does not record."""
-    scenarios = [override_resolved_scenario(resolved, (), session.evidence) for resolved in manifest.scenarios.values()]
-    offers = list(filter(scenario_offers_pact, scenarios))
-    ids = np.arange(manifest.replicates)
+def _tabulate_votes(
+    session: QuestionSession, scenarios: Sequence[Scenario], ids: WorldIds
+) -> tuple[dict[str, TableData], Offers]:
+    """Return the tables on who refuses each pact and why, which the job runner does not record, and the responses."""
+    offers = {index: scenario for index, scenario in enumerate(scenarios) if scenario_offers_pact(scenario)}
+    responses: dict[int, PactInviteeResponses] = {}
     tables: dict[str, list[dict[str, Any]]] = {"pact_votes": [], "politics": []}
     with session.progress_bar(len(offers), "asking who would sign") as bar:
-        for scenario in offers:
+        for index, scenario in offers.items():
             factory = make_rerun_factory(ModelFactory(session.evidence.for_scenarios(scenario), (scenario,)))
-            tables["pact_votes"] += tabulate_pact_votes(factory, simulate_offers(factory, ids))
+            offer = simulate_offers(factory, ids)
+            if offer:
+                responses[index] = offer[0]
+            tables["pact_votes"] += tabulate_pact_votes(factory, offer)
             tables["politics"] += tabulate_pact_politics(factory, ids)
             bar.advance(1)
-    return {name: rows for name, rows in tables.items() if rows}
+    return {name: rows for name, rows in tables.items() if rows}, responses
 
 
 def tabulate_ranking(results: StudyResults, run_values: Mapping[str, Array]) -> list[dict[str, Any]]:

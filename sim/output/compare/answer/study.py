@@ -4,9 +4,11 @@ from __future__ import annotations
 
 from copy import copy
 from dataclasses import replace
+from functools import cached_property
 
 from sim.output.compare.answer.build import build_summary
 from sim.output.compare.answer.context import build_context
+from sim.output.compare.answer.designs import DesignTable, build_design_table
 from sim.output.compare.answer.parts import ScenarioSummary
 from sim.studies.analysis.results import StudyResults
 
@@ -33,6 +35,11 @@ class StudyAnswer:
     def summary(self) -> ScenarioSummary:
         """The summary of the last scenario."""
         return self.summarise(self.results.scenarios[-1])
+
+    @cached_property
+    def designs(self) -> DesignTable | None:
+        """The table of designs, if the study compares several designs of a pact."""
+        return build_design_table(self.results)
 
     def summarise(self, scenario: str) -> ScenarioSummary:
         """Return the summary of a scenario of a run or comparison."""
