@@ -11,6 +11,16 @@ import { getCentralValue, getChallengerRate, getStartYear, taxesChallenger } fro
 
 /** @import { FieldSpec, Message, Phrase, Policy } from "./types.js" */
 
+/** The titles of a pact's main terms, by field. */
+export const TERM_TITLES = {
+  quorum: "Who must sign",
+  duty: "If one is attacked, members",
+  command: "Who decides on other wars",
+};
+
+/** The labels of a pact's `duty`. */
+export const DUTY_LABELS = { full: "fight", "article 5": "choose, as in NATO", consult: "consult" };
+
 /** The labels of a pact's `command`. */
 export const COMMAND_LABELS = { us: "the US alone", national: "each member", veto: "all, by veto" };
 
@@ -18,7 +28,7 @@ export const COMMAND_LABELS = { us: "the US alone", national: "each member", vet
  * The labels of the values of policy fields that are stored as keywords.
  * @type {Record<string, Phrase | undefined>}
  */
-const KEYWORD_LABELS = { full: "fight", "article 5": "choose, as in NATO", treaties: "Existing treaties" };
+const KEYWORD_LABELS = { ...DUTY_LABELS, treaties: "Existing treaties" };
 
 /** Policy fields that hold a calendar year. */
 const YEAR_FIELDS = ["start", "end"];
@@ -78,7 +88,7 @@ function findParameterOwner(path) {
  * @param {{name: string, unit: string}} field
  * @returns {Phrase}
  */
-function formatSettingValue(value, field) {
+export function formatSettingValue(value, field) {
   if (value === undefined || value === null) return field.name === "replaces" ? "none" : "default";
   if (typeof value === "boolean") return value ? "yes" : "no";
   if (typeof value === "string") return labelKeyword(value, field.name);
@@ -158,7 +168,9 @@ export function describeFieldChange(policy, name, before, after) {
     return describeSettingChange(slider.title, formatQuantityPair([before, after], slider.unit, slider.rest === 0));
   }
   const values = { before: formatSettingValue(before, field), after: formatSettingValue(after, field) };
-  return describeSettingChange(field.title, values, labelPolicy(policy));
+  /** @type {Record<string, Phrase | undefined>} */
+  const titles = policy.type === "formal_pact" ? TERM_TITLES : {};
+  return describeSettingChange(titles[name] ?? field.title, values, labelPolicy(policy));
 }
 
 /**
@@ -189,7 +201,7 @@ export function describeQuorumChange(original, pact, namesPolicy) {
   const [before, after] = [original, pact].map(({ quorum, invited }) =>
     message("{number} of {total}", { number: quorum ?? invited.length, total: invited.length }),
   );
-  return describeSettingChange("Quorum", { before, after }, namesPolicy ? labelPolicy(pact) : undefined);
+  return describeSettingChange(TERM_TITLES.quorum, { before, after }, namesPolicy ? labelPolicy(pact) : undefined);
 }
 
 /**

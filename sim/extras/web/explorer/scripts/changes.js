@@ -130,6 +130,7 @@ function compareSettings(start, current) {
  */
 function getFieldValue(policy, name) {
   if (name === "quorum") return policy.quorum ?? policy.invited?.length;
+  if (name === "duty" && policy.type === "formal_pact") return policy.duty ?? "full";
   if (name === "command" && policy.type === "formal_pact") return policy.command ?? "national";
   return policy[name] ?? findField(policy, name).default;
 }
