@@ -6,7 +6,14 @@ import json
 from urllib.parse import quote
 
 import pytest
-from explorer_browser import evaluate, load_explorer, open_tab, serve_with_native_engine, wait_until_refined
+from explorer_browser import (
+    evaluate,
+    load_explorer,
+    open_tab,
+    serve_with_native_engine,
+    set_challenger_tariff,
+    wait_until_refined,
+)
 
 from sim.scenario.loader import load_scenario
 from sim.scenario.schedule import apply_policies_to_neutral_levers, build_time_grid
@@ -96,6 +103,7 @@ def test_tariff_on_china_has_its_own_slider(address, page):
         ]
 
     explorer = load_explorer(page(), address)
+    open_tab(explorer, "The US")
     slider = explorer.get_by_label("US tariff on China", exact=True)
     assert slider.get_attribute("aria-valuetext") == "22.8%"
     slider.fill("60")
@@ -104,7 +112,7 @@ def test_tariff_on_china_has_its_own_slider(address, page):
     assert read_tariffs() == [(["CHN"], 60, None), (None, None, 10)]
     assert explorer.locator("#tariff-scope").text_content() == "From 2027, on the region; another on China"
     assert "winners probably gain more" in explorer.locator("body").text_content()
-    explorer.locator("#slider-challenger-tariff").fill("23")
+    set_challenger_tariff(explorer, "23")
     assert read_tariffs() == [(None, None, 10)]
 
 
