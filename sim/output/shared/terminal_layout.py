@@ -98,7 +98,10 @@ def lay_out_table(table: TextTable, width: int = SCREEN_WIDTH) -> list[StyledLin
     ]
     if len(columns) == 2 and not is_numeric[1] and width < MIN_TWO_COLUMN_WIDTH:
         return _lay_out_as_list(table, width)
-    widths, gap = _fit_columns(table, width, _list_wrapping_steps(table, is_numeric))
+    steps = _list_wrapping_steps(table, is_numeric)
+    if table.groups:  # the rules keep close columns apart, so the gaps give way before any cell
+        steps = [(1, minimums) for _, minimums in steps]
+    widths, gap = _fit_columns(table, width, steps)
 
     def split(cells: Sequence[str]) -> list[list[str]]:
         return [
@@ -221,7 +224,7 @@ def _fit_columns(table: TextTable, width: int, steps: Sequence[tuple[int, Sequen
         steps: Pairs of a gap and the minimum width of each column, which are tried in order.
     """
     widths = _measure_columns(table)
-    for gap in (3, 2, 1) if table.groups else (3, 2):  # the rules keep close columns apart
+    for gap in (3, 2):
         if _fits(widths, gap, width):
             return widths, gap
     for gap, minimums in steps:

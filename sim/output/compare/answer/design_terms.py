@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
+from itertools import chain
 
 from sim.common.utils.messages import Message
 from sim.output.compare.answer.context import build_context
@@ -11,6 +12,7 @@ from sim.output.shared.holds import describe_study_holds
 from sim.policy.builtin import FormalPact
 from sim.scenario.wording.description import PolicyClause, describe_edits, describe_policies, list_policy_clauses
 from sim.studies.analysis.results import StudyResults
+from sim.studies.analysis.scenario_facts import find_pact
 
 _MAX_DESCRIBED_DESIGNS = 12
 
@@ -27,21 +29,22 @@ def describe_designs(results: StudyResults) -> list[str]:
     pacts, others = {}, {}
     for name, resolved in manifest.scenarios.items():
         clauses = list_policy_clauses(resolved)
-        others[name] = [clause for clause in clauses if not isinstance(clause.policy, FormalPact)]
-        if pact := next((clause for clause in clauses if isinstance(clause.policy, FormalPact)), None):
+        others[name] = [clause for clause in clauses if not _is_pact(clause)]
+        if pact := next(filter(_is_pact, clauses), None):
             pacts[name] = pact
-    usual = _find_usual_design(pacts)
-    shared = [one for one in others[usual] if all(_has_clause(clauses, one) for clauses in others.values())]
+    first = next(iter(pacts))
+    usual = _find_usual_pact(results, list(pacts)) or pacts[first]
+    shared = [one for one in others[first] if all(_has_clause(clauses, one) for clauses in others.values())]
 
-    lines = [f"Unless stated: {describe_policies(manifest.scenarios[usual], [pacts[usual]])}"]
+    lines = [f"Unless stated: {describe_policies(manifest.scenarios[first], [usual])}"]
     if shared:
-        lines.append(f"With a pact and without: {describe_policies(manifest.scenarios[usual], shared)}")
+        lines.append(f"With a pact and without: {describe_policies(manifest.scenarios[first], shared)}")
     for name, resolved in manifest.scenarios.items():
         own = [clause for clause in others[name] if not _has_clause(shared, clause)]
         label = manifest.title(name)
         line = ""
-        if name in pacts and not _has_clause([pacts[usual]], pacts[name]):
-            edits = describe_edits([pacts[name]], [pacts[usual]], resolved)
+        if name in pacts and not _has_clause([usual], pacts[name]):
+            edits = describe_edits([pacts[name]], [usual], resolved)
             if isinstance(edits, Message):
                 label = f"{label} ({edits.arguments['terms']})"
                 line = f"{label}."
@@ -58,11 +61,17 @@ def _has_clause(clauses: Sequence[PolicyClause], clause: PolicyClause) -> bool:
     return any((other.period, other.text) == (clause.period, clause.text) for other in clauses)
 
 
-def _find_usual_design(pacts: Mapping[str, PolicyClause]) -> str:
-    """Return the design from which the others differ in the fewest terms."""
-    terms = {name: dict(clause.policy) for name, clause in pacts.items()}
+def _find_usual_pact(results: StudyResults, names: Sequence[str]) -> PolicyClause | None:
+    """Describe the pact that has the commonest value of each term. None if those values do not fit together."""
+    entries = [find_pact(results, name) or {} for name in names]
+    usual = {}
+    for field in dict.fromkeys(chain(*entries)):
+        values = sorted((entry.get(field) for entry in entries), key=lambda value: value is not None)
+        usual[field] = max(values, key=values.count)  # a tie goes to the default
+    pact = {field: value for field, value in usual.items() if value is not None}
+    clauses = list_policy_clauses({**results.manifest.scenarios[names[0]], "policies": [pact]})
+    return next(filter(_is_pact, clauses), None)
 
-    def count_differences(name: str) -> int:
-        return sum(other[field] != value for other in terms.values() for field, value in terms[name].items())
 
-    return min(terms, key=count_differences)
+def _is_pact(clause: PolicyClause) -> bool:
+    return isinstance(clause.policy, FormalPact)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import math
+import textwrap
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any
@@ -48,6 +49,8 @@ NO_PACT = "No pact"
 LEAST_WILLING = "Least willing"
 
 _IMPOSED = "imposed"
+_NOBODY = "no design"
+_HEADER_WIDTH = 10
 
 
 @dataclass(frozen=True)
@@ -295,7 +298,8 @@ def _build_measure(results: StudyResults, column: DesignColumn, rows: Sequence[R
     shown = show_outcome(results, resolver.resolve(rows[0]["outcome"], SourceLocation(DESIGNS)))
     selected, outcome = shown.selected, shown.outcome
     first_year, year = _find_years(results)
-    header, name, period, unit = shown.label, shown.name, shown.period, shown.unit
+    name, period, unit = shown.name, shown.period, shown.unit
+    header = textwrap.fill(shown.label, _HEADER_WIDTH, break_long_words=False)
     if column == DesignColumn.CHANCE:
         deadline = year if outcome.name == PACT_EVER.name else min(year, first_year + FIRST_YEARS - 1)
         header, name, period = f"Forms\nby {deadline}", "Forms", f"by {deadline}"
@@ -356,24 +360,27 @@ def _build_cell(column: DesignColumn, selected: ScopedOutcome, row: Row, scale: 
 
 @dataclass(frozen=True)
 class _Lead:
-    """A column of the headline, and the words for coming first in it and for passing another design."""
+    """A column of the headline, and the words for leading in it, for having no leader and for passing another design."""
 
     measure: Measure
     first: str
+    unclear: str
     passes: str
 
 
 def _list_leads(measures: Mapping[DesignColumn, Measure], ranked: Measure) -> list[_Lead]:
     """List the column by which the rows are sorted, and the clashes won if all join."""
-    leads = [_Lead(ranked, f"ranks first by “{ranked.name}”", "would rank above")]
+    first = f"ranks first by “{ranked.name}”"
+    leads = [_Lead(ranked, first, f"clearly {first}", "would rank above")]
     if ranked is measures[DesignColumn.CHANCE]:
         has_offers = any(cell.text != _IMPOSED for cell in ranked.cells.values())
-        leads = [_Lead(ranked, "forms most often", "would form more often than")] * has_offers
+        lead = _Lead(ranked, "forms most often", "clearly forms most often", "would form more often than")
+        leads = [lead] if has_offers else []
     if clashes := measures.get(DesignColumn.CLASHES):
-        if clashes.level_text:
-            leads.append(_Lead(clashes, "would win most clashes", "would win more clashes than"))
-        else:  # the designs differ without their pacts too
-            leads.append(_Lead(clashes, "would add most victories", "would add more victories than"))
+        # Without a common level, the designs differ in more than their pacts, and only the changes compare.
+        verb, noun = ("win", "clashes") if clashes.level_text else ("add", "victories")
+        most = f"{verb} most {noun}"
+        leads.append(_Lead(clashes, f"would {most}", f"would clearly {most}", f"would {verb} more {noun} than"))
     return leads
 
 
@@ -381,13 +388,15 @@ def _state_leaders(leads: Sequence[_Lead], titles: Mapping[str, str]) -> str:
     """Name the leader of each column. Two columns with the same leader, or with none, share their subject."""
     phrases: dict[str, list[str]] = {}
     for lead in leads:
-        leader = lead.measure.leader
-        phrases.setdefault(f"“{titles[leader['design']]}”" if leader else "", []).append(lead.first)
-    unclear = phrases.pop("", [])
-    clauses = [f"{title} {' and '.join(firsts)}" for title, firsts in phrases.items()]
-    if unclear:
-        clauses.append(f"no design clearly {' or '.join(unclear)}")
-    return capitalize_first((", but " if unclear else ", and ").join(clauses) or "all designs are imposed") + "."
+        if leader := lead.measure.leader:
+            phrases.setdefault(f"“{titles[leader['design']]}”", []).append(lead.first)
+        else:
+            phrases.setdefault(_NOBODY, []).append(lead.unclear)
+    clauses = []
+    for subject, predicates in phrases.items():
+        clauses.append(f"{subject} {(' or ' if subject == _NOBODY else ' and ').join(predicates)}")
+    conjunction = ", but " if _NOBODY in phrases else ", and "
+    return f"{capitalize_first(conjunction.join(clauses) or 'all designs are imposed')}."
 
 
 def _state_reversal(results: StudyResults, leads: Sequence[_Lead], titles: Mapping[str, str]) -> str:
