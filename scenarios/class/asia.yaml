@@ -7,14 +7,14 @@
 #   only_if: partner - The card counts only if the partner also signs. Texts refer to it as {partner}; write {{ for a brace
 #   with: {USA: usa_trade} - The card works only if that team plays that card in the same round
 #   unless: signed - The card works only if no team plays a card that signs the pact in that round
-#   opens - Countries that may join the pact from then on
+#   opens - Countries that may join the pact from then on. A card that does nothing else is dealt only while one of them waits
 #   home - Domestic points for a power; a rule of the game, not of the model
 #   does, fails - The projector's text on success and failure
 title: Asia
 extends: status_quo
 seats: [USA, CHN, JPN, KOR, PHL, AUS]
 pact: {quorum: 3, minimum: 2, open_to: [TWN]}
-outside: [TWN]  # not invited until a card `opens` the pact to them
+outside: [TWN]  # not invited until a card `opens` the pact to them, unless they have a seat
 
 rounds:
   - years: [2027, 2029]
@@ -29,7 +29,7 @@ rounds:
       - {type: credibility_shock, size: -0.5}
   - years: [2033, 2035]
     title: Who may join?
-    text: China grows faster than anybody thought, and Taiwan asks to join the pact.
+    text: China grows faster than anybody thought, and says that Taiwan belongs in no pact.
     policies:
       - {type: growth, power: challenger, change: 1.5}
   - years: [2036, 2038]
@@ -201,7 +201,7 @@ cards:
     seat: USA
     rounds: [3]
     title: Let Taiwan in
-    text: From now on it may join the pact, if there is one.
+    text: Taiwan asks to join. From now on it may, if there is a pact.
     opens: [TWN]
     does: would let Taiwan into a pact
   usa_command:

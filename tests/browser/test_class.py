@@ -86,6 +86,51 @@ def wait_until_played(phone: Any) -> None:
     phone.locator("footer", has_text="You play").wait_for()
 
 
+def read_clock(page: Any) -> int:
+    """Return the seconds that a page's countdown shows."""
+    minutes, seconds = page.locator("#clock").inner_text().split(":")
+    return 60 * int(minutes) + int(seconds)
+
+
+@pytest.mark.release
+def test_restart_keeps_shared_seats_and_the_time_left_but_no_message(
+    server: ClassroomProcess, device: Callable[..., Any]
+) -> None:
+    teacher, first, second = device(server.teacher, 1000, 800), device(server.phones), device(server.phones)
+    first.locator("#seat-JPN").click()
+    second.locator("#key").fill(first.locator("code").inner_text())
+    second.locator("#key").press("Enter")
+    second.locator("#leave").wait_for()
+
+    kill_process_group(server.process)
+    teacher.locator("#next").click()
+    teacher.locator("#note:not(:empty)").wait_for()
+    first.locator("#lost:not(:empty)").wait_for()
+    server.start()
+    teacher.locator("#note:empty").wait_for(state="attached")
+    first.locator("#lost:empty").wait_for(state="attached")
+
+    with second.expect_response("**/leave"):
+        second.locator("#leave").click()
+    second.locator("#seat-JPN:disabled").wait_for()
+    assert server.game["taken"] == ["JPN"]
+
+    # Nobody acts in the round, so only the countdown itself saves the game before the crash.
+    teacher.locator("#next").click()
+    first.locator("#clock", has_text="6:4").wait_for()
+    kill_process_group(server.process)
+    at_crash = read_clock(first)
+    assert at_crash - 2 <= server.game["seconds_left"] <= at_crash + 7
+
+    server.start()
+    first.reload()
+    first.wait_for_timeout(2000)
+    at_stop = read_clock(first)
+    interrupt_process(server.process)
+    assert server.game["seconds_left"] == pytest.approx(at_stop, abs=1)
+    server.start()
+
+
 @pytest.mark.smoke
 def test_five_round_game_survives_network_and_server_failures(
     server: ClassroomProcess, device: Callable[..., Any]

@@ -73,6 +73,24 @@ def test_late_card_is_reported_until_the_next_is_selected(server: ClassroomGameS
 
 
 @pytest.mark.release
+def test_messages_go_when_their_round_is_reopened(server: ClassroomGameServer, phone: Any) -> None:
+    phone.locator("#seat-JPN").click()
+    advance(server)
+    phone.locator("#card-sign").check()
+    phone.context.set_offline(True)
+    phone.locator("#play").click()
+    advance(server)
+    phone.context.set_offline(False)
+    phone.locator("#note:not(:empty)").wait_for()
+    phone.locator("#card-sign").wait_for(state="detached")
+
+    with server.session.changed:
+        server.session.step_back(server.session.step)
+    phone.locator("#card-sign").wait_for()
+    assert phone.locator("#note").inner_text() == ""
+
+
+@pytest.mark.release
 def test_two_taps_take_one_seat_which_can_be_given_back(server: ClassroomGameServer, phone: Any) -> None:
     phone.evaluate("for (const seat of ['JPN', 'KOR']) document.getElementById(`seat-${seat}`).click()")
     phone.locator("h1", has_text="Japan").wait_for()

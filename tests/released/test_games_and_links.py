@@ -13,6 +13,7 @@ import yaml
 import sim
 from sim.extras.classroom import save_file
 from sim.extras.classroom.session import ClassroomGameSession
+from sim.scenario.ineffective import find_ineffective_settings
 
 HERE = Path(__file__).parent
 GAMES = [
@@ -36,9 +37,20 @@ def test_game_keeps_its_cards_and_is_a_scenario(name, pactsim, tmp_path):
     game, _, scenes = save_file.load_saved_game(path)
 
     stored.pop("cards_checksum", None)  # The built-in cards may have been reworded since.
+    stored.pop("deadline", None)  # A clock time of format 2, which is long past.
     assert stored.items() <= game.model_dump(mode="json").items()
     assert len(scenes) == len(stored["played"]) + 1
     pactsim("check", path.name)
+    assert not [setting for setting in find_ineffective_settings(sim.load_scenario(path)) if ".end" in setting.path]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", ["db8e6e8/pages/class_half.yaml", "72df4b8/pages/class_half.yaml"])
+def test_open_round_of_formats_1_and_2_starts_afresh(name, tmp_path):
+    path = Path(shutil.copy(HERE / name, tmp_path))
+    minutes = yaml.safe_load(path.read_text(encoding="utf-8"))["game"].get("minutes", 7)
+    session = ClassroomGameSession(path, save_file.load_saved_game(path))
+    assert session.public_view()["left"] == pytest.approx(60 * minutes, abs=5)
 
 
 @pytest.mark.slow

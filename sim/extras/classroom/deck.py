@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import hashlib
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property
 from itertools import pairwise
@@ -133,6 +133,11 @@ class ActionCard:
             return self.seat == seat.code
         return not self.seat and posture in self.from_postures
 
+    def is_obsolete(self, waiting: Collection[str]) -> bool:
+        """Return whether a power's card would only open the pact, and to none of the countries that are waiting."""
+        only_opens = bool(self.seat and self.opens) and not (self.policies or self.home)
+        return only_opens and set(self.opens).isdisjoint(waiting)
+
     def fill_partner(self, partner: str) -> ActionCard:
         """Return the card with `{partner}` in its texts replaced by a name."""
         return replace(self, **{field: getattr(self, field).format(partner=partner) for field in _CARD_TEXTS})
@@ -192,21 +197,25 @@ class ClassroomGameMaterials:
         country_count = len(self.countries)
         return min(int(self.pact.get("quorum", country_count)), country_count)
 
-    def get_playable_cards(self, seat: str, posture: str, round_index: int) -> dict[str, ActionCard]:
+    def get_playable_cards(
+        self, seat: str, posture: str, round_index: int, waiting: Collection[str] | None = None
+    ) -> dict[str, ActionCard]:
         """Return the cards that a seat can play, by key.
 
         Args:
             seat: The code of the seat.
             posture: Its current posture; ignored for a power.
             round_index: The round, counted from 0.
+            waiting: The countries that wait for a card to open the pact to them; by default all that are `outside`.
         """
         player = self.seats[seat]
         partner = add_article_to_country_name(self.seats[player.partner].name) if player.partner else ""
+        waiting = self.outside if waiting is None else waiting
         cards = {}
         for key, card in self.cards.items():
             fits_round = not card.rounds or round_index + 1 in card.rounds
             has_required_seats = all(other in self.seats for other, _ in card.required_cards)
-            if card.is_held_by(player, posture) and fits_round and has_required_seats:
+            if card.is_held_by(player, posture) and fits_round and has_required_seats and not card.is_obsolete(waiting):
                 cards[key] = card.fill_partner(partner)
         return cards or {NO_CHANGE_CARD.key: NO_CHANGE_CARD}
 

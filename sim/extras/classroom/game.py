@@ -116,7 +116,8 @@ class ClassroomGameState:
     def get_hand(self, seat: str) -> dict[str, ActionCard]:
         """Return the cards that a seat can play in the next round, by key. The first card changes nothing."""
         round_index = min(len(self.played), len(self.deck.rounds) - 1)
-        return self.deck.get_playable_cards(seat, self.stance[seat], round_index)
+        waiting = [code for code in self.barred if self.get_postures(self.year).get(code) != CONQUERED]
+        return self.deck.get_playable_cards(seat, self.stance[seat], round_index, waiting)
 
     def play_round(self, chosen: CardChoices) -> ClassroomGameState:
         """Return the state after the next round. Playing the same cards again returns the same object."""
@@ -233,6 +234,9 @@ class ClassroomGameState:
     def to_scenario_file(self) -> dict[str, Any]:
         """Return the decisions made so far as the contents of a scenario file."""
         resolved = self.build_scenario(self.policies).resolved()
+        for policy in resolved["policies"]:
+            if registry()[policy["type"]].one_time:  # A single event does not last for its round.
+                policy["end"] = None
         return {
             "title": self.base.title,
             "extends": self.deck.extends,

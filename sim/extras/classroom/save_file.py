@@ -22,7 +22,7 @@ from sim.common.parsing.yaml_reader import parse_yaml, read_yaml
 from sim.common.parsing.yaml_tree import YamlNode
 from sim.common.parsing.yaml_writer import QuotingDumper
 from sim.common.schema.manifest import MODEL_VERSION
-from sim.common.schema.migrations.scenarios import FORMAT_COMMENT
+from sim.common.schema.migrations.scenarios import FORMAT_COMMENT, open_written_file
 from sim.common.storage.output_files import convert_write_errors, write_atomically
 from sim.common.utils.hashing import normalize_newlines
 from sim.errors import (
@@ -47,7 +47,7 @@ FILE_HEADER = """\
 # This file is also a scenario of the decisions so far: pactsim compare status_quo {name}
 """
 VERSION_LINE = "# Saved by pactsim {version}\n"
-GAME_FORMAT_VERSION = 2
+GAME_FORMAT_VERSION = 3
 """Version of the `game` section. Increase it when an earlier release could not read a new file."""
 STAFF = ("teacher", "projector")
 KEY_LETTERS = "abcdefghjkmnpqrstuvwxyz"
@@ -58,12 +58,12 @@ class SaveFileGameSection(BaseModel):
     """The `game` section of a save file. The rest of the file is derived from it.
 
     Attributes:
-        format_version: Version of this section. Version 1 and files without a version lack `deadline`.
+        format_version: Version of this section.
         model_version: Version of the model under which the first round was played. None if the file does not say.
         cards: Path of the deck file, relative to the save file's folder, or None for the built-in deck.
         cards_checksum: Checksum of the deck when the file was saved, which shows whether it has been edited since.
         minutes: Duration of a round.
-        deadline: Unix time at which the round's countdown ends, or 0 if it has not started.
+        seconds_left: Time that remained of the open round when the file was saved. If None, the round starts afresh.
         seats: Codes of the playable seats. If empty, the deck's default seats are used.
         world: Number of the simulated world, starting at 1.
         washington: Scenario that the United States follows while nobody plays it.
@@ -82,7 +82,7 @@ class SaveFileGameSection(BaseModel):
     cards: str | None = None
     cards_checksum: str | None = None
     minutes: float = Field(default=7, ge=0.1, le=1000)
-    deadline: int = Field(default=0, ge=0)
+    seconds_left: int | None = Field(default=None, ge=0)
     seats: tuple[str, ...] = ()
     world: int = Field(ge=1)
     washington: str = "status_quo"
@@ -204,7 +204,7 @@ def load_saved_game(path: Path) -> RestoredClassroomGame:
     game_node = tree.child("game")
     if game_node is None:
         raise InputError.at(tree.value_location.file, "is not a saved game; use another file name for a new game")
-    _check_format_version(game_node)
+    game_node = _migrate_game_section(game_node)
     game = validate_yaml_node(game_node, SaveFileGameSection, ("game",), {}, problems)
     if game is None or problems:
         raise InputError(problems)
@@ -256,8 +256,8 @@ def list_saved_game_replay_warnings(loaded: RestoredClassroomGame) -> list[str]:
     return notices
 
 
-def _check_format_version(game_node: YamlNode) -> None:
-    """Raise `InputError` if the `game` section has a newer format, whose other entries cannot be validated."""
+def _migrate_game_section(game_node: YamlNode) -> YamlNode:
+    """Return the `game` section with the entries of the current format. Raise `InputError` if it has a newer one."""
     node = game_node.child("format_version")
     if node is not None and isinstance(node.data, int) and node.data > GAME_FORMAT_VERSION:
         message = (
@@ -265,6 +265,9 @@ def _check_format_version(game_node: YamlNode) -> None:
             f"{GAME_FORMAT_VERSION}; upgrade pactsim to open it"
         )
         raise InputError([InputProblem(node.value_location, "game.format_version", message)])
+    if node is not None and node.data == 2:  # Its clock time does not say how much of a round was left.
+        return game_node.without_keys("deadline")
+    return game_node
 
 
 def _validate_saved_seats(root: YamlMappingValidator, game: SaveFileGameSection, deck: ClassroomGameMaterials) -> None:
@@ -292,7 +295,8 @@ def _check_saved_scenario_unedited(
 ) -> list[InputProblem]:
     """Return the first edit to the file's scenario, if any. If the deck or the program has changed, only warn."""
     expected = parse_yaml(snapshot.scenario, "")
-    difference = next(_find_scenario_edits(tree.without_keys("game"), expected), None)
+    text = decode_text(path.read_bytes(), str(path))
+    difference = next(_find_scenario_edits(open_written_file(tree.without_keys("game"), text), expected), None)
     if difference is None:
         return []
     deck = snapshot.state.deck
@@ -300,7 +304,7 @@ def _check_saved_scenario_unedited(
     deck_name = display_path(deck.path)
     if saved.cards_checksum not in (None, deck.checksum):
         cause = f"{deck_name} has changed since {save_name} was saved, and its cards"
-    elif _is_saved_by_this_version(path):
+    elif _is_saved_by_this_version(text):
         return [difference]
     else:
         cause = f"{save_name} was saved by another version of pactsim, and the cards in {deck_name}"
@@ -311,10 +315,9 @@ def _check_saved_scenario_unedited(
     return []
 
 
-def _is_saved_by_this_version(path: Path) -> bool:
+def _is_saved_by_this_version(text: str) -> bool:
     """Return whether this version wrote the file. Only then does a difference from the cards show an edit."""
-    lines = decode_text(path.read_bytes(), str(path)).splitlines()
-    return {VERSION_LINE.format(version=program_version()).strip(), FORMAT_COMMENT.strip()} <= set(lines)
+    return {VERSION_LINE.format(version=program_version()).strip(), FORMAT_COMMENT.strip()} <= set(text.splitlines())
 
 
 def _add_location_to_problem(problem: InputProblem, game_node: YamlNode) -> InputProblem:

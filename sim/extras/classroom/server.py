@@ -18,7 +18,7 @@ from pydantic import BaseModel, ValidationError
 from sim.errors import PactsimError, log_warning
 from sim.extras.classroom import pages
 from sim.extras.classroom.network import list_network_addresses
-from sim.extras.classroom.session import ActionRefusedError, ClassroomGameSession
+from sim.extras.classroom.session import COUNTDOWN_SAVE_SECONDS, ActionRefusedError, ClassroomGameSession
 from sim.extras.web.server import GuardedHttpHandler, LocalHttpServer
 
 ALL_INTERFACES = "0.0.0.0"
@@ -85,11 +85,18 @@ class ClassroomGameServer(LocalHttpServer):
         host = LOOPBACK if self.host == ALL_INTERFACES else self.host
         return f"{self.url_for_host(host)}{role}#{self.session.game.keys[role]}"
 
+    def service_actions(self) -> None:
+        """Keep the saved countdown current. `serve_forever` calls this at least twice a second."""
+        with self.session.changed:
+            self.session.save_countdown(COUNTDOWN_SAVE_SECONDS)
+
     def run(self) -> None:
         """Serve the game until Ctrl-C."""
         Thread(target=self.session.run_analyses, daemon=True).start()
         with self, suppress(KeyboardInterrupt):
             self.serve_forever()
+        with self.session.changed:
+            self.session.save_countdown()
         self.session.end()
 
 
@@ -135,7 +142,7 @@ class ClassroomHttpHandler(GuardedHttpHandler):
             countries = tuple(self.server.session.snapshots[0].map) if name == "projector" else ()
             self.respond(lambda: pages.render_live_game_page(name, countries), "text/html")
         elif page in PAGES:
-            self.respond(lambda: json.dumps(self.wait_for_view(page, query.get("key", ""), query.get("seen", ""))))
+            self.respond(lambda: json.dumps(self.wait_for_view(page, query)))
         elif name == "debrief":
             self.respond(lambda: pages.render_debrief_page(self.server.session.get_debrief()), "text/html")
         else:
@@ -148,13 +155,16 @@ class ClassroomHttpHandler(GuardedHttpHandler):
         elif (body := self.read_json_body()) is not None:
             self.respond(lambda: json.dumps(self.perform_action(ClassroomRequestBody.model_validate(body))))
 
-    def wait_for_view(self, page: str, key: str, seen_version: str) -> Mapping[str, Any]:
-        """Return a page's view once its version differs from `seen_version`, or when the long poll times out."""
+    def wait_for_view(self, page: str, query: Mapping[str, str]) -> Mapping[str, Any]:
+        """Return a page's view once its version differs from the one last `seen`, or when the long poll times out."""
         session = self.server.session
+        key = query.get("key", "")
         if page != "phone":
             self.server.refresh_address()
         with session.changed:
-            session.changed.wait_for(lambda: session.version != seen_version, LONG_POLL_SECONDS)
+            if key and "phone" in query:  # After a restart, this is how the session learns which phones share a seat.
+                session.phones[query["phone"]] = session.find_seat(key)
+            session.changed.wait_for(lambda: session.version != query.get("seen"), LONG_POLL_SECONDS)
             view: Mapping[str, Any] = getattr(session, f"{page}_view")(key)
         return {**view, "qr": render_qr_code(session.address)} if page == "projector" else view
 
@@ -172,7 +182,7 @@ class ClassroomHttpHandler(GuardedHttpHandler):
             if self.path == "/decide":
                 session.decide(session.find_seat(request.key), request.round, request.card)
             elif self.path == "/leave":
-                session.release_seat(session.find_seat(request.key))
+                session.leave(session.find_seat(request.key), request.phone)
             elif request.do == "end":
                 session.skip_to_debrief(request.seen)
             elif request.do == "back":

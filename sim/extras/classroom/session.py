@@ -6,11 +6,13 @@ import secrets
 import time
 import traceback
 from collections.abc import Callable, Sequence
+from contextlib import suppress
 from pathlib import Path
 from threading import Condition, Lock
 from typing import Any
 
 from sim.common.utils.formatting import add_article_to_country_name, join_words
+from sim.errors import PactsimError
 from sim.extras.classroom.advice import compute_player_advice, compute_player_lead_over_model, select_acceptable_deal
 from sim.extras.classroom.debrief import build_game_debrief_data
 from sim.extras.classroom.deck import ActionCard
@@ -30,6 +32,9 @@ SEAT_TIMEOUT_SECONDS = 120.0
 
 CONNECTION_HINT_SECONDS = 60.0
 """Time without any phone after which the teacher is told what may block the network."""
+
+COUNTDOWN_SAVE_SECONDS = 5
+"""Time after which a running countdown is saved again, and so about the most that a crash adds to a round."""
 
 
 class ActionRefusedError(Exception):
@@ -69,7 +74,8 @@ class ClassroomGameSession:
         address: URL at which phones reach the server.
         address_choices: Description of each URL that the teacher can choose instead, by URL.
         has_phone_connected: Whether a phone has used a seat since the server started.
-        phones: Identifier of the phone that last joined each seat.
+        deadline: Monotonic time at which the countdown ends.
+        phones: Seat of each phone, by the phone's identifier.
         last_seen: Monotonic time of each seat's last request.
         model_lock: Lock held while the model runs.
     """
@@ -81,10 +87,10 @@ class ClassroomGameSession:
         self.notices = list_saved_game_replay_warnings(loaded)
         chosen = _select_playable_cards(self.game.chosen, self.snapshots[-1])
         minutes = minutes or self.game.minutes
-        deadline = self.game.deadline
-        if not deadline or minutes != self.game.minutes:
-            deadline = _compute_deadline(minutes)
-        changes = {"format_version": GAME_FORMAT_VERSION, "chosen": chosen, "minutes": minutes, "deadline": deadline}
+        seconds_left = self.game.seconds_left
+        if seconds_left is None or minutes != self.game.minutes:
+            seconds_left = round(60 * minutes)
+        changes = {"format_version": GAME_FORMAT_VERSION, "chosen": chosen, "minutes": minutes}
         self.game = self.game.model_copy(update=changes)
         self.changed = Condition()
         # Start from the clock, so that a page left open across a restart sees a new version.
@@ -95,19 +101,35 @@ class ClassroomGameSession:
         self.phones: dict[str, str] = {}
         now = time.monotonic()
         self.started = now
+        self.deadline = now + seconds_left
         self.last_seen = dict.fromkeys(self.game.taken, now)
         self.last_extended = 0.0
         self.model_lock = FairLock()
         self.ended = False
 
+    @property
+    def seconds_left(self) -> int:
+        """Time that remains of the countdown."""
+        return max(0, round(self.deadline - time.monotonic()))
+
     def update_game(self, snapshots: list[RoundSnapshot] | None = None, **changes: Any) -> None:
-        """Save changes to the game record, then apply them. If saving fails, the session is unchanged."""
+        """Save the countdown and any changes to the game record, then apply them. A failure changes nothing."""
         snapshots = snapshots or self.snapshots
-        game = self.game.model_copy(update=changes)
+        is_round_open = changes.get("phase", self.game.phase) == "decide"
+        game = self.game.model_copy(update={"seconds_left": self.seconds_left if is_round_open else None, **changes})
         self._saved_content = write_game_save_file(self.path, game, snapshots[-1], self._saved_content)
         self.snapshots = snapshots
         self.game = game
-        self.notify_pages()
+        if seconds_left := changes.get("seconds_left"):
+            self.deadline = time.monotonic() + seconds_left
+        if changes:
+            self.notify_pages()
+
+    def save_countdown(self, tolerance: int = 0) -> None:
+        """Save the game if its countdown has run for more than `tolerance` seconds since it was last saved."""
+        if (self.game.seconds_left or 0) - self.seconds_left > tolerance:
+            with suppress(PactsimError):  # The next action reports a file that cannot be written.
+                self.update_game()
 
     def notify_pages(self) -> None:
         """Wake all requests that are waiting for a change."""
@@ -140,26 +162,29 @@ class ClassroomGameSession:
         Returns:
             The key of the seat.
         """
-        game = self.game
-        keys = game.keys
-        is_retry = bool(phone) and self.phones.get(seat) == phone
+        previous_seat = self.phones.get(phone)
         if key:
             seat = self.find_seat(key)
         elif seat not in self.deck.seats:
             raise ActionRefusedError("There is no such seat.")
-        elif seat in game.taken and not is_retry:
+        elif seat != previous_seat:
             if not self.is_seat_available(seat):
                 raise ActionRefusedError("Another phone has this seat. Type its key, or ask your teacher.")
-            keys = {**keys, seat: generate_access_key(5)}  # Lock out the absent phone.
-        if keys is not game.keys or seat not in game.taken:
-            other_seats = [code for code in game.taken if code != seat]
-            self.update_game(keys=keys, taken=(*other_seats, seat))
-        for other, holder in self.phones.items():
-            if phone and holder == phone and other != seat:
-                self.release_seat(other)
+            self.release_seat(seat)  # Lock out any absent phone.
+        if seat not in self.game.taken:
+            self.update_game(taken=(*self.game.taken, seat))
+        if previous_seat and previous_seat != seat:
+            self.leave(previous_seat, phone)
         self.record_phone_request(seat)
-        self.phones[seat] = phone
-        return keys[seat]
+        if phone:
+            self.phones[phone] = seat
+        return self.game.keys[seat]
+
+    def leave(self, seat: str, phone: str) -> None:
+        """Take a phone from a seat, and free the seat unless another phone has it."""
+        self.phones.pop(phone, None)
+        if seat not in self.phones.values():
+            self.release_seat(seat)
 
     def record_phone_request(self, seat: str) -> None:
         """Note that a seat's phone is connected, and update the pages if that is news."""
@@ -218,8 +243,10 @@ class ClassroomGameSession:
                 if seen_step != self.step:
                     return
                 if game.phase != "decide":
-                    phase = "debrief" if snapshot.is_final else "decide"
-                    self.update_game(phase=phase, deadline=_compute_deadline(game.minutes))
+                    if snapshot.is_final:
+                        self.update_game(phase="debrief")
+                    else:
+                        self.update_game(phase="decide", seconds_left=round(60 * game.minutes))
                     return
             with self.model_lock:
                 next_snapshot = RoundSnapshot(snapshot.state.play_round(game.chosen), self.deck)
@@ -244,13 +271,8 @@ class ClassroomGameSession:
             self.update_game(phase="result")
         elif game.phase == "result":
             chosen = _select_playable_cards(game.played[-1], self.snapshots[-2])
-            self.update_game(
-                self.snapshots[:-1],
-                phase="decide",
-                played=game.played[:-1],
-                chosen=chosen,
-                deadline=_compute_deadline(1),
-            )
+            played = game.played[:-1]
+            self.update_game(self.snapshots[:-1], phase="decide", played=played, chosen=chosen, seconds_left=60)
         elif game.phase == "decide":
             self.update_game(phase="result" if game.played else "lobby")  # Chosen cards are kept.
 
@@ -258,16 +280,17 @@ class ClassroomGameSession:
         """Extend the countdown by a minute. Two requests within a second count as one."""
         now = time.monotonic()
         if now - self.last_extended > 1:
-            self.update_game(deadline=max(self.game.deadline + 60, _compute_deadline(1)))
+            self.update_game(seconds_left=self.seconds_left + 60)
             self.last_extended = now
 
     def release_seat(self, seat: str) -> None:
-        """Free a seat and replace its key, which sends its phone back to the start page."""
+        """Free a seat and replace its key, which sends its phones back to the start page."""
         if seat not in self.deck.seats:
             raise ActionRefusedError("There is no such seat.")
         if seat in self.game.taken:
             taken = tuple(code for code in self.game.taken if code != seat)
             self.update_game(taken=taken, keys={**self.game.keys, seat: generate_access_key(5)})
+        self.phones = {phone: code for phone, code in self.phones.items() if code != seat}
 
     def check_staff_key(self, role: str, key: str) -> None:
         """Raise `ActionRefusedError` unless the key belongs to the role, "teacher" or "projector"."""
@@ -306,7 +329,7 @@ class ClassroomGameSession:
             "round": round_index,
             "rounds": len(self.deck.rounds),
             "years": [current_round.first, current_round.last],
-            "left": max(0, round(game.deadline - time.time())) if game.phase == "decide" else None,
+            "left": self.seconds_left if game.phase == "decide" else None,
             "event": {"title": current_round.title, "text": current_round.text},
             **news,
             "seats": [
@@ -423,11 +446,6 @@ class ClassroomGameSession:
             if not snapshot.analyses.get(name):
                 snapshot.analyses[name] = ANALYSES[name](snapshot.state)
             return snapshot.analyses[name]
-
-
-def _compute_deadline(minutes: float) -> int:
-    """Return the Unix time at which a countdown ends that starts now."""
-    return round(time.time() + 60 * minutes)
 
 
 def _select_playable_cards(chosen: CardChoices, snapshot: RoundSnapshot) -> dict[str, str]:

@@ -15,3 +15,6 @@ pactsim play asian_nato Jappan --no-browser:
 pactsim play Jappan --no-browser:
   exit: 2
   names: [COUNTRY, Jappan, Japan]
+pactsim play China --no-browser:
+  exit: 2
+  names: [COUNTRY]

@@ -24,6 +24,7 @@ from sim.extras.classroom.news import (
 from sim.extras.classroom.pages import render_debrief_page
 from sim.extras.classroom.rollout import simulate_classroom_game_points
 from sim.scenario.files.claims import read_raw_claim_entry
+from sim.scenario.ineffective import find_ineffective_settings
 
 SIGNED = {"JPN": "sign", "KOR": "sign_if", "PHL": "sign", "USA": "usa_trade", "CHN": "chn_ease"}
 LATER = {"JPN": "arm", "USA": "usa_arms", "AUS": "step_back", "CHN": "chn_peace"}
@@ -323,6 +324,19 @@ def test_other_seats_can_be_played() -> None:
     assert "sign" not in state.get_hand("VNM")
     assert "sign" in state.play_round({"VNM": "return"}).get_hand("VNM")  # No treaty, so only a partner.
     assert "ask_america" not in state.get_hand("IND")  # Nobody plays the United States.
+
+
+@pytest.mark.parametrize(("seat", "is_dealt"), [("PHL", True), ("TWN", False)])
+def test_pact_is_opened_only_to_a_country_that_waits(seat: str, is_dealt: bool) -> None:
+    state = create_initial_game_state(load_game_deck(None, ["USA", "JPN", seat]), 7)
+    state = state.play_round({"JPN": "sign", seat: "sign"}).play_round({})
+    assert ("usa_open" in state.get_hand("USA")) == is_dealt
+
+
+def test_game_as_a_scenario_has_no_setting_without_effect(initial_state: ClassroomGameState) -> None:
+    scenario = sim.load_scenario(initial_state.play_round(SIGNED).play_round(LATER).to_scenario_file())
+    assert "credibility_shock" in [policy.type for policy in scenario.policies]
+    assert find_ineffective_settings(scenario) == []
 
 
 def test_country_cards_accept_any_policy(tmp_path: Path) -> None:

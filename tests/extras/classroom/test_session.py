@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 import threading
+import time
 from collections.abc import Callable
 from pathlib import Path
 
@@ -173,12 +174,49 @@ def test_phone_holds_one_seat(game: ClassroomGameSession) -> None:
     assert game.game.taken == ("AUS", "KOR")
 
 
-def test_countdown_continues_after_a_restart(
-    game: ClassroomGameSession, restart_session: Callable[[], ClassroomGameSession]
+@pytest.mark.parametrize("leaving", [("first", "second"), ("second", "first")])
+def test_seat_is_free_once_its_last_phone_has_left(game: ClassroomGameSession, leaving: tuple[str, str]) -> None:
+    key = game.join("JPN", phone="first")
+    game.join("", key, phone="second")
+    game.leave("JPN", leaving[0])
+    assert game.phone_view(key)["own"]["seat"] == "JPN"
+    assert not game.is_seat_available("JPN")
+    game.join("KOR", phone=leaving[1])  # Its request to leave was lost.
+    assert game.game.taken == ("KOR",)
+
+
+def test_freed_seat_is_not_given_back_to_its_phone(game: ClassroomGameSession) -> None:
+    game.join("JPN", phone="first")
+    game.release_seat("JPN")
+    game.join("JPN", phone="second")
+    with pytest.raises(ActionRefusedError, match="Another phone"):
+        game.join("JPN", phone="first")
+
+
+@pytest.mark.parametrize(("seconds_played", "seconds_left"), [(300, 120), (500, 0)])
+def test_countdown_stands_still_until_the_game_is_resumed(
+    game: ClassroomGameSession,
+    restart_session: Callable[[], ClassroomGameSession],
+    monkeypatch: pytest.MonkeyPatch,
+    seconds_played: int,
+    seconds_left: int,
 ) -> None:
-    game.update_game(deadline=game.game.deadline - 300)  # Five of the seven minutes have passed.
-    game.add_minute()
-    assert restart_session().public_view()["left"] == pytest.approx(180, abs=20)
+    """The round has 420 seconds."""
+
+    def wait(seconds: float) -> None:
+        for name in ("time", "monotonic"):
+            now = getattr(time, name)() + seconds
+            monkeypatch.setattr(time, name, lambda now=now: now)
+
+    wait(seconds_played)
+    version = game.version
+    game.save_countdown()
+    assert game.version == version  # No page is disturbed.
+    wait(7 * 24 * 3600)
+    resumed = restart_session()
+    assert resumed.public_view()["left"] == pytest.approx(seconds_left, abs=2)
+    resumed.add_minute()
+    assert restart_session().public_view()["left"] == pytest.approx(seconds_left + 60, abs=2)
 
 
 def test_locked_phone_keeps_its_seat(game: ClassroomGameSession) -> None:
@@ -292,7 +330,7 @@ def read_edited_file(file: Path, old: str, new: str) -> str:
         ("JPN: sign", "JPN: sing", r"game\.played\[0\]\.JPN: .*did you mean 'sign'"),
         ("JPN: sign", "JNP: sign", r"game\.played\[0\]\.JNP: .*did you mean 'JPN'"),
         ("JPN: sign", "JPN: usa_trade", r"game\.played\[0\]\.JPN: JPN cannot play 'usa_trade'"),
-        ("format_version: 2", "format_version: 3\n  teams: 3", r"game\.format_version: .*format 3.*upgrade pactsim"),
+        ("format_version: 3", "format_version: 4\n  teams: 3", r"game\.format_version: .*format 4.*upgrade pactsim"),
         ("phase: result", "phase: resullt", r"game\.phase: .*"),
         ("phase: result", "phases: result", r"game\.phases: .*did you mean 'phase'"),
         ("world: 7", "world: x", r"game\.world: .*whole number"),
@@ -314,7 +352,7 @@ def test_save_file_records_its_format_and_model(
     game: ClassroomGameSession, file: Path, restart_session: Callable[[], ClassroomGameSession]
 ) -> None:
     close_round(game)
-    assert f"format_version: 2\n  model_version: {MODEL_VERSION}\n" in file.read_text()
+    assert f"format_version: 3\n  model_version: {MODEL_VERSION}\n" in file.read_text()
     assert restart_session().notices == []
 
 

@@ -11,6 +11,7 @@
 | 4 | `war.KOR` was accepted for a part in an invasion | `>= 1` |
 | 4 | The `claims` of a flashpoint replaced all others | Claims of 0 |
 | 4 | A pact without a `quorum` needed the invitees that were not simulated | `quorum` |
+| 4 | A class game gave a single event the `end` of its round | No `end` |
 
 The page's `link-upgrade.js` does the same for links.
 """
@@ -28,7 +29,8 @@ FORMAT_COMMENT = "# Format 4\n"
 """Marks the saved sweeps, games and downloads that need no migration."""
 
 _FORMAT = re.compile(r"^# Format (\d+)\s*$", re.MULTILINE)
-_RECORD = re.compile(r"# (To repeat this sweep, run: pactsim sweep|A saved classroom game)")
+_GAME = re.compile("# A (saved classroom game|game that a class plays)")
+_RECORD = re.compile(f"# To repeat this sweep, run: pactsim sweep|{_GAME.pattern}")
 _DOWNLOAD = re.compile(r"^# pactsim \d+\.\d+\S*, inputs ", re.MULTILINE)
 _VARIED_TARIFF_TERM = re.compile(r"\.(rate|exempt\.\w+)\b")
 
@@ -59,6 +61,8 @@ def open_written_file(tree: YamlNode, text: str) -> YamlNode:
     version = int(stated[1]) if (stated := _FORMAT.search(text)) else 2
     content = migrate_from_format_2(tree.data) if version < 3 else tree.data
     content = migrate_from_format_3(content) if version < 4 else content
+    if version < 4 and _GAME.match(text):
+        content = _restate_scenarios(content, _drop_ends_of_events)
     if content != tree.data:
         tree = yaml_node_from_data(content, tree.value_location)
     return replace_in_tree(tree, is_resolved=True) if is_resolved_file(text) else tree
@@ -139,6 +143,14 @@ def _restate_policy(policy: Entry, scenario: Entry) -> Entry:
     if absent and len(invited) > 1 and not policy.get("quorum"):
         policy["quorum"] = len(invited)
     return policy
+
+
+def _drop_ends_of_events(scenario: Entry) -> Entry:
+    policies = [dict(policy) for policy in scenario["policies"]]
+    for policy in policies:
+        if policy.get("type") in ("credibility_shock", "war", "conquest"):
+            policy.pop("end", None)
+    return {"policies": policies}
 
 
 def _restate_test(text: str, *, has_pact: bool) -> str:

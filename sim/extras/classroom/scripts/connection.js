@@ -77,15 +77,16 @@ function restartPollOnWake() {
  * @param {object} options
  * @param {"phone" | "projector" | "teacher"} options.page
  * @param {() => string} options.getKey Returns the key that admits this page.
- * @param {(view: View) => void} options.onView Also called when the server refuses the key.
+ * @param {(view: View, isNewConnection: boolean) => void} options.onView Also called when the server refuses the key.
+ * @param {string} [options.phone] The identifier of a group's phone.
  * @param {() => string} [options.getOfflineNotice]
  */
-export async function pollGame({ page, getKey, onView, getOfflineNotice = () => OFFLINE_NOTICE }) {
+export async function pollGame({ page, getKey, onView, phone = "", getOfflineNotice = () => OFFLINE_NOTICE }) {
   restartPollOnWake();
   let seenVersion = "";
   let failures = 0;
   while (true) {
-    const query = new URLSearchParams({ key: getKey(), seen: seenVersion });
+    const query = new URLSearchParams({ key: getKey(), phone, seen: seenVersion });
     currentPoll = new AbortController();
     /** @type {View | null} */
     const view = await fetchJson(`/${page}.json?${query}`, {}, POLL_TIMEOUT_SECONDS, currentPoll);
@@ -102,7 +103,7 @@ export async function pollGame({ page, getKey, onView, getOfflineNotice = () => 
     failures = 0;
     showConnectionNotice("");
     if (view.refused || view.version !== seenVersion) {
-      onView(view);
+      onView(view, seenVersion === "");
       seenVersion = view.version;
       if (view.refused) await sleep(2);
     }

@@ -16,6 +16,9 @@ let isDelivering = false;
 let isJoining = false;
 let notice = "";
 
+/** The round in which the server last refused a card. */
+let refusedRound = -1;
+
 /** @type {PhoneView | null} */
 let currentView = null;
 
@@ -50,8 +53,12 @@ function getOfflineNotice() {
 function handleDecisionResponse(decision, { refused }) {
   // The group may have played another card in the meantime, which is sent next.
   if (decision === unsentDecision) setUnsentDecision(null);
-  if (refused) notice = refused;
-  else if (currentView?.round === decision.round) currentView.chosen = decision.card;
+  if (refused) {
+    notice = refused;
+    refusedRound = decision.round;
+  } else if (currentView?.round === decision.round) {
+    currentView.chosen = decision.card;
+  }
 }
 
 /** Send the pending decision until the server accepts or refuses it. */
@@ -93,14 +100,15 @@ function playCard(round, card) {
 
 /**
  * Ask for a free seat, or for the seat that a key belongs to. Further taps are ignored until the server answers.
- * @param {{seat: string, phone?: string, key?: string}} request
+ * @param {{seat: string, key?: string}} request
  */
 async function joinGame(request) {
   if (isJoining) return;
   isJoining = true;
-  const response = await post("/join", request);
+  const response = await post("/join", { ...request, phone: phoneId });
   isJoining = false;
-  notice = response ? (response.refused ?? "") : "No connection. Try again.";
+  notice = response?.refused ?? "";
+  showConnectionNotice(response ? "" : "No connection. Try again.");
   if (response?.key) {
     setSeatKey(response.key);
     // The pending poll was sent without the key.
@@ -110,9 +118,9 @@ async function joinGame(request) {
   }
 }
 
-/** Give the seat back. If the request is lost, the server frees the seat when this phone takes another. */
+/** Leave the seat to any other phone that has it. If the request is lost, taking another seat does the same. */
 function leaveSeat() {
-  post("/leave", { key: seatKey });
+  post("/leave", { key: seatKey, phone: phoneId });
   setSeatKey("");
   restartPoll();
 }
@@ -126,7 +134,7 @@ function currentScreen(view) {
   if (!role) {
     return seatChoiceScreen(
       view.seats,
-      (seat) => joinGame({ seat, phone: phoneId }),
+      (seat) => joinGame({ seat }),
       (key) => joinGame({ seat: "", key }),
     );
   }
@@ -197,12 +205,14 @@ function handleView(view) {
   const isNewScreen =
     previous &&
     (previous.phase !== view.phase || previous.round !== view.round || Boolean(previous.own) !== Boolean(view.own));
-  // A notice stays until the group acts on it, by taking a seat or selecting a card.
   if (isNewScreen) selectedCard = null;
+  // A notice stays until the group takes a seat or selects a card, or until a refused card no longer matters.
+  const isReopened = view.phase === "decide" && view.round <= refusedRound;
+  if (view.own && (isReopened || view.phase === "debrief")) notice = "";
   render(view.left);
   if (isNewScreen) focusHeading();
 }
 
 startCountdown();
-pollGame({ page: "phone", getKey: () => seatKey, onView: handleView, getOfflineNotice });
+pollGame({ page: "phone", getKey: () => seatKey, onView: handleView, phone: phoneId, getOfflineNotice });
 if (unsentDecision) deliverDecision();

@@ -263,12 +263,15 @@ function render(secondsLeft) {
 /**
  * Show a view that has arrived from the server.
  * @param {TeacherView} view
+ * @param {boolean} isNewConnection
  */
-function handleView(view) {
+function handleView(view, isNewConnection) {
   if (view.refused) {
     patchChildren(byId("room"), element("p", { class: "more" }, view.refused));
     return;
   }
+  // A notice is about an action in one step of the game, over one connection.
+  if (isNewConnection || view.phase !== currentView?.phase || view.round !== currentView.round) notice = "";
   currentView = view;
   render(view.left);
 }
