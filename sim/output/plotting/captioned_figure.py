@@ -40,13 +40,17 @@ class CaptionedFigure(Figure):
         if not sentences:
             return
         addition = wrap_to_width(" ".join(sentences), self.get_figwidth() - 2 * FIGURE_MARGIN)
-        height = SUBTITLE_LINE_HEIGHT * count_wrapped_text_lines(addition)
-        self._resize(above=height, below=0)
+        self.make_room(SUBTITLE_LINE_HEIGHT * count_wrapped_text_lines(addition), (TITLE_ID, SUBTITLE_ID))
         for text in self.texts:
-            if text.get_gid() in (TITLE_ID, SUBTITLE_ID):
-                text.set_y(text.get_position()[1] + height / self.get_figheight())
             if text.get_gid() == SUBTITLE_ID:
                 text.set_text(f"{text.get_text()}\n{addition}".lstrip())
+
+    def make_room(self, height: float, ids: Sequence[str]) -> None:
+        """Make the figure taller by some inches, and keep the texts with some ids at its top."""
+        self._resize(above=height, below=0)
+        for text in self.texts:
+            if text.get_gid() in ids:
+                text.set_y(text.get_position()[1] + height / self.get_figheight())
 
     def remove_headline(self) -> None:
         """Remove the title, the subtitle and the source note, and crop the figure to what remains."""

@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from sim.common.schema.figures import FigureSpec
+from sim.errors import InputError
 
 FORMATS = ("png", "svg", "pdf")
 DEFAULT_FORMATS = ("png", "svg")
@@ -20,6 +21,7 @@ class FigureOptions:
         countries: Codes of the countries to show. If empty, each figure chooses its own.
         outcome: The outcome to show. If None, each figure chooses its own.
         headline: Whether to include the title, the subtitle and the source note.
+        title: The user's own title, if any, which replaces that of each figure.
         formats: File formats, each `png`, `svg` or `pdf`.
         dpi: Resolution of PNG files, in pixels per inch.
         file_suffix: Text to append to each file's stem.
@@ -29,10 +31,15 @@ class FigureOptions:
     countries: tuple[str, ...] = ()
     outcome: str | None = None
     headline: bool = True
+    title: str = ""
     formats: tuple[str, ...] = DEFAULT_FORMATS
     dpi: int = DPI
     file_suffix: str = ""
     is_requested: bool = False
+
+    def __post_init__(self) -> None:
+        if self.title and not self.headline:
+            raise InputError.at("title", "a figure without a headline has no title; omit one of the two options")
 
     @property
     def selection(self) -> dict[str, Any]:

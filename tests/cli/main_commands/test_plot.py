@@ -82,6 +82,22 @@ def test_headline_and_resolution(plot: RunCli, figures: Path) -> None:
 
 
 @pytest.mark.slow
+def test_own_title_is_plain_text_and_keeps_the_standard_figure(plot: RunCli, figures: Path) -> None:
+    assert plot("--figure flashpoints --format svg").code == 0
+    assert plot("--figure flashpoints --format svg --title $5<b>&\x01$6").code == 0
+    standard = set(read_svg_texts(figures / "flashpoints.svg"))
+    titled = set(read_svg_texts(figures / "flashpoints-own-title.svg"))
+    assert titled - standard == {"$5<b>& $6"}
+    assert any("vs." in text for text in standard - titled)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("options", ["--title Mine", "--figure flashpoints --title Mine --no-headline"])
+def test_own_title_needs_a_figure_with_a_headline(plot: RunCli, options: str) -> None:
+    assert plot(options).code == 2
+
+
+@pytest.mark.slow
 def test_options_without_effect_are_reported(plot: RunCli) -> None:
     result = plot("--figure flashpoints,pact --country JPN --outcome trust --format svg --dpi 300")
     assert result.code == 0

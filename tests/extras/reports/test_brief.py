@@ -82,7 +82,7 @@ def test_brief_of_several_scenarios_is_short_and_describes_each(brief: Compariso
     assert len(brief.happens) == len(SCENARIOS)
     assert brief.words <= 510
     assert brief.shown == "ranking"
-    assert len(brief.answer) == len(SCENARIOS)  # the size of the study, and a line per non-baseline scenario
+    assert len(brief.answer) == len(SCENARIOS)  # the leaders, and a line per non-baseline scenario
 
 
 def test_brief_gives_the_year_of_its_data(brief: ComparisonBrief) -> None:

@@ -166,7 +166,7 @@ def test_terms_that_help_are_drawn_with_labels_that_stand_alone(study) -> None:
 def test_heading_gives_the_best_chance_without_a_threat_to_the_treaties(study) -> None:
     others = {"if it replaces the treaties and two are enough": 0.84, "if two are enough": 0.6}
     figure = draw(study, pact_changes=set_chances(study, 0.17, others))
-    assert read_heading(figure, TERMS) == "Without threats, the best other terms give 60%"
+    assert read_heading(figure, TERMS) == "Other terms reach 60% without a threat to end treaties"
 
 
 @pytest.mark.parametrize(("willing", "has_cost"), [(0.89, True), (0.9, False)])
@@ -211,7 +211,10 @@ def test_reversal_is_named_below_its_number(study) -> None:
     reversal = {"verdict": "reverses", "parameter": "parameters.provocation", "side": "below", "turning_point": 0.5}
     table = study.table("pact_reversals").query("outcome == 'crises.sum' and scope == 'all'")
     figure = draw(study, pact_reversals=table.assign(**reversal, sign=1, candidates=9, reversed_difference=-1.0))
-    assert list_texts(figure.axes[TRADE_OFF])[-1] == "How easily China is provoked: if low, fewer crises"
+    assert (
+        list_texts(figure.axes[TRADE_OFF])[-1]
+        == "But fewer crises if this assumption is low: How easily China is provoked"
+    )
 
 
 def test_panel_is_left_out_without_its_table(study) -> None:

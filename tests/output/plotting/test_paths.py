@@ -69,6 +69,24 @@ def test_unclear_and_tiny_effects_have_no_colour_and_no_number(pact) -> None:
 
 
 @pytest.mark.slow
+def test_title_gives_the_chance_of_an_offered_pact(pact) -> None:
+    formed = pact.table("theatre").query("scenario == 'asian_nato'").groupby("replicate")["pact_in_force"].any()
+    assert f" {formed.mean():.0%} of runs" in pact.figure("paths").texts[0].get_text()
+
+
+@pytest.mark.slow
+def test_run_colours_the_countries_that_move_over_time() -> None:
+    study = sim.run("status_quo", sets=["Korea.tariff=50", "Korea.trust_in_us=0.3"], **SIZE)
+    means = study.table("countries").groupby(["year", "country"])["alignment"].mean()
+    changes = means[2030] - means[2026]
+    assert changes["KOR"] < -0.1 < -0.03 < changes["JPN"] < 0.03
+    (axes,) = study.figure("paths").axes
+    colours = {name: to_hex(line.get_color()) for name, line in read_lines(axes).items()}
+    assert (colours["South Korea"], colours["Japan"]) == ("#d55e00", "#959aa1")
+    assert f"\N{MINUS SIGN}{-changes['KOR']:.2f}" in list_texts(axes)
+
+
+@pytest.mark.slow
 def test_subtitle_opens_with_what_was_simulated(pact) -> None:
     assert pact.figure("paths").texts[1].get_text().startswith("In 2027 the United States offers Australia, Japan")
 
@@ -105,9 +123,10 @@ def test_only_crowded_labels_move_and_all_stay_within_the_limits() -> None:
 @pytest.mark.slow
 def test_subtitle_says_what_grey_lines_were_compared_with() -> None:
     short = {**SIZE, "until": 2028, "quick": True}
-    # A run has no baseline, so the grey lines of the pact as offered do not mean "no effect".
-    subtitle = sim.run("asian_nato", **short).figure("paths").texts[1].get_text()
-    assert "clear effects in 2028 if all join, against no pact" in " ".join(subtitle.split())
+    # A run has no baseline, so only the panel in which all join shows effects.
+    offered, imposed = sim.run("asian_nato", **short).figure("paths").axes
+    assert ["Effect" in list_texts(axes) for axes in (offered, imposed)] == [False, True]
+    assert "against no pact" in list_texts(imposed)[0]
     # Countries move over time even if the scenarios are equal.
     study = sim.compare("status_quo", {"name": "copy", "extends": "status_quo"}, **short)
     assert "no country shown clearly differs from “Status quo”" in study.figure("paths").texts[1].get_text()

@@ -33,7 +33,6 @@ DASHED = (2.0, 1.5)
 _MARK_HEIGHT = 0.075
 """The height of a large label, as a share of its panel."""
 
-_MAX_LABELLED_LINES = 5
 _RUNS_PER_PATH = 7
 """Runs are joined into paths that are long enough for Matplotlib to simplify, which keeps an SVG file small."""
 
@@ -103,9 +102,8 @@ def draw_lines(
             _add_tooltips(axes, title, years, curve, decimals)
         for step in marked:
             _mark_values(axes, years[step], _list_labels(curves, step, decimals))
-        ends = _list_labels(curves, -1, decimals)
-        if 0 < len(ends) <= _MAX_LABELLED_LINES and not captions and not marked:
-            grid.label_line_ends(axes, ends)
+        if not captions and not marked:
+            grid.label_line_ends(axes, _list_labels(curves, -1, decimals))
     return grid.figure
 
 
@@ -151,10 +149,10 @@ def _list_labels(curves: Sequence[Curve], step: int, decimals: int) -> list[tupl
 
 
 def _mark_values(axes: Axes, year: float, labels: Sequence[tuple[str, float, str]]) -> None:
-    """Put a dot and a large label on the highest curves in one year."""
+    """Put a dot and a large label on each curve in one year."""
     if not labels:
         return
-    labels = sorted(labels, key=lambda label: label[1])[-_MAX_LABELLED_LINES:]
+    labels = sorted(labels, key=lambda label: label[1])
     low, high = axes.get_ylim()
     spacing = _MARK_HEIGHT * (high - low)
     heights = spread_labels([value for _, value, _ in labels], spacing, (low, high))

@@ -12,14 +12,21 @@ from matplotlib.figure import Figure
 from matplotlib.transforms import ScaledTranslation
 
 from sim.common.schema.tables import CONQUERED
-from sim.common.utils.formatting import MINUS, SMALLEST_MOVE, format_fixed_decimals, format_year, truncate_text
+from sim.common.utils.formatting import (
+    MINUS,
+    SMALLEST_MOVE,
+    format_fixed_decimals,
+    format_year,
+    join_words,
+    truncate_text,
+)
 from sim.output.compare.answer.build import warn_of_few_runs
-from sim.output.compare.answer.moves import MIN_RELIABLE_RUNS, describe_moves
+from sim.output.compare.answer.moves import LARGE_MOVE, MIN_RELIABLE_RUNS, describe_moves
 from sim.output.compare.answer.study import StudyAnswer
 from sim.output.plotting.charts import EDGE_COORDS, FigureLayout, add_text_annotation, format_year_axis, spread_labels
 from sim.output.plotting.colours import POSTURE_COLOURS
 from sim.output.plotting.differences import choose_direction_colour, format_signed_tick
-from sim.output.plotting.figures.comparisons.paths_content import PathsPanel, iter_paths_panels
+from sim.output.plotting.figures.comparisons.paths_content import PathsPanel, iter_paths_panels, read_chance
 from sim.output.plotting.figures.comparisons.yearly import choose_most_changed_scopes, read_yearly_paths
 from sim.output.plotting.figures.overviews.overview_subtitle import describe_simulation, wrap_subtitle
 from sim.output.plotting.quantities import ALIGNMENT
@@ -35,7 +42,7 @@ from sim.output.plotting.style import (
     wrap_label,
 )
 from sim.output.plotting.tooltips import add_point_tooltip
-from sim.output.shared.figure_titles import format_study_period
+from sim.output.shared.figure_titles import format_study_period, name_scenario
 from sim.studies.analysis.results import StudyResults
 
 _MAX_SCENARIOS = 4
@@ -54,12 +61,12 @@ _MIN_LABEL_SLOTS = 27
 _WIDTHS = {1: 8.3, 2: 10.2, 3: 12.6}
 """By the number of columns."""
 _LABEL_HEIGHT = 0.175
-_EFFECT_WIDTH = 0.55
+_EFFECT_WIDTH = 0.65
 _HEADING_AND_AXIS_HEIGHT = 0.6
 
 
 def plot_country_paths(answer: StudyAnswer, *, countries: Sequence[str] = ()) -> dict[str, Figure]:
-    """Draw a labelled line for each country, or for those with the given codes. Only clear effects have colour."""
+    """Draw a labelled line for each country, or for those with the given codes. Only clear changes have colour."""
     results = answer.results
     if explain_missing_paths(results):
         return {}
@@ -74,12 +81,12 @@ def plot_country_paths(answer: StudyAnswer, *, countries: Sequence[str] = ()) ->
 
     n_rows = math.ceil(len(panels) / max(_WIDTHS))
     n_columns = math.ceil(len(panels) / n_rows)
-    captions = [_write_caption(panel, codes) for panel in panels]
+    captions = [_write_caption(results, panel, codes) for panel in panels]
     n_caption_lines = max(len(caption.splitlines()) for caption in captions)
     paragraphs = [[sentence] for sentence in describe_simulation(answer)]
     n_slots = max(_MIN_LABEL_SLOTS, 1.8 * len(codes))
     layout = FigureLayout(
-        title=_state_moves(results, panels, codes) or f"Where countries stand, {format_study_period(results)}",
+        title=_compose_title(answer, panels, codes),
         subtitle=wrap_subtitle([*paragraphs, [notes]], _WIDTHS[n_columns]),
         source=results.format_source_note(),
         height=n_rows * ((n_slots + n_caption_lines) * _LABEL_HEIGHT + _HEADING_AND_AXIS_HEIGHT),
@@ -89,7 +96,7 @@ def plot_country_paths(answer: StudyAnswer, *, countries: Sequence[str] = ()) ->
     lowest = min(0.0, *(panel.means[codes].min().min() for panel in panels))
     limits = (lowest - 0.14 * (1 - lowest), 1 + 0.08 * (1 - lowest))  # with room for the texts at both ends
     grid = layout.figure.add_gridspec(n_rows, n_columns)
-    moved = {code for panel in panels[1 : len(results.scenarios)] for code in panel.moves}
+    moved = {code for panel in panels[1 : len(results.scenarios)] for code in panel.moves if not panel.is_over_time}
     for index, panel in enumerate(panels):
         axes = layout.figure.add_subplot(grid[index], ylim=limits, yticks=[])
         _write_heading(axes, panel.heading, captions[index], n_caption_lines)
@@ -106,12 +113,26 @@ def explain_missing_paths(results: StudyResults) -> str:
     return f"it has room for {_MAX_SCENARIOS} scenarios at most" if len(results.scenarios) > _MAX_SCENARIOS else ""
 
 
-def _state_moves(results: StudyResults, panels: Sequence[PathsPanel], codes: Sequence[str]) -> str:
-    """Name the largest of the coloured moves, if two scenarios are compared. A conquest is no move."""
-    if len(results.scenarios) != 2 or not results.is_comparison:
-        return ""
-    moves = {code: move for code, move in panels[1].moves.items() if code in {*codes} - panels[1].conquered}
-    return f"In {results.last_year}, {describe_moves(results, moves, with_levels=False)}" if moves else ""
+def _compose_title(answer: StudyAnswer, panels: Sequence[PathsPanel], codes: Sequence[str]) -> str:
+    """State how often an offered pact forms, and who moves if two scenarios are compared. A conquest is no move."""
+    results = answer.results
+    chance = _state_chance(answer)
+    lines = [chance] if chance else []
+    if results.is_comparison and len(results.scenarios) == 2:
+        moves = {code: move for code, move in panels[1].moves.items() if code in {*codes} - panels[1].conquered}
+        if any(not chance or abs(move.difference) >= LARGE_MOVE for move in moves.values()):
+            lines.append(f"In {results.last_year}, {describe_moves(results, moves, with_levels=False)}")
+    return "\n".join(lines).removesuffix(".") or f"Where countries stand, {format_study_period(results)}"
+
+
+def _state_chance(answer: StudyAnswer) -> str:
+    """State the chance of the last scenario's pact as the screen does, or else that of each scenario's pact."""
+    results = answer.results
+    offers = [scenario for scenario in results.scenarios if read_chance(results, scenario)]
+    if len(results.scenarios) <= 2 and results.scenarios[-1] in offers and answer.summary.pact:
+        return answer.summary.pact.chance_sentence
+    chances = [f"{read_chance(results, name)} under “{name_scenario(results, name)}”" for name in offers]
+    return f"The pact forms {join_words(chances)}." if chances else ""
 
 
 def _write_notes(answer: StudyAnswer, panels: Sequence[PathsPanel], codes: Sequence[str]) -> str:
@@ -119,18 +140,18 @@ def _write_notes(answer: StudyAnswer, panels: Sequence[PathsPanel], codes: Seque
     notes = "Means of runs, not a forecast."
     baseline = f"“{panels[0].heading}”"
     year = results.last_year
-    if any(code in panel.moves for panel in panels for code in codes):
-        if results.is_comparison:
-            notes += f" Colours: clear effects in {year}."
-        else:  # the pact as offered is compared with nothing
-            notes += f" Colours: clear effects in {year} if all join, against no pact."
+    if results.is_comparison and any(code in panel.moves for panel in panels for code in codes):
+        notes += f" Colours: clear effects in {year}."
     elif results.is_comparison and results.world_count >= MIN_RELIABLE_RUNS:
         notes += f" In {year}, no country shown clearly differs from {baseline} by {SMALLEST_MOVE} or more."
     return " ".join([notes, *answer.context.list_caveats(), *warn_of_few_runs(results)])
 
 
-def _write_caption(panel: PathsPanel, codes: Sequence[str]) -> str:
+def _write_caption(results: StudyResults, panel: PathsPanel, codes: Sequence[str]) -> str:
     lines = list(panel.caption)
+    if not results.is_comparison and panel.moves.keys() & codes:  # the colours mean something else in each panel
+        since = f"changes of {LARGE_MOVE} or more since {format_year(results.years[0])}"
+        lines.append(f"Colours: clear {since if panel.is_over_time else 'effects, against no pact'}.")
     if conquered := list(panel.conquered.intersection(codes)):
         has_two_fates = (panel.means[conquered].iloc[-1] > -1).any()
         lines.append(_TWO_FATES_NOTE if has_two_fates else _CONQUEST_NOTE)
@@ -205,11 +226,11 @@ def _draw_lines(
         tooltip = f"{name}, {panel.heading}, {results.last_year}: {format_fixed_decimals(end)}"
         add_point_tooltip(axes, years[-1], end, tooltip)
     if effects:
-        _write_effects(axes, effects, leader[-1], name_width, spacing)
+        _write_effects(axes, "Change" if panel.is_over_time else "Effect", effects, leader[-1], name_width, spacing)
 
 
 def _write_effects(
-    axes: Axes, effects: Sequence[tuple[str, float, str]], x: float, name_width: float, spacing: float
+    axes: Axes, heading: str, effects: Sequence[tuple[str, float, str]], x: float, name_width: float, spacing: float
 ) -> None:
     """Write each text, at its height and in its colour, in a shaded column beside the names, from the bottom up."""
     centre = name_width + 0.1 + _EFFECT_WIDTH / 2
@@ -217,7 +238,7 @@ def _write_effects(
     top = heights[-1] + 1.1 * spacing
     for text, height, colour in effects:
         add_text_annotation(axes, text, (x, height), (72 * centre, 0), size=10, color=colour, ha="center")
-    add_text_annotation(axes, "Effect", (x, top), (72 * centre, 0), size=10, weight="bold", ha="center")
+    add_text_annotation(axes, heading, (x, top), (72 * centre, 0), size=10, weight="bold", ha="center")
     beside_names = axes.transData + ScaledTranslation(centre, 0, axes.figure.dpi_scale_trans)
     style: Any = {"color": BAND_COLOUR, "linewidth": 72 * _EFFECT_WIDTH, "solid_capstyle": "butt", "clip_on": False}
     axes.plot([x, x], [heights[0] - 0.6 * spacing, top + 0.7 * spacing], transform=beside_names, **style)

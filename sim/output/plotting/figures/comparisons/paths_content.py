@@ -8,10 +8,12 @@ from dataclasses import dataclass, field, replace
 import pandas as pd
 
 from sim.common.schema.outcomes import ALL
-from sim.common.schema.outcomes.builtin import CONQUERED_AT_END
+from sim.common.schema.outcomes.builtin import ALIGNMENT, CONQUERED_AT_END
 from sim.common.schema.tables import ALL_RUNS, IF_IMPOSED
-from sim.output.compare.answer.moves import MIN_RELIABLE_RUNS
+from sim.common.utils.statistics import paired_difference
+from sim.output.compare.answer.moves import LARGE_MOVE, MIN_RELIABLE_RUNS
 from sim.output.compare.answer.parts import Change, ScenarioSummary
+from sim.output.compare.answer.rows import build_change
 from sim.output.compare.answer.shares import format_share_of_runs
 from sim.output.compare.answer.study import StudyAnswer
 from sim.output.compare.answer.title import find_moves, find_new_conquests
@@ -42,6 +44,7 @@ class PathsPanel:
         starts: The years in which its dated policies start.
         conquered: The countries whose conquest is scripted, or explains their move.
         moves: The clear effects in the last year, by country code.
+        is_over_time: Whether `moves` are instead the clear changes since the first year, as in a single scenario.
     """
 
     heading: str
@@ -50,6 +53,7 @@ class PathsPanel:
     starts: list[float]
     conquered: set[str]
     moves: dict[str, Change] = field(default_factory=dict)
+    is_over_time: bool = False
 
 
 def iter_paths_panels(answer: StudyAnswer, quantity: YearlyQuantity) -> Iterator[PathsPanel]:
@@ -60,15 +64,19 @@ def iter_paths_panels(answer: StudyAnswer, quantity: YearlyQuantity) -> Iterator
         name = "After the change" if is_after else results.scenario_title(scenario, _MAX_HEADING_LENGTH)
         victims = _find_victims(results, scenario)
         means = _read_means(results, "paths", scenario, quantity)
-        chance = _describe_chance(results, scenario)
-        panel = PathsPanel(name, chance, means, starts, victims)
+        chance = read_chance(results, scenario)
+        caption = ["As offered: countries may refuse.", f"The pact forms {chance}."] if chance else []
+        panel = PathsPanel(name, caption, means, starts, victims)
         if scenario not in list_scenarios_needing_own_answer(results):
             yield panel
             continue
         summary = answer.summarise(scenario)
         if chance and summary.pact and summary.pact.change and not summary.pact.change.is_clear:
-            panel = replace(panel, caption=[*chance, "That is no clear change."])
-        yield _add_effects(panel, results, summary, ALL_RUNS)
+            panel = replace(panel, caption=[*caption, "That is no clear change."])
+        if results.is_comparison:
+            yield _add_effects(panel, results, summary, ALL_RUNS)
+        else:
+            yield replace(panel, moves=_find_moves_over_time(results, scenario), is_over_time=True)
 
         if summary.has_all_join and "pact_paths" in results.tables:
             means = _read_means(results, "pact_paths", scenario, quantity)
@@ -91,13 +99,27 @@ def _add_effects(panel: PathsPanel, results: StudyResults, summary: ScenarioSumm
     return replace(panel, moves=find_moves(summary, basis), conquered=conquered)
 
 
-def _describe_chance(results: StudyResults, scenario: str) -> list[str]:
+def _find_moves_over_time(results: StudyResults, scenario: str) -> dict[str, Change]:
+    """Return the clear and large changes in alignment from the first year to the last, by country code."""
+    runs = results.alignment_runs
+    if runs is None or len(runs.replicates) < MIN_RELIABLE_RUNS:
+        return {}
+    moves = {}
+    for index, code in enumerate(runs.countries):
+        values = runs.values[results.scenarios.index(scenario), :, :, index]
+        change = build_change(ALIGNMENT, paired_difference(values[:, 0], values[:, -1])._asdict())
+        if change.is_clear and round(abs(change.difference), 2) >= LARGE_MOVE:
+            moves[code] = change
+    return moves
+
+
+def read_chance(results: StudyResults, scenario: str) -> str:
+    """Say how often a scenario's offered pact forms, as in "by 2035 in 19% of runs". Empty if it offers none."""
     outcome, deadline = get_pact_formation_outcome(results, scenario)
     level = results.level_rows(scenario, outcome).get(ALL)
     if level is None or not offers_pact(results, scenario):
-        return []
-    share = format_share_of_runs(level["mean"], results.world_count)
-    return ["As offered: countries may refuse.", f"The pact forms by {deadline} in {share}."]
+        return ""
+    return f"by {deadline} in {format_share_of_runs(level['mean'], results.world_count)}"
 
 
 def _describe_all_join(results: StudyResults, summary: ScenarioSummary) -> list[str]:

@@ -1,4 +1,4 @@
-"""The ranking: a row for each scenario, and a column for each country's change in alignment."""
+"""The figures `ranking` and `matrix`: a row for each scenario, with a bar or with a column for each country."""
 
 from __future__ import annotations
 
@@ -8,15 +8,18 @@ from itertools import groupby
 from typing import Any
 
 from matplotlib.axes import Axes
+from matplotlib.figure import Figure
 from matplotlib.patches import Rectangle
 
 from sim.common.schema.manifest import distinguish_scenario_texts
-from sim.common.utils.formatting import SMALLEST_MOVE, join_words, truncate_text
+from sim.common.utils.formatting import MISSING_VALUE, SMALLEST_MOVE, format_outcome_value, truncate_text
 from sim.output.compare.answer.parts import UNCLEAR_MARK, UNCLEAR_NOTE
-from sim.output.plotting.captioned_figure import CaptionedFigure
+from sim.output.compare.answer.shown_outcomes import show_outcome
 from sim.output.plotting.charts import FigureLayout
 from sim.output.plotting.colours import move_colour
 from sim.output.plotting.differences import draw_move_key
+from sim.output.plotting.forms.chart import Chart
+from sim.output.plotting.forms.rows import Entry, RowPanel, draw_bar_table
 from sim.output.plotting.style import (
     FIGURE_MARGIN,
     GRID_COLOUR,
@@ -26,7 +29,9 @@ from sim.output.plotting.style import (
     pick_contrasting_text_colour,
 )
 from sim.output.plotting.tooltips import add_area_tooltip
+from sim.output.ranking.finding import state_ranking_finding
 from sim.output.ranking.ranking_matrix import OutcomeColumn, RankingMatrix, TextColumn
+from sim.output.shared.figure_titles import describe_compared_scenarios
 from sim.output.shared.terminal_layout import shorten_to_width
 from sim.studies.analysis.results import StudyResults
 
@@ -39,7 +44,6 @@ _MAX_STACKED_ROWS = 12
 _BLANK_NOTE = f"Blank: a move under {SMALLEST_MOVE}."
 
 _MAX_TITLE_LENGTH = 44
-_MAX_NAMED_LEADERS = 2
 _MAX_COUNTRY_LENGTH = 16
 _NAME_LENGTH = 9
 _CAPTION_LENGTH = 11
@@ -59,18 +63,62 @@ _HEADER_BOTTOM = -0.7
 _GROUP_RULE = -4.7
 
 
-def plot_scenario_ranking(results: StudyResults) -> dict[str, CaptionedFigure]:
-    """Draw the matrix of scenarios by countries, with the other outcomes and each pact's chance."""
+def plot_scenario_ranking(results: StudyResults) -> dict[str, Figure]:
+    """Draw the leading outcome as sorted bars or, if that is alignment and the user chose none, the matrix."""
     if "ranking" not in results.tables:
         return {}
     matrix = RankingMatrix(results)
+    title = state_ranking_finding(matrix, _shorten_titles(results))
+    draw = _draw_matrix if matrix.leads_with_alignment else _draw_bars
+    return {"ranking": draw(matrix, title)}
+
+
+def plot_ranking_matrix(results: StudyResults) -> dict[str, Figure]:
+    """Draw the matrix, unless the figure `ranking` does."""
+    if "ranking" not in results.tables or explain_missing_matrix(results):
+        return {}
+    title = f"Each country's alignment: {describe_compared_scenarios(results)}"
+    return {"matrix": _draw_matrix(RankingMatrix(results), title)}
+
+
+def explain_missing_matrix(results: StudyResults) -> str:
+    """Say why a ranking has no separate figure of its matrix. Empty for any other study."""
+    is_drawn = "ranking" in results.tables and RankingMatrix(results).leads_with_alignment
+    return "the figure 'ranking' shows it" if is_drawn else ""
+
+
+def _draw_bars(matrix: RankingMatrix, title: str) -> Figure:
+    """Draw each scenario's change in the leading outcome, with its rank if the user asked for ranks."""
+    lead, titles = matrix.lead, _shorten_titles(matrix.results)
+    outcome = lead.selected.outcome
+    entries = []
+    for name in _list_rows(matrix)[1:]:
+        if change := lead.changes.get(name):
+            label = f"{matrix.ranks.cells[name]}. {titles[name]}" if matrix.is_ranked else titles[name]
+            text = lead.format_change(name).removesuffix(UNCLEAR_MARK)
+            entries.append(Entry(label, change.value, text, is_clear=change.is_clear))
+        else:
+            entries.append(Entry(titles.get(name, name), text=MISSING_VALUE))
+    change_from = f"Change{' in points' if outcome.display == 'percent' else ''} from “{titles[matrix.baseline]}”"
+    unit = f"{change_from} ({format_outcome_value(outcome, lead.level)})"
+    better = "" if outcome.better == "neither" else outcome.better
+    panel = RowPanel(show_outcome(matrix.results, lead.selected).label, unit, entries, better=better)
+    chart = Chart(
+        matrix.results,
+        title,
+        [matrix.describe_order(), better and "Blue is better, and orange worse."],
+        names_scenarios=False,
+    )
+    figure = draw_bar_table(chart, [panel], [*matrix.list_notes(lead), "Means of runs, not a forecast."])
+    figure.has_caveats = True
+    return figure
+
+
+def _draw_matrix(matrix: RankingMatrix, title: str) -> Figure:
+    """Draw the matrix of scenarios by countries, with the other outcomes and each pact's chance."""
     results = matrix.results
     rows = _list_rows(matrix)
-    titles = {
-        name: shorten_to_width(results.manifest.get_written_title(name), _MAX_TITLE_LENGTH)
-        for name in results.scenarios
-    }
-    titles = distinguish_scenario_texts(titles)
+    titles = _shorten_titles(results)
     labels = [f"{titles[matrix.baseline]} (level)", *(titles.get(row, row) for row in rows[1:])]
 
     before, after = matrix.list_columns_around_countries()
@@ -92,7 +140,6 @@ def plot_scenario_ranking(results: StudyResults) -> dict[str, CaptionedFigure]:
     source = " ".join(
         [_BLANK_NOTE, UNCLEAR_NOTE, *matrix.list_notes(), "This is not a forecast.", results.format_source_note()]
     )
-    title = _state_finding(matrix, titles)
     layout = FigureLayout(title, subtitle, source, _HEADER_HEIGHT + height, width=width + 2 * FIGURE_MARGIN)
     layout.figure.has_caveats = True
     draw_move_key(
@@ -111,7 +158,7 @@ def plot_scenario_ranking(results: StudyResults) -> dict[str, CaptionedFigure]:
     for index, country in enumerate(matrix.countries):
         _draw_country(axes, country, rows, labels, countries_left + _CELL_WIDTH * index)
     _draw_columns(axes, after, rows, after_left, after_top)
-    return {"ranking": layout.figure}
+    return layout.figure
 
 
 def _list_rows(matrix: RankingMatrix) -> list[str]:
@@ -123,33 +170,13 @@ def _list_rows(matrix: RankingMatrix) -> list[str]:
     return [matrix.baseline, *scenarios]
 
 
-def _state_finding(matrix: RankingMatrix, titles: dict[str, str]) -> str:
-    """Name the scenarios that move the region furthest each way, unless the runs cannot tell several apart."""
-    changes = matrix.mean_alignment.changes
-    clauses = []
-    for sign, extreme, direction in (
-        (1, "closest to {hub}", "closer to {hub}"),
-        (-1, "furthest from {hub}", "further from {hub}"),
-    ):
-        moves = {name: change for name, change in changes.items() if change.is_clear and sign * change.value > 0}
-        movers = [name for name, change in moves.items() if not change.is_small]
-        if not movers:
-            continue
-        # A scenario may be the furthest if its interval reaches that of every other.
-        nearest_end = max(min(abs(change.low), abs(change.high)) for change in moves.values())
-        leaders = [name for name, change in moves.items() if max(abs(change.low), abs(change.high)) >= nearest_end]
-        if len(leaders) <= _MAX_NAMED_LEADERS:
-            names = join_words([f"“{titles[name]}”" for name in leaders], "or")
-            clauses.append(f"{matrix.results.insert_power_names(extreme)} under {names}")
-        else:
-            clauses.append(
-                f"{matrix.results.insert_power_names(direction)} in {len(moves)} of {len(changes)} scenarios"
-            )
-    return (
-        f"The region ends {'; '.join(clauses)}"
-        if clauses
-        else f"No scenario clearly moves mean alignment by {SMALLEST_MOVE} or more"
-    )
+def _shorten_titles(results: StudyResults) -> dict[str, str]:
+    """Return a short and distinct title for each scenario."""
+    titles = {
+        name: shorten_to_width(results.manifest.get_written_title(name), _MAX_TITLE_LENGTH)
+        for name in results.scenarios
+    }
+    return distinguish_scenario_texts(titles)
 
 
 def _write(axes: Axes, x: float, y: float, text: str, **style: Any) -> None:

@@ -99,12 +99,12 @@ def _describe_outcome(results: StudyResults, summary: ScenarioSummary, row: Summ
 
 
 def describe_reversals(results: StudyResults, scenario: str, basis: str, row: SummaryRow) -> list[str]:
-    """Name each assumption that would reverse a change, as in "How easily China is provoked: if low, fewer crises"."""
+    """Name what would reverse a change, after a phrase such as "But fewer crises if this assumption is low"."""
     reversals, _ = build_reversals(results, scenario, basis, [row])
     remarks = []
     for reversal in reversals:
         end = "low" if reversal.side == "below" else "high"
-        remarks.append(f"{reversal.assumption.meaning}: if {end}, {reversal.effects}")
+        remarks.append(f"But {reversal.effects} if this assumption is {end}: {reversal.assumption.meaning}")
     return remarks
 
 

@@ -190,8 +190,6 @@ def _draw_overview(answer: StudyAnswer, marks: Marks) -> Figure:
     for quantity, bars in reversed(columns.items()):
         unit = f"change, {quantity.unit}" if summary.baseline else quantity.unit
         period = quantity.period.format(first=summary.first_year, last=summary.last_year)
-        if quantity.is_loss and any(bar.value < 0 for bar in bars.values()):
-            period += f"; {MINUS} is a gain"
         axes = add_column(right - _BARS_WIDTH, _BARS_WIDTH, quantity.heading, f"{unit}\n{period}")
         axes.set_axis_off()
         draw_bar_column(axes, quantity, bars, centres)
