@@ -14,8 +14,9 @@ from typing import Any
 
 import sim
 from sim.common.schema.causes import CAUSE_LABELS, DIRECTED_PHRASES
-from sim.common.schema.outcomes.labels import label_conquest
-from sim.common.schema.outcomes.lists import CONQUESTS, PACT_CHANCES, SUMMARY_OUTCOMES
+from sim.common.schema.outcomes.labels import GAIN_LABELS, label_conquest
+from sim.common.schema.outcomes.lists import CONQUESTS, OPTION_OUTCOMES, PACT_CHANCES, SUMMARY_OUTCOMES
+from sim.common.schema.tables import HUB_TERMS
 from sim.common.utils.formatting import attach_unit
 from sim.common.utils.messages import Message
 from sim.evidence.loader import load_evidence
@@ -24,7 +25,9 @@ from sim.extras.reports.templating import EXPLORER_PACKAGE, REPORT_PACKAGE, read
 from sim.extras.web.endpoint import simulate_web_request
 from sim.extras.web.explorer.page import build_explorer_and_dashboard_data, build_scenario_display_texts
 from sim.extras.web.explorer.translations import TRANSLATIONS_FILE, iter_translatable_texts
+from sim.model.hub_utility import UNSIZED_COST_NAMES, UNSIZED_COSTS
 from sim.model.utility import HOME_PARTS
+from sim.output.compare.answer.country_rows import MEANS_NOTE
 from sim.output.explain.step_labels import POLICY_LABELS
 from sim.output.plotting.basemap import BORDERS_NOTE
 from sim.output.shared.limitations import describe_model_limitations
@@ -153,13 +156,21 @@ def collect_split_phrases() -> Iterator[str]:
     yield from ("China's", "pact", "hub exit", "US exit", "mistrust", "tie", "treaties", "veto", "us")
 
 
+def collect_option_phrases() -> Iterator[str]:
+    """Yield the declared labels and sentences of the table of options."""
+    for outcome in OPTION_OUTCOMES:
+        yield from (row.label for row in (outcome.wording.country_row, outcome.wording.hub_row) if row)
+    yield from (*GAIN_LABELS.values(), *HUB_TERMS.values(), MEANS_NOTE)
+    yield from (UNSIZED_COSTS.sentence, *UNSIZED_COST_NAMES.values())
+
+
 def collect_page_phrases() -> Iterator[str]:
     """Yield the whole phrases that the page takes from its HTML, the evidence, the scenarios and stored tables."""
     results, data = _build_sample_page()
     evidence = load_evidence()
     yield from _read_html_phrases()
     yield from ("English", "Machine-translated", ".", PROVENANCE_LEGEND, BORDERS_NOTE)
-    yield from (*STORED_PHRASES, *OTHER_COUNTRIES, *collect_split_phrases())
+    yield from (*STORED_PHRASES, *OTHER_COUNTRIES, *collect_split_phrases(), *collect_option_phrases())
     for text in iter_translatable_texts(
         [describe_model_limitations(), build_scenario_display_texts(results, "status_quo"), data]
     ):

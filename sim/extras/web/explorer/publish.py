@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import replace
 from pathlib import Path
 from typing import Any, NamedTuple
 from urllib.parse import quote, urljoin, urlsplit
@@ -42,10 +43,12 @@ from sim.extras.web.explorer.reasons import (
 )
 from sim.extras.web.explorer.translations import describe_unused_translations
 from sim.extras.web.first_screen import compose_headline, find_headline_mark, serialize_overview, serialize_results
+from sim.extras.web.live_options import serialize_options
 from sim.extras.web.run_story import serialize_story
 from sim.extras.web.series import SERIES_TABLES, build_yearly_series
 from sim.output.compare.answer.build import build_summary
 from sim.output.compare.answer.parts import ScenarioSummary
+from sim.output.compare.details.option_tables import find_selected_options
 from sim.output.shared.beliefs import (
     BELIEF_STEPS,
     DisputedParameterDraws,
@@ -55,6 +58,7 @@ from sim.output.shared.beliefs import (
 )
 from sim.output.shared.phrases import get_great_power_names
 from sim.pipeline.saved.rerun import OTHER_EVIDENCE
+from sim.scenario.wording.titles import label_scenarios
 from sim.studies.analysis.loader import load_stored_study_results
 from sim.studies.analysis.results import StudyResults
 from sim.studies.analysis.runs.selection import select_run
@@ -142,6 +146,7 @@ def write_explorer_page(
     panels = {table: worlds.panel(table) for table in SERIES_TABLES if study.has_table(table)}
     summaries = [build_summary(results, name) for name in results.scenarios[1:]]
     data |= {
+        "storedOptions": _serialize_selected_options(results),
         "worlds": len(world_ids),
         "series": build_yearly_series(
             panels,
@@ -203,6 +208,15 @@ def _render_preview_image(results: StudyResults) -> bytes:
     question = compose_scenario_question(results, scenario)
     headline, number = compose_headline(build_summary(results, scenario))
     return render_link_preview_image(results, scenario, question, headline, number)
+
+
+def _serialize_selected_options(results: StudyResults) -> dict[str, Any] | None:
+    """Return the table of a study's `--country`, with the names that the page gives the scenarios."""
+    labels = label_scenarios(results.manifest)
+    scenarios = {name: {**resolved, "title": labels[name]} for name, resolved in results.manifest.scenarios.items()}
+    manifest = results.manifest.model_copy(update={"scenarios": scenarios})
+    options = find_selected_options(replace(results, manifest=manifest))
+    return serialize_options(options) if options else None
 
 
 def _tell_typical_run(study: StoredStudy, scenario: str, world_ids: Ints) -> dict[str, Any] | None:

@@ -14,13 +14,14 @@ from sim.common.schema.outcomes.resolver import ScopedOutcome
 from sim.common.schema.outcomes.wording import Caption
 from sim.common.schema.tables import CONQUERED
 from sim.common.utils.formatting import MINUS, MISSING_VALUE, PERCENT, format_outcome_difference, format_outcome_value
+from sim.common.utils.messages import Message, translatable
 from sim.errors import InputError, SourceLocation
 from sim.output.compare.answer.focus import is_hub, scope_outcome
 from sim.output.compare.answer.futures import find_faded_peak, list_yearly_effects
 from sim.output.compare.answer.parts import MARKS_LEGEND, PEAK_MARK
 from sim.output.compare.answer.rows import build_change, format_effect
 from sim.output.compare.answer.standings import ALLY
-from sim.output.shared.phrases import format_country_name
+from sim.output.shared.phrases import format_country_name, get_great_power_names
 from sim.studies.analysis.results import Row, StudyResults
 
 MIN_POSTURE_SHARE = 0.05
@@ -53,19 +54,22 @@ def list_country_rows(results: StudyResults, code: str, conquests: str, *, has_m
     if is_hub(results, code):
         return _list_hub_rows(results, conquests)
     captions = [(outcome.name, outcome.wording.country_row) for outcome in OPTION_OUTCOMES]
-    listed = [(name, caption.label, caption.decimals, "") for name, caption in captions if caption]
+    powers = get_great_power_names(results)
+    listed = [(name, Message(caption.label, **powers), caption.decimals, "") for name, caption in captions if caption]
     for posture in [name for name in reversed(results.postures) if name != CONQUERED]:
-        label = results.posture_label(posture) + (", no pact" if has_members and posture == ALLY else "")
-        listed.append((f"posture.{posture}.end", f"{label}, % of runs", 0, posture))
-    label = "Expected conquest" if conquests == EXPECTED_CONQUESTS.name else results.posture_label(CONQUERED)
-    listed.append((conquests, f"{label}, % of runs", 1, CONQUERED))
+        label = results.posture_label(posture)
+        if has_members and posture == ALLY:
+            label = Message("{posture}, no pact", posture=label)
+        listed.append((f"posture.{posture}.end", Message("{label}, % of runs", label=label), 0, posture))
+    label = Message("Expected conquest") if conquests == EXPECTED_CONQUESTS.name else results.posture_label(CONQUERED)
+    listed.append((conquests, Message("{label}, % of runs", label=label), 1, CONQUERED))
 
     rows = []
     for name, label, decimals, posture in listed:
         if name in results.outcomes and name not in results.custom_outcomes:  # a user's outcome may displace it
             selected = scope_outcome(results, name, code)
             selected = replace(selected, outcome=replace(selected.outcome, decimals=decimals))
-            rows.append(CountryRow(selected, results.insert_power_names(label), posture))
+            rows.append(CountryRow(selected, label, posture))
     return rows
 
 
@@ -73,7 +77,7 @@ def _list_hub_rows(results: StudyResults, conquests: str) -> list[CountryRow]:
     """List the hub's measures, and the outcome `conquests` for each country."""
     listed = [(outcome.name, outcome.wording.hub_row, "") for outcome in OPTION_OUTCOMES if outcome.wording.hub_row]
     for code in sorted(results.manifest.facts.countries):
-        caption = Caption(f"Conquest of {format_country_name(results, code)}, %", 1, code)
+        caption = Caption(translatable("Conquest of {country}, %"), 1, code)
         listed.append((conquests, caption, CONQUERED))
 
     resolver = replace(results.outcome_resolver, measured=None)  # a sweep has rows that it does not list
@@ -82,7 +86,10 @@ def _list_hub_rows(results: StudyResults, conquests: str) -> list[CountryRow]:
         with suppress(InputError):  # a user's outcome may displace it, and a group may be empty
             selected = resolver.resolve(f"{name}.{scope or ALL}", SourceLocation(name))
             selected = replace(selected, outcome=replace(selected.outcome, decimals=decimals))
-            rows.append(CountryRow(selected, results.insert_power_names(label), posture))
+            country = format_country_name(results, selected.scope) if posture else ""
+            rows.append(
+                CountryRow(selected, Message(label, country=country, **get_great_power_names(results)), posture)
+            )
     return rows
 
 
