@@ -9,7 +9,7 @@ import pytest
 import sim
 from sim.common.utils.messages import messages_to_plain_text
 from sim.extras.web.endpoint import answer_explorer_request
-from sim.extras.web.live_options import list_pact_options, serialize_options
+from sim.extras.web.live_options import build_pact_options, serialize_options
 from sim.output.compare.details.option_tables import find_options
 from sim.scenario.loader import load_scenario
 
@@ -56,7 +56,13 @@ def test_table_equals_that_of_a_saved_comparison(code: str, added: list[dict[str
     found = ask({"code": code, "titles": ["No pact", "Two suffice"]})["options"]
     assert len(expected["table"]) > 8
     assert to_english(found["table"]) == to_english(expected["table"])
-    assert to_english(found["verdict"]) == expected["verdict"]
+    verdict, *on_joining = to_english(found["verdicts"])
+    assert [verdict] == expected["verdicts"]
+    if OTHERS_JOIN in added:
+        pair = find_options(sim.compare(*named[2:], replicates=RUNS, workers=1).material, code)
+        assert pair is not None
+        assert on_joining.pop().endswith(pair.verdict)
+    assert on_joining == []
     assert found["values"] == {label: pytest.approx(row, abs=1e-4) for label, row in expected["values"].items()}
 
 
@@ -70,7 +76,8 @@ def test_table_equals_that_of_a_saved_comparison(code: str, added: list[dict[str
     ],
 )
 def test_added_options_have_the_pact_in_force(terms: dict[str, Any], invited: list[list[str]]) -> None:
-    pacts = [variant.policies[0] for variant in list_pact_options(load_scenario(offer("A pact", **terms)), "KOR")]
+    variants = build_pact_options(load_scenario(offer("A pact", **terms)), "KOR")
+    pacts = [variant.policies[0] for variant in variants.values()]
     assert [sorted(pact.invited) for pact in pacts] == invited
     for pact in pacts:
         assert pact.in_force
@@ -79,7 +86,7 @@ def test_added_options_have_the_pact_in_force(terms: dict[str, Any], invited: li
 
 
 def test_scenario_without_a_pact_has_no_further_options() -> None:
-    assert list_pact_options(load_scenario("us_retreat"), "KOR") == []
+    assert build_pact_options(load_scenario("us_retreat"), "KOR") == {}
 
 
 @pytest.mark.parametrize("options", ["KOR", {"code": "KOR"}, {"code": "XXX", "titles": ["A", "B"]}])

@@ -54,7 +54,8 @@ export function findCachedAnswer(request) {
  * @param {ModelRequest} request
  */
 async function sendRequest(request) {
-  const response = await runModel({ ...request, client: CLIENT });
+  // The table of options can be in view together with a split, and neither may abandon the other.
+  const response = await runModel({ ...request, client: request.options ? `${CLIENT} options` : CLIENT });
   if (response.pending) return response.progress;
   answers.set(JSON.stringify(request), response);
   if (answers.size > MAX_CACHED_ANSWERS) answers.delete([...answers.keys()][0]);

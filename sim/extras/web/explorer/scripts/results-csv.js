@@ -1,16 +1,17 @@
-/** Format the reader's changes, the charts' series and the postures as one CSV table in English. */
+/** Format the reader's changes, the options, the charts' series and the postures as one CSV table in English. */
 
 import { chartData } from "./charts.js";
 import { BASELINE, data } from "./data.js";
 import { describeChanges, describeRuns, describeStamp } from "./export-notes.js";
 import { toEnglish } from "./messages.js";
+import { listActors } from "./options.js";
 import { state } from "./state.js";
 import { countPostures, worlds } from "./worlds.js";
 
-/** @import { Phrase } from "./types.js" */
+/** @import { Options, Phrase } from "./types.js" */
 /** @typedef {Record<string, Phrase | number | undefined>} Row */
 
-/** `record` says what a row holds: a change, a note, a value of a series or the share of a posture. */
+/** `record` says what a row holds: a change, a note, a value of a series or of an option, or the share of a posture. */
 const COLUMNS = [
   "scenario",
   "country",
@@ -81,12 +82,33 @@ function* postureRows(scenario, country) {
   }
 }
 
-/** Return the results on display as CSV. */
-export function formatResultsCsv() {
+/**
+ * Yield the verdicts and the notes of a table of options, and a row for each of its cells.
+ * @param {Options} options
+ * @returns {Generator<Row>}
+ */
+function* optionRows({ code, heading, verdicts, notes, table: [[, ...titles], ...rows], values }) {
+  const country = listActors().find((actor) => actor.code === code)?.name;
+  for (const text of [heading, ...verdicts, ...notes]) yield { record: "note", country, text };
+  for (const [label, ...cells] of rows) {
+    const outcome = toEnglish(label).trim();
+    for (const [index, text] of cells.entries()) {
+      const value = values[outcome]?.[index] ?? undefined;
+      if (text) yield { record: "option", scenario: titles[index], country, outcome, value, text };
+    }
+  }
+}
+
+/**
+ * Return the results on display as CSV.
+ * @param {Options | null} [options] Those of the chosen country.
+ */
+export function formatResultsCsv(options) {
   /** @type {Row[]} */
   const rows = [
     ...describeChanges().map((text) => ({ record: "change", text })),
     ...[describeRuns(), describeStamp()].map((text) => ({ record: "note", text })),
+    ...(options ? optionRows(options) : []),
     ...seriesRows(),
   ];
   for (const scenario of [BASELINE, state.scenario]) {
