@@ -7,7 +7,7 @@ from typing import Any
 
 import numpy as np
 
-from sim.common.schema.outcomes.builtin import MEAN_TRUST
+from sim.common.schema.outcomes.builtin import HUB_UTILITY, MEAN_TRUST
 from sim.common.schema.outcomes.on_request import GDP
 from sim.common.schema.outcomes.resolver import ScopedOutcome
 from sim.output.compare.answer.focus import scope_outcome
@@ -30,6 +30,9 @@ def list_baseline_effects(results: StudyResults, selected: Sequence[ScopedOutcom
         for name in (MEAN_TRUST.name, GDP.name):  # the screen has no row for these
             if name in results.outcomes and name not in results.custom_outcomes:
                 rows.append(reader.read(SweptOutcome.from_scoped(scope_outcome(results, name, code)), ""))
+
+    if results.manifest.facts.hub and any(subject.key == HUB_UTILITY.name for subject in subjects):
+        rows += [row for row, _ in read_country_rows(reader, results.manifest.facts.hub.code)]
 
     records = []
     for row in {row.selected.key: row for row in rows}.values():

@@ -9,7 +9,7 @@ from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
 from sim.common.schema.outcomes import ALL
-from sim.common.schema.outcomes.builtin import ALIGNMENT, PACT_IN_TEN_YEARS
+from sim.common.schema.outcomes.builtin import ALIGNMENT, HUB_UTILITY, PACT_IN_TEN_YEARS
 from sim.common.schema.outcomes.lists import KEY_OUTCOMES, PACT_OUTCOMES, names_of
 from sim.common.schema.outcomes.resolver import ScopedOutcome
 from sim.common.utils.formatting import append_unit_to_label, format_outcome_value
@@ -163,9 +163,10 @@ def list_requested_outcomes(results: StudyResults) -> list[SweptOutcome]:
 
 
 def list_scoped_outcomes(results: StudyResults) -> list[SweptOutcome]:
-    """Return the outcomes that a sweep's file lists for a country, a group or a flashpoint."""
+    """Return the outcomes that a sweep's file lists for a place, after the hub's utility if `--country` named it."""
     listed = [find_swept_outcome(results, key) for key in results.manifest.options.get("listed", ())]
-    return [outcome for outcome in listed if outcome.scope != ALL]
+    of_hub = [outcome for outcome in list_selected_outcomes(results) if outcome.key == HUB_UTILITY.name]
+    return [*of_hub, *(outcome for outcome in listed if outcome.scope != ALL)]
 
 
 def select_shown_outcomes(results: StudyResults) -> tuple[list[SweptOutcome], bool]:

@@ -8,6 +8,8 @@ from typing import TYPE_CHECKING, Any
 import numpy as np
 from numpy.typing import NDArray
 
+from sim.common.schema.outcomes.builtin import HUB_UTILITY
+from sim.common.schema.outcomes.wording import Wording
 from sim.output.compare.answer.parts import Change
 from sim.output.sweep.outcomes import SweptOutcome
 from sim.output.sweep.summary_parts import BASELINE, Cell, SweepFactor, SweepRow
@@ -120,10 +122,19 @@ class SweepRowReader:
 
     def read_selected(self, selected: SweptOutcome) -> SweepRow:
         """Return the row of an outcome that a comparison lacks, with enough decimals to show how it varies."""
+        if selected.key == HUB_UTILITY.name:
+            return replace(self.read_gain_of_hub().relate_to_baseline(as_index=False), is_additional=True)
         row = self.read(selected, selected.label_with_unit)
         decimals = selected.outcome.decimals + selected.choose_extra_decimals(row.means.ravel().tolist())
         finer = replace(selected, outcome=replace(selected.outcome, decimals=decimals))
         return replace(row, selected=finer, is_additional=True)
+
+    def read_gain_of_hub(self) -> SweepRow:
+        """Return the hub's utility under the name of its gain. Its level has no meaning, so relate it to a baseline."""
+        label = self.results.insert_power_names("Gain of {hub}")
+        wording = Wording(subject="the mean gain of {hub} to {year} (% of GDP a year)")
+        gain = SweptOutcome(replace(HUB_UTILITY, label=label, decimals=2, wording=wording))
+        return self.read(gain, gain.label_with_unit)
 
     def _select_changes(self, selected: SweptOutcome, factor: SweepFactor) -> pd.DataFrame:
         """Return the paired differences along a factor."""

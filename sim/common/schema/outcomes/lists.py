@@ -199,3 +199,11 @@ SWEEP_COUNTRY_OUTCOMES = (
     builtin.MEAN_TRUST,
 )
 """The outcomes that a small grid measures for each country."""
+
+SWEEP_POWER_OUTCOMES = (
+    on_request.CHALLENGER_GDP,
+    *(outcome for outcome in OPTION_OUTCOMES if outcome.wording.hub_row and not outcome.wording.hub_row.scope),
+    builtin.HUB_UTILITY,
+    *on_request.HUB_UTILITY_TERMS.values(),
+)
+"""The outcomes that it measures for the two powers."""
