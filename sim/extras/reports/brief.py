@@ -14,8 +14,10 @@ from typing import TYPE_CHECKING
 from markupsafe import Markup, escape
 
 from sim.common.parsing.files import to_absolute_path
+from sim.common.schema.manifest import Manifest
 from sim.common.schema.provenance import format_data_year
 from sim.common.schema.registry import get_figure_spec
+from sim.common.schema.tables import DESIGNS
 from sim.common.storage.output_files import write_output_file
 from sim.common.utils.formatting import format_count
 from sim.common.utils.markdown import Markdown, format_markdown_bold, format_markdown_heading
@@ -103,7 +105,7 @@ class ComparisonBrief:
 
     @property
     def shown(self) -> str:
-        """The figure shown: `options`, `overview` for two scenarios, or else `ranking` or `sides`."""
+        """The figure shown: `options`, `designs`, `overview` for two scenarios, or else `ranking` or `sides`."""
         return self.opening.figure
 
     def picture(self) -> bytes:
@@ -171,10 +173,15 @@ class ComparisonBrief:
         return f'<iframe style="width: 100%; height: 60em; border: 0" srcdoc="{escape(self.html())}"></iframe>'
 
 
+def has_brief(manifest: Manifest) -> bool:
+    """Return whether a study is a comparison with yearly tables, or any study of a pact's designs."""
+    return manifest.kind == "compare" or (DESIGNS in manifest.tables and not manifest.options.get("show"))
+
+
 def build_brief_from_study(study: StoredStudy) -> ComparisonBrief:
     """Build the brief of a stored study. Raises InputError if the study is not a comparison."""
     manifest = study.manifest
-    if manifest.kind != "compare":
+    if not has_brief(manifest):
         message = f"is a study of kind '{manifest.kind}', but a brief needs a comparison; run pactsim compare first"
         raise InputError.at(manifest.study, message)
     return build_brief(StudyAnswer(analyse_stored_worlds(study)))
@@ -186,7 +193,7 @@ def build_brief(answer: StudyAnswer) -> ComparisonBrief:
     opening = build_opening(answer)
     parts = {REVERSAL_HEADING: [opening.reversal]} if opening.reversal else {}
     parts["Limitations"] = _list_model_limitations(results)
-    question = compose_comparison_question(results)
+    question = "Which pact?" if opening.figure == "designs" else compose_comparison_question(results)
     if len(results.scenarios) > 2 and (options := find_selected_options(results)):
         question = f"Which option is best for {options.name}?"
     return ComparisonBrief(results, question, opening, parts, _format_repeat_command(results))

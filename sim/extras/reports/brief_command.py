@@ -37,10 +37,11 @@ def summarise_comparison_for_brief(
     a separate file; otherwise it is written as HTML.
     """
     from sim.common.storage.output_files import check_output_file
-    from sim.common.storage.studies import find_study_folder, open_study
-    from sim.extras.reports.brief import build_brief_from_study
+    from sim.common.storage.studies import open_study
+    from sim.extras.reports.brief import build_brief_from_study, has_brief
+    from sim.pipeline.saved.latest import find_named_study
 
-    folder = find_study_folder(study, results or DEFAULT_RESULTS_DIR, "compare")
+    folder = find_named_study(study, results or DEFAULT_RESULTS_DIR, has_brief)
     if output is not None:
         check_output_file(output, "the brief", "brief.html")
     page = build_brief_from_study(open_study(folder))

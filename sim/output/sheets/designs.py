@@ -32,7 +32,7 @@ def _build_sheet(table: DesignTable) -> Sheet:
             intervals[f"{measure.group}: {heading}", name] = ["", *ends]
         if (AS_OFFERED, LEAST_WILLING) not in columns:  # it follows the chance
             columns[AS_OFFERED, LEAST_WILLING] = ["", *(design.least_willing for design in designs)]
-            shares = [SheetNumber(100 * design.willing) if design.least_willing else "" for design in designs]
+            shares = [_convert(measure, 100 * design.willing, is_signed=False) for design in designs]
             columns[AS_OFFERED, "Willing at the first offer, % of runs"] = ["", *shares]
     columns |= intervals
     return Sheet("Designs", table.heading, list(columns), list(zip(*columns.values(), strict=True)))

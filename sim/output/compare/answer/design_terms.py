@@ -26,7 +26,8 @@ def describe_designs(results: StudyResults) -> list[str]:
     if len(results.scenarios) - 1 > _MAX_DESCRIBED_DESIGNS:
         return build_context(results).list_opening()
 
-    pacts, others = {}, {}
+    pacts: dict[str, PolicyClause] = {}
+    others: dict[str, list[PolicyClause]] = {}
     for name, resolved in manifest.scenarios.items():
         clauses = list_policy_clauses(resolved)
         others[name] = [clause for clause in clauses if not _is_pact(clause)]

@@ -47,6 +47,9 @@ AS_OFFERED = "As offered"
 IF_ALL_JOIN = "If all join"
 NO_PACT = "No pact"
 LEAST_WILLING = "Least willing"
+PAGE_LEGEND = (
+    f"The first row has levels, and the effects are changes from it. {ZERO_MARK} is about zero. {UNCLEAR_NOTE}"
+)
 
 _IMPOSED = "imposed"
 _NOBODY = "no design"
@@ -167,7 +170,7 @@ class DesignTable:
     def list_blocks(self) -> list[Block]:
         """Return the findings, the table and its notes for a Markdown page."""
         headline, *reversal = self.findings
-        notes = " ".join([*self.notes, *self.caveats, UNCLEAR_NOTE])
+        notes = " ".join([*self.notes, *self.caveats, PAGE_LEGEND])
         return [Markdown(format_markdown_bold(headline)), *reversal, self.tabulate(), notes, *self.simulated]
 
     def tabulate(self, *, for_terminal: bool = False) -> TextTable:
@@ -183,7 +186,8 @@ class DesignTable:
             header = measure.header if for_terminal else measure.full_label
             columns.append((measure.group, header, texts))
         refusers = ["", *(design.least_willing for design in self.designs)]
-        columns.insert(1, (AS_OFFERED, LEAST_WILLING.replace(" ", "\n" if for_terminal else " "), refusers))
+        if any(refusers):
+            columns.insert(1, (AS_OFFERED, LEAST_WILLING.replace(" ", "\n" if for_terminal else " "), refusers))
 
         titles = [NO_PACT, *(design.title for design in self.designs)]
         groups, headers, cells = zip(*columns, strict=True)
@@ -304,7 +308,7 @@ def _build_measure(results: StudyResults, column: DesignColumn, rows: Sequence[R
         deadline = year if outcome.name == PACT_EVER.name else min(year, first_year + FIRST_YEARS - 1)
         header, name, period = f"Forms\nby {deadline}", "Forms", f"by {deadline}"
     elif selected.key == DEFENDERS_WIN.name:
-        header, name = "Clashes\nwon, %", "Clashes won"
+        header, name, period = "Clashes\nwon, %", "Clashes won", f"to {year}"
     elif column == DesignColumn.CRISES:
         header = f"Crises\nby {year}"
     elif column == DesignColumn.CONQUEST:
@@ -360,7 +364,7 @@ def _build_cell(column: DesignColumn, selected: ScopedOutcome, row: Row, scale: 
 
 @dataclass(frozen=True)
 class _Lead:
-    """A column of the headline, and the words for leading in it, for having no leader and for passing another design."""
+    """A column of the headline, and the words for leading it, for having no leader and for passing a design."""
 
     measure: Measure
     first: str

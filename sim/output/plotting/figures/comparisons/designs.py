@@ -29,7 +29,7 @@ def plot_designs(answer: StudyAnswer) -> dict[str, Figure]:
     panels = [_build_panel(table, measure) for measure in measures.values()]
 
     results = answer.results
-    subtitle = [f"{table.heading}.", "Blue is better, and orange worse." * has_effects]
+    subtitle = [f"{table.heading}. Blue is better, and orange worse."]
     subtitle += answer.context.state_changes(results.scenarios[0])
     chart = Chart(results, table.headline.removesuffix("."), subtitle, names_scenarios=False)
     figure = draw_bar_table(chart, panels, ["Means, not a forecast.", *table.caveats])

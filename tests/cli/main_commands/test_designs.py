@@ -1,0 +1,269 @@
+"""The table of a pact's designs has the numbers of separate comparisons, whichever route gives it."""
+
+from __future__ import annotations
+
+import csv
+import json
+import math
+from dataclasses import replace
+from pathlib import Path
+
+import numpy as np
+import pytest
+
+import sim
+from sim.output.compare.answer.study import StudyAnswer
+from sim.output.shared.terminal_page import lay_out_page
+from sim.output.terminal import render_study_for_terminal
+from sim.pipeline.stages import designs as stage
+from sim.studies.explanation import pact_terms
+from tests.support.figure_values import read_values
+
+pytestmark = pytest.mark.slow
+
+SIZE = {"replicates": 40, "until": 2031, "workers": 1, "seed": 7}
+TINY = {"replicates": 4, "until": 2029, "workers": 1}
+QUICK = ("--runs", "4", "--until", "2029", "--workers", "1", "--no-figures")
+TERMS = {
+    "two": ("Two suffice", "quorum: 2"),
+    "consult": ("Only consult", "duty: consult"),
+    "taiwan": ("With Taiwan", "invited: [AUS, JPN, PHL, TWN]"),
+    "command": ("The US decides on war", "command: us"),
+    "veto": ("Each has a veto", "command: veto"),
+    "plain": ("As proposed", "minimum: 2"),
+}
+NUMBERS = ["chance", "willing", "offered", "clashes", "crises", "conquest", "hub_gain"]
+
+
+def write_designs(folder: Path, terms: dict[str, tuple[str, str]], rest: str = "") -> list[Path]:
+    folder.mkdir(exist_ok=True)
+    for name, (title, fields) in terms.items():
+        text = f"extends: asian_nato\ntitle: {title}\npolicies:\n  - {{id: pact, {fields}}}\n{rest}"
+        (folder / f"{name}.yaml").write_text(text, encoding="utf-8")
+    return [folder / f"{name}.yaml" for name in terms]
+
+
+def get_table(study):
+    return StudyAnswer(study.material).designs
+
+
+@pytest.fixture(scope="module")
+def files(tmp_path_factory):
+    return dict(zip(TERMS, write_designs(tmp_path_factory.mktemp("designs"), TERMS), strict=True))
+
+
+@pytest.fixture(scope="module")
+def six(files, tmp_path_factory):
+    return sim.compare("status_quo", *files.values(), results=tmp_path_factory.mktemp("results"), **SIZE)
+
+
+@pytest.mark.parametrize("name", ["two", "consult", "taiwan"])
+def test_a_row_agrees_with_separate_comparisons(six, files, name):
+    row = six.designs().loc[name]
+    offered = sim.compare("status_quo", files[name], quick=True, **SIZE)
+    effects = offered.table("comparison").set_index(["outcome", "scope"])
+    assert row["chance"] == pytest.approx(100 * effects.loc[("pact_in_force.ten_years", "all"), "level_b"])
+    assert row["offered"] == pytest.approx(100 * effects.loc[("flashpoint_deterrence.mean", "all"), "difference"])
+
+    votes = offered.table("pact_votes")
+    shares = {offered.manifest.country(vote.country): vote.signs for vote in votes.itertuples()}
+    shares["The US"] = votes["hub_consents"].iloc[0]
+    assert row["willing"] == pytest.approx(100 * min(shares.values()))
+    assert shares[row["least_willing"]] == min(shares.values())
+
+    imposed = sim.compare("status_quo", files[name], sets={"B:pact.in_force": True}, quick=True, **SIZE)
+    effects = imposed.table("comparison").set_index(["outcome", "scope"])
+    for column, key, scale in [
+        ("clashes", ("flashpoint_deterrence.mean", "all"), 100),
+        ("crises", ("crises.sum", "all"), 1),
+        ("conquest", ("expected_conquests.sum", "TWN"), 100),
+        ("hub_gain", ("hub_utility.mean", "all"), 1),
+    ]:
+        expected = scale * effects.loc[key, ["difference", "ci_low", "ci_high"]].to_numpy(float)
+        assert row[[column, f"{column}.ci_low", f"{column}.ci_high"]].to_numpy(float) == pytest.approx(expected)
+
+
+def test_rows_are_sorted_by_the_chance(six):
+    chances = six.designs()["chance"].tolist()
+    assert len(set(chances)) > 2
+    assert chances == sorted(chances, reverse=True)
+
+
+def test_rows_follow_the_ranked_outcome(files):
+    study = sim.compare("status_quo", files["two"], files["taiwan"], files["consult"], rank="effort", **SIZE)
+    designs = study.designs()
+    assert designs.attrs["offered"]["outcome"] == "effort.mean"
+    assert designs["offered"].to_dict() == pytest.approx(study.ranking()["effort.mean"].to_dict())
+    assert designs.index.tolist() == study.ranking().index.tolist()
+
+
+def test_a_folder_has_the_rows_of_a_list(six, files):
+    folder = sim.compare(files["two"].parent, **SIZE)
+    assert folder.kind == "ranking"
+    expected, found = six.designs().sort_index(), folder.designs().sort_index()
+    np.testing.assert_allclose(found[NUMBERS], expected[NUMBERS])
+    assert found["least_willing"].tolist() == expected["least_willing"].tolist()
+
+
+def test_a_sweep_has_the_rows_of_files(six):
+    found = sim.sweep("asian_nato", vary={"pact.command": ["us", "veto", "national"]}, **SIZE).designs().sort_index()
+    expected = six.designs().loc[["command", "veto", "plain"]]
+    np.testing.assert_allclose(found[NUMBERS], expected[NUMBERS])
+    assert found["least_willing"].tolist() == expected["least_willing"].tolist()
+
+
+def test_a_baseline_with_a_pact_is_a_design_too(six, files):
+    found = sim.compare(files["plain"], files["two"], files["consult"], **SIZE).designs()
+    assert len(found) == 3
+    np.testing.assert_allclose(found[NUMBERS], six.designs().loc[found.index, NUMBERS])
+
+
+@pytest.mark.parametrize(
+    "vary", [{"pact.start": [2027, 2028]}, {"tariff": [0, 20]}, {"pact.quorum": [2, 3], "heed": [1, 2]}]
+)
+def test_other_sweeps_keep_their_grid(vary):
+    assert "designs" not in sim.sweep("asian_nato", vary=vary, **TINY).tables
+
+
+def test_six_designs_fit_one_screen(six, run_cli):
+    lines = run_cli("results", str(six.path)).out.splitlines()
+    assert all(any(line.startswith(title) and "%" in line for line in lines) for title, _ in TERMS.values())
+    assert len(lines) <= 32
+    assert max(len(line) for line in lines if str(six.path) not in line) <= 80
+
+
+def test_every_route_has_the_same_table(six, run_cli, tmp_path):
+    designs = six.designs()
+    rows = json.loads(run_cli("results", str(six.path), "--json").out)["designs"]["rows"]
+    assert [(row["design"], row["clashes"]) for row in rows] == list(designs["clashes"].items())
+
+    run_cli("export", str(six.path), "--table", "main", "-o", "sheets")
+    with next(tmp_path.glob("sheets/*designs.csv")).open(encoding="utf-8-sig", newline="") as file:
+        _, _, *cells = csv.reader(file)
+    assert [(row[0], float(row[5])) for row in cells] == list(zip(designs["title"], designs["clashes"], strict=True))
+
+    pages = [(six.path / "summary.md").read_text(encoding="utf-8"), run_cli("brief", str(six.path)).out]
+    drawn = read_values(six.figure("designs"))
+    for row in designs.itertuples():
+        start = f"| {row.title} | {math.floor(row.chance + 0.5)}% | {row.least_willing} |"
+        assert all(start in page for page in pages)
+        (text,) = (text for name, text in drawn.items() if f"Clashes won, {row.title} (" in name)
+        assert float(text) == pytest.approx(row.clashes, abs=0.051)
+
+
+def test_a_clear_leader_is_named(six):
+    table = get_table(six)
+    assert six.designs().attrs["clashes"]["leader"] == "taiwan"
+    assert "With Taiwan" in table.headline
+
+
+def test_a_tie_names_no_leader(tmp_path):
+    """The smallest membership changes nothing if all join, and nothing at the first offer."""
+    twins = write_designs(tmp_path, {"one": ("First", "minimum: 1"), "other": ("Second", "minimum: 2")})
+    study = sim.compare("status_quo", *twins, **SIZE)
+    assert [study.designs().attrs[column]["leader"] for column in ("chance", "clashes")] == [None, None]
+    assert not any(title in get_table(study).headline for title in ("First", "Second"))
+
+
+def test_a_lead_within_the_noise_names_no_leader(six):
+    designs = stage.PactDesigns(None)
+    noise = np.random.default_rng(1).normal(size=40)
+    samples = {"two": stage._Sample(None, noise - noise.mean() + 0.1), "veto": stage._Sample(None, np.zeros(40))}
+    selected = get_table(six).measures["clashes"].selected
+    rows = designs._tabulate_column(six.store, "clashes", selected, samples, np.arange(40))
+    assert [row["leads"] for row in rows] == [False, False]
+
+
+def test_the_assumption_that_reverses_a_lead_is_named(six):
+    from sim.studies.analysis.uncertainty.assumptions import make_draw_reader
+
+    ids = np.arange(1000)
+    number = six.table("numbers").query("path == 'parameters.provocation'").iloc[0].to_dict()
+    (draws,) = make_draw_reader(six.manifest.seed, ids)([number])
+    turning_point = np.quantile(draws, 0.25)
+    reversal = stage._find_reversal(six.store, ["two", "consult"], draws - turning_point, ids)
+    assert (reversal["parameter"], reversal["side"]) == ("parameters.provocation", "below")
+    assert reversal["turning_point"] == pytest.approx(turning_point, abs=0.05)
+
+    results = six.material
+    rows = [{**row, **reversal} if row["leads"] else row for row in results.rows("design_effects")]
+    table = StudyAnswer(replace(results, tables={**results.tables, "design_effects": rows})).designs
+    assert "`provocation`" in table.reversal
+    assert len(lay_out_page([table.build_page(" ")])) <= 29
+
+
+def test_each_design_costs_at_most_one_rerun(files, monkeypatch):
+    reruns = []
+    simulate = pact_terms.simulate_world_batch
+    monkeypatch.setattr(pact_terms, "simulate_world_batch", lambda *args: reruns.append(args) or simulate(*args))
+    sim.compare("status_quo", files["plain"], files["two"], files["consult"], quick=True, **TINY)
+    assert len(reruns) == 2  # the quorum does not matter if all join, and the baseline has the runs without a pact
+
+
+def test_unusual_pacts(tmp_path):
+    terms = {
+        "alone": ("Without the US", "led: false"),
+        "imposed": ("Imposed", "in_force: true"),
+        "later": ("After a crisis", "when: crisis"),
+        "plain": ("As proposed", "minimum: 2"),
+    }
+    files = write_designs(tmp_path, terms)
+    designs = sim.compare("status_quo", *files, **SIZE).designs()
+    assert designs.loc["alone", "least_willing"] in ("Australia", "Japan", "Philippines")
+
+    assert designs.index[-1] == "imposed"
+    assert math.isnan(designs.loc["imposed", "chance"])
+    assert designs.loc["imposed", "offered"] == pytest.approx(designs.loc["plain", "clashes"])
+    assert designs.attrs["chance"]["leader"] != "imposed"
+
+    later = sim.compare("status_quo", files[2], quick=True, **SIZE).table("comparison").set_index(["outcome", "scope"])
+    assert designs.loc["later", "chance"] == pytest.approx(100 * later.loc[("pact_in_force.ever", "all"), "level_b"])
+    assert designs.loc["later", "least_willing"] == ""
+
+
+def test_other_policies_are_no_effect_of_the_pact(files, tmp_path):
+    tariff = "  - {type: tariff, start: 2027, rate: 50}\n"
+    (taxed,) = write_designs(tmp_path, {"taxed": ("With tariffs", "quorum: 2")}, tariff)
+    study = sim.compare("status_quo", files["two"], taxed, **SIZE)
+    effects = sim.run(taxed, **SIZE).table("pact_effects").set_index(["outcome", "scope"])
+    assert study.designs().loc["taxed", "hub_gain"] == pytest.approx(
+        effects.loc[("hub_utility.mean", "all"), "difference"]
+    )
+    assert any("With tariffs" in line and "50%" in line for line in get_table(study).simulated)
+
+
+def test_no_column_of_conquest_without_taiwan(files):
+    sets = {"include": ["AUS", "JPN", "PHL", "KOR"]}
+    designs = sim.compare("status_quo", files["two"], files["consult"], sets=sets, **TINY).designs()
+    assert "clashes" in designs
+    assert "conquest" not in designs
+
+
+@pytest.mark.parametrize("route", ["folder", "list", "sweep"])
+def test_many_designs_leave_the_reruns_to_the_details(route, run_cli, tmp_path, monkeypatch):
+    monkeypatch.setattr(stage, "MAX_RERUN_DESIGNS", 2)
+    files = write_designs(tmp_path / "designs", {name: TERMS[name] for name in ("command", "veto", "plain")})
+    words = {
+        "folder": ["compare", "designs"],
+        "list": ["compare", "status_quo", *map(str, files)],
+        "sweep": ["sweep", "asian_nato", "--vary", "pact.command=us,veto,national"],
+    }[route]
+    assert run_cli(*words, *QUICK).code == 0
+    (folder,) = (path.parent for path in tmp_path.glob("results/*/manifest.json"))
+    assert list(get_table(sim.open_study(folder)).measures) == ["chance", "offered"]
+
+    assert run_cli("results", str(folder), "--details").code == 0
+    assert "design_effects" in sim.open_study(folder).manifest.tables
+    expected = sim.compare("status_quo", *files, quick=True, **TINY).designs()["clashes"]
+    assert sorted(sim.open_study(folder).designs()["clashes"]) == pytest.approx(sorted(expected))
+
+
+def test_a_study_without_the_tables_shows_its_matrix(six):
+    """Earlier releases stored neither table."""
+    from sim.api.display import render_rich_as_text
+
+    tables = {name: table for name, table in six.material.tables.items() if not name.startswith("design")}
+    answer = StudyAnswer(replace(six.material, tables=tables))
+    assert answer.designs is None
+    assert "Vietnam" in render_rich_as_text(render_study_for_terminal(answer))
+    assert "Vietnam" not in str(six)
