@@ -9,7 +9,7 @@ import { state } from "./state.js";
 /** Smaller differences are not changes. The editor uses one to show a slider for a parameter at its default. */
 export const TOLERANCE = 1e-8;
 
-/** Return the scenario that the reader started from: one that was opened, or else the page's own. */
+/** Return the scenario that the reader started from: the page's own, unless the reader began with another. */
 export function startingScenario() {
   return state.setup.opened?.scenario ?? data.files[state.startingScenario ?? state.scenario];
 }
@@ -76,7 +76,11 @@ export function getAssumedValues(setup = state.setup) {
   return Object.fromEntries(listAssumptions(setup).map(({ path, value }) => [path, value]));
 }
 
-/** Return whether a parameter's slider changes the baseline too. A link with assumptions opens in that mode. */
-export function changesBaselineToo() {
-  return Boolean(state.sharesParameters || listAssumptions().length);
+/** Return where the changed parameters apply, or else where the next one will. A file can have both kinds. */
+export function findParameterScope() {
+  const changed = listChangedParameters(startingScenario(), state.setup.scenario ?? startingScenario()).length;
+  const shared = listAssumptions().length;
+  if (!changed) return state.sharesParameters ? "both" : "scenario";
+  if (!shared) return "scenario";
+  return shared === changed ? "both" : "mixed";
 }

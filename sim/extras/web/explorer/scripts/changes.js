@@ -48,7 +48,7 @@ function isSameValue(a, b) {
   return first === second;
 }
 
-/** Return the setup without the reader's changes. An opened scenario stays. */
+/** Return the setup without the reader's changes. A scenario that the reader began with stays. */
 export function startingSetup() {
   const { opened } = state.setup;
   return { opened, scenario: opened?.scenario };

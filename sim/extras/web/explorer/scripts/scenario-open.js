@@ -1,8 +1,7 @@
 /** Open a file. A saved one's baseline and its values for both scenarios come from the command in its first line. */
 
 import { BASELINE, data } from "./data.js";
-import { byId, setText } from "./dom.js";
-import { openScenario } from "./live-results.js";
+import { openScenario, showRefusal } from "./live-results.js";
 import { message, quoteFileName } from "./messages.js";
 import { BASELINE_COMMENT, BASELINE_FILE, resolveBaseline, toTypedPath } from "./scenario-file.js";
 import { state } from "./state.js";
@@ -52,16 +51,13 @@ export function readStartingFile(file) {
 }
 
 /**
- * Start from a file, if the model accepts it and its baseline is known.
+ * Take the values of a file, if the model accepts it and its baseline is known.
  * @param {OpenFile} file
  */
 export function openFile(file) {
   const opening = readComparison(file);
   const command = `pactsim dashboard ${quoteFileName(file.name)} --against ${BASELINE_FILE}`;
-  if (opening.baseline !== BASELINE_FILE) openScenario(opening);
-  else
-    setText(
-      byId("link-note"),
-      message("The scenario has its baseline in another file. Open it with `{command}`.", { command }),
-    );
+  const problem = message("The scenario has its baseline in another file. Open it with `{command}`.", { command });
+  if (opening.baseline === BASELINE_FILE) showRefusal(problem, file);
+  else openScenario(opening);
 }

@@ -67,11 +67,10 @@ function readScenarioOnlyPaths(scenario) {
   return [...paths, ...changed.filter((path) => typeof getParameter(scenario, path) === "object")];
 }
 
-/** Return the opened scenario that the link's changes refer to, if it has one. */
+/** Return the scenario that the link's changes refer to, if it has one. */
 function readOpenedScenario() {
   const scenario = parseScenario(readFragment().get("start"));
-  // An opened file is too long for the URL. It stays with its entry in the browser's history.
-  return typeof scenario === "object" ? { scenario, file: history.state?.openFile } : undefined;
+  return typeof scenario === "object" ? { scenario } : undefined;
 }
 
 /**
@@ -91,7 +90,7 @@ export function readScenarioFromUrl() {
     if (typeof scenario === "string") openInPlace({ source: scenario, baseline });
     else if (scenario) {
       const scenarioOnlyPaths = readScenarioOnlyPaths(scenario);
-      state.setup = { scenario, baseline, opened: readOpenedScenario(), scenarioOnlyPaths };
+      state.setup = { scenario, baseline, opened: readOpenedScenario(), scenarioOnlyPaths, file: history.state?.file };
     } else if (data.openFile) openInPlace(readStartingFile(data.openFile));
   } catch (error) {
     const reason = describeError(error);

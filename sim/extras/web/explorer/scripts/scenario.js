@@ -212,7 +212,7 @@ function shiftRange(range, value, [minimum, maximum]) {
  * @param {string} path
  * @param {Scenario} source
  */
-export function restoreParameter(scenario, path, source) {
+function restoreParameter(scenario, path, source) {
   const original = getParameter(source, path);
   const isEvidence = JSON.stringify(original) === JSON.stringify(getEvidenceValue(path));
   setParameter(scenario, path, isEvidence ? undefined : original);
