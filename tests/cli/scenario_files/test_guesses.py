@@ -178,19 +178,10 @@ def test_pact_without_an_id_edits_the_inherited_one(parent: str) -> None:
     write("extends: status_quo\npolicies: [{type: formal_pact, invited: [JPN, AUS, PHL], duty: 0.5}]\n", "own.yaml")
     child = load_scenario(write(f"extends: {parent}\npolicies:\n  - {{type: pact, quorum: 2}}\n"))
     assert child.policies == load_scenario(parent, ["pact.quorum=2"]).policies
-    (note,) = child.notes
-    assert note.startswith("mine.yaml:3")
-    assert "edits the inherited one" in note
+    assert not child.notes
 
     grandchild = load_scenario({"extends": "mine.yaml", "policies": [{"type": "formal_pact", "start": 2030}]})
     assert grandchild.policies == load_scenario(parent, ["pact.quorum=2", "pact.start=2030"]).policies
-
-
-@pytest.mark.slow
-def test_note_on_an_edited_pact_is_shown_once(run_cli: Any) -> None:
-    file = write("extends: asian_nato\nuntil: 2027\npolicies: [{type: pact, quorum: 2}]\n")
-    result = run_cli("compare", file, "--runs=2", "--no-figures", "--workers=1")
-    assert (result.code, result.err.count("edits the inherited one")) == (0, 1)
 
 
 def test_pact_in_place_of_a_removed_one_is_no_edit() -> None:
