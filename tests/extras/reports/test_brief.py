@@ -74,7 +74,7 @@ def test_brief_says_what_reverses_a_conclusion(before_after: sim.Comparison) -> 
     reversal |= {"sign": 1, "difference": 1, "ci_low": 0.9, "reversed_share": 0.3, "reversed_difference": -0.2}
     table = results.frame("reversals").query("outcome == 'crises.sum'").assign(**reversal)
     brief = build_brief(StudyAnswer(StudyResults(results.manifest, {**results.tables, "reversals": table})))
-    assert "China is provoked” is below about 0.5" in brief.parts["What would change the answer"][0]
+    assert "fewer crises if it is below about 0.5" in brief.parts["What would change the answer"][0]
 
 
 @pytest.mark.release

@@ -108,8 +108,8 @@ def test_differences_equal_those_of_the_runs_on_each_basis(pact: sim.Comparison)
 def test_reversal_appears_in_every_text(pact: sim.Comparison) -> None:
     results = replace(pact.material, tables={**pact.material.tables, "pact_reversals": [REVERSAL]})
     sentence = (
-        "If all join, effects can reverse: "
-        "fewer crises if “How easily China is provoked” is below about 0.5 (range 0 to 2)."
+        "If all join, effects can reverse. "
+        "How easily China is provoked (range 0 to 2): fewer crises if it is below about 0.5."
     )
     assert build_summary(results).reversal_sentence == sentence
     assert sentence in format_study_summary_markdown(StudyAnswer(results))
@@ -153,10 +153,6 @@ def test_screen_summary_and_page_say_what_the_pact_would_change(pact: sim.Compar
         ({"turning_point": 0.3}, "China were less than 30% as easily provoked"),  # 37.5%, so not 40%
         ({"turning_point": 0.9}, ""),  # crises rise at the central value, 0.8
         ({"parameter": "parameters.pact_anger", "side": "above", "turning_point": 0.3}, ""),
-        (
-            {"parameter": "parameters.pact_anger", "side": "above"},
-            "the assumption “Provocation caused by a pact” were above about 0.5",
-        ),
         ({"verdict": "holds"}, ""),
         ({"sign": -1}, ""),
     ],
@@ -166,6 +162,14 @@ def test_reversal_of_crises_is_that_of_the_study(
 ) -> None:
     _, sentence = build_summary(set_all_join(pact.material, reversal)).all_join
     assert sentence == (f"Crises would be fewer instead if {condition}." if condition else "")
+
+
+def test_label_of_another_assumption_stands_before_its_reversal(pact: sim.Comparison) -> None:
+    reversal = {"parameter": "parameters.pact_anger", "side": "above"}
+    _, sentence = build_summary(set_all_join(pact.material, reversal)).all_join
+    label, _, clause = sentence.partition(": ")
+    assert label.startswith("Provocation caused by a pact")
+    assert clause == "fewer crises if it is above about 0.5."
 
 
 def test_unclear_or_zero_effect_is_not_said_to_reverse(pact: sim.Comparison) -> None:
@@ -196,7 +200,7 @@ def test_assumption_that_reverses_at_both_ends_is_named_once(pact: sim.Compariso
     rows = [REVERSAL, {**REVERSAL, "outcome": "expected_wars.sum", "side": "above", "turning_point": 1.5}]
     summary = build_summary(replace(pact.material, tables={**pact.material.tables, "pact_reversals": rows}))
     assert summary.reversal_sentence.endswith(
-        "fewer crises if “How easily China is provoked” is below about 0.5 (range 0 to 2); "
+        "How easily China is provoked (range 0 to 2): fewer crises if it is below about 0.5; "
         "fewer wars if it is above about 1.5."
     )
 

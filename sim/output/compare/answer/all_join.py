@@ -12,7 +12,7 @@ from sim.common.utils.messages import Message, join_list, make_possessive, trans
 from sim.output.compare.answer.moves import MIN_RELIABLE_RUNS
 from sim.output.compare.answer.parts import ScenarioSummary
 from sim.output.compare.answer.reversal_phrases import Conclusion, find_effect_rows, round_down
-from sim.output.compare.answer.reversals import describe_threshold, find_exception
+from sim.output.compare.answer.reversals import find_exception, state_reversals
 from sim.output.compare.answer.rows import find_clear_change
 from sim.output.shared.phrases import format_country_name, get_great_power_names
 from sim.studies.analysis.results import StudyResults
@@ -64,17 +64,16 @@ def state_reversal_of_crises(results: StudyResults, summary: ScenarioSummary) ->
         return ""
 
     conclusion = Conclusion(results, find_effect_rows(results, summary.scenario, IF_IMPOSED)[CRISES.name, ALL])
-    name, label = reversal.assumption.name, reversal.assumption.meaning
-    condition = Message("the assumption “{name}” were {threshold}", name=label, threshold=describe_threshold(reversal))
     share = round_down(conclusion.threshold / conclusion.central_value, 1) if conclusion.central_value else 0
-    if (name, reversal.side) == ("provocation", "below") and 0 < share < 1:
-        condition = Message(
-            "{challenger} were less than half as easily provoked"
-            if share == 0.5
-            else "{challenger} were less than {share} as easily provoked",
-            share=format_percent(share),
-            **get_great_power_names(results),
-        )
+    if (reversal.assumption.name, reversal.side) != ("provocation", "below") or not 0 < share < 1:
+        return state_reversals([reversal])
+    condition = Message(
+        "{challenger} were less than half as easily provoked"
+        if share == 0.5
+        else "{challenger} were less than {share} as easily provoked",
+        share=format_percent(share),
+        **get_great_power_names(results),
+    )
     if conclusion.row["sign"] > 0:
         return Message("Crises would be fewer instead if {condition}.", condition=condition)
     return Message("Crises would be more frequent instead if {condition}.", condition=condition)

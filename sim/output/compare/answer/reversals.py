@@ -42,16 +42,14 @@ def build_reversals(
     groups = sorted(by_end.values(), key=lambda rows: -max(float(row["reversed_share"]) for row in rows))
     reversals = tuple(_build_reversal(results, rows) for rows in groups)
     described = list(dict.fromkeys(reversal.assumption for reversal in reversals))[:_MAX_DESCRIBED]
-    clauses = [
-        _describe_reversals([reversal for reversal in reversals if reversal.assumption == assumption])
-        for assumption in described
-    ]
-    sentence = _introduce(basis, clauses)
+    opening = Message("If all join, effects can reverse." if basis == IF_IMPOSED else "Effects can reverse.")
+    by_assumption = [[end for end in reversals if end.assumption == assumption] for assumption in described]
+    sentences = [opening, *map(state_reversals, by_assumption)]
     named = {assumption.meaning for assumption in described}
     if others := [meaning for meaning in _list_meanings(results, groups) if meaning not in named]:
         quoted = [Message("“{meaning}”", meaning=meaning) for meaning in others]
-        return reversals, join_sentences([sentence, Message("Also decisive: {names}.", names=join_list(quoted))])
-    return reversals, sentence
+        sentences.append(Message("Also decisive: {names}.", names=join_list(quoted)))
+    return reversals, join_sentences(sentences)
 
 
 def find_exception(results: StudyResults, scenario: str, basis: str, row: SummaryRow) -> Reversal | None:
@@ -66,13 +64,6 @@ def find_exception(results: StudyResults, scenario: str, basis: str, row: Summar
     distance = conclusion.row["turning_point"] - conclusion.central_value
     includes_centre = distance >= 0 if reversals[0].side == "below" else distance <= 0
     return None if includes_centre else reversals[0]
-
-
-def _introduce(basis: str, clauses: Sequence[str]) -> str:
-    return Message(
-        "If all join, effects can reverse: {clauses}." if basis == IF_IMPOSED else "Effects can reverse: {clauses}.",
-        clauses=join_semicolons(clauses),
-    )
 
 
 def _build_reversal(results: StudyResults, rows: Sequence[Row]) -> Reversal:
@@ -98,21 +89,17 @@ def describe_threshold(reversal: Reversal) -> str:
     return Message(template, value=reversal.turning_point)
 
 
-def _describe_reversals(reversals: Sequence[Reversal]) -> str:
-    """Say what reverses at one or both ends of an assumption, which is named once."""
-    first, *others = reversals
-    clause = Message(
-        "{effects} if “{meaning}” is {threshold} (range {span})"
-        if first.assumption.span
-        else "{effects} if “{meaning}” is {threshold}",
-        effects=first.effects,
-        meaning=first.assumption.meaning,
-        threshold=describe_threshold(first),
-        span=first.assumption.span,
-    )
+def state_reversals(reversals: Sequence[Reversal]) -> str:
+    """Say what reverses at one or both ends of an assumption, whose label opens the sentence."""
+    assumption = reversals[0].assumption
     template = translatable("{effects} if it is {threshold}")
-    rest = [Message(template, effects=end.effects, threshold=describe_threshold(end)) for end in others]
-    return join_semicolons([clause, *rest])
+    clauses = [Message(template, effects=end.effects, threshold=describe_threshold(end)) for end in reversals]
+    return Message(
+        "{meaning} (range {span}): {clauses}." if assumption.span else "{meaning}: {clauses}.",
+        meaning=assumption.meaning,
+        span=assumption.span,
+        clauses=join_semicolons(clauses),
+    )
 
 
 def _list_meanings(results: StudyResults, groups: Sequence[Sequence[Row]]) -> list[str]:
