@@ -116,7 +116,8 @@ def find_expected_posture(study: sim.Study, last_step: pd.DataFrame) -> tuple[li
     postures = last_step["posture"].astype(str).where(last_step["fallen"] == 0, "conquered")
     counts = postures.value_counts()
     is_membership_likeliest = counts.get("pact", 0) > counts.drop("pact", errors="ignore").to_numpy().max(initial=0)
-    if not is_membership_likeliest and not study.manifest.has_hubless_pact(study.scenarios[-1]):
+    has_treaty = study.manifest.facts.countries[last_step["country"].iloc[0]].treaty == "in_force"
+    if not is_membership_likeliest and (has_treaty or not study.manifest.has_hubless_pact(study.scenarios[-1])):
         counts = postures.replace("pact", "ally").value_counts()
     return list(counts.index[counts == counts.max()]), counts.max() / len(postures)
 
@@ -216,7 +217,7 @@ def check_regional_table(study: sim.Study) -> None:
     rows = [
         list(map(normalise, row))
         for row in table.rows
-        if not re.search(" conquered by |^Expected conquest|^GDP of", row[0])
+        if not re.search(" conquered by |^Expected conquest|^GDP|^Forces|^Exports to", row[0])
     ]
     for (label, *cells), (start, outcome, factor) in zip(rows, expected, strict=True):
         assert label.startswith(start)

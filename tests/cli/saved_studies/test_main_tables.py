@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import re
 import shutil
 from pathlib import Path
 
@@ -20,6 +21,8 @@ ARCHIVES = sorted([*RELEASED.glob("*/studies.tar.xz"), *RELEASED.glob("format_*.
 SMALL = ("--runs", "4", "--until", "2029", "--workers", "1", "--no-figures")
 EFFECT = ["Effect", "90% interval, low", "90% interval, high"]
 STORED_EFFECT = ["difference", "ci_low", "ci_high"]
+NUMBER = r"(?<![\w.])[+-]?\d{1,3}(?:\.\d+)?(?!\d)"  # not a year
+HEADING_WORDS = ("baseline", "likeliest", "posture", "scenario")
 SCALE = "(China \N{MINUS SIGN}1, the US +1)"
 
 
@@ -50,6 +53,55 @@ def test_comparison_has_the_stored_effects_in_the_units_of_its_headings(run_cli,
     about = sheets["about"].to_csv()
     for words in ("offers Australia, Japan and the Philippines a pact", "6 paired runs", "not a forecast"):
         assert words in about
+
+
+def list_exported_numbers(workbook: openpyxl.Workbook, word: str) -> list[float]:
+    """List the numbers whose row or column has a word in its labels."""
+    numbers = []
+    for sheet in workbook:
+        rows = list(sheet.iter_rows(min_row=2, values_only=True))
+        for line in (*rows, *(column for column in zip(*rows, strict=True) if word in str(column[:3]).lower())):
+            if word in str(line).lower():
+                numbers += [cell for cell in line if isinstance(cell, int | float)]
+    return numbers
+
+
+def list_missing_numbers(screen: str, workbook: openpyxl.Workbook) -> list[str]:
+    """List the numbers in a screen's tables that a workbook does not have under the first word of their label."""
+    body = screen.partition("\nSaved:")[0].replace("\N{MINUS SIGN}", "-").replace("Article 9", "").lower()
+    rows = re.findall(r"^ *([a-z]{2,})(?:\S| (?! ))*  +(.*\d.*)", body, re.MULTILINE)
+    rows = [(word, cells) for word, cells in rows if word not in HEADING_WORDS and "baseline" not in cells]
+    assert len(rows) > 5
+    missing = []
+    for word, cells in rows:
+        exported = list_exported_numbers(workbook, word)
+        for text in re.findall(NUMBER, cells):
+            rounding = 0.51 * 10 ** -len(text.partition(".")[2])
+            if not any(abs(number - float(text)) < rounding for number in exported):
+                missing.append(f"{word}: {text}")
+    return missing
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "command",
+    [
+        "run asian_nato",
+        "compare us_retreat",
+        "compare asian_nato",
+        "compare asian_nato --set pact.quorum=2",
+        "compare asian_nato --set JPN.trust_in_us=0.1",
+        "compare status_quo --set KOR.working_age_change=-35 --set THA.trade_dependence=40%",
+        "compare asian_nato us_retreat taiwan_blockaded",
+        "sweep asian_nato --vary tariff=0,50",
+        "sweep asian_nato --vary KOR.trust_in_us=0.1,0.9",
+        "sweep status_quo --vary KOR.working_age_change=-35,0 --vary THA.trade_dependence=10%,40%",
+    ],
+)
+def test_export_has_every_number_in_the_tables_of_the_screen(run_cli, command: str) -> None:
+    result = run_cli(*command.split(), "--runs", "21", "--until", "2029", "--workers", "1", "--no-figures")
+    assert result.code == 0, result.err
+    assert list_missing_numbers(result.out, export_workbook(run_cli)) == []
 
 
 def test_workbook_has_real_numbers_and_marks_those_that_may_be_noise(run_cli, compared) -> None:

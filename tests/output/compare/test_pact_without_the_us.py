@@ -10,6 +10,8 @@ import small_study as small
 from figure_values import read_values
 
 import sim
+from sim.output.compare.answer.build import build_summary
+from sim.output.compare.answer.standings import merge_members_with_allies
 from sim.output.compare.answer.votes import list_votes
 from sim.output.plotting.figures.comparisons.votes import plot_pact_signing_utility
 from sim.studies.analysis.results import StudyResults
@@ -59,3 +61,33 @@ def test_answer_gives_no_share_for_the_us() -> None:
     votes = text.partition("Willing at the first offer")[2].partition('"')[0]
     assert "Japan" in votes
     assert "the US" not in votes
+
+
+@pytest.mark.parametrize(
+    ("policies", "share"),
+    [
+        ([WITHOUT_US], 0.9),
+        ([WITHOUT_US | {"replaces": "treaties"}], 0.6),
+        ([WITHOUT_US, {"type": "treaty_offer", "countries": ["JPN"], "ended": True}], 0.6),
+        ([WITHOUT_US, {"type": "treaty_offer", "countries": ["PHL"], "ended": True}], 0.9),
+        ([WITHOUT_US, {"type": "hub_exit", "share": 0.5}], 0.9),
+        ([WITHOUT_US, {"type": "hub_exit", "share": 1.0}], 0.6),
+    ],
+)
+def test_members_count_as_allies_if_they_keep_a_treaty(policies, share) -> None:
+    treaties = {"JPN": "in_force", "IND": "none"}
+    countries = {code: small.make_country_metadata(code, treaty=treaty) for code, treaty in treaties.items()}
+    manifest = small.make_manifest(facts=small.make_metadata(countries=countries))
+    results = StudyResults(manifest.model_copy(update={"scenarios": {"calm": {"policies": policies}}}), {})
+    shares = {"ally": 0.6, "pact": 0.3, "network": 0.1}
+    assert merge_members_with_allies(results, "calm", "JPN", shares)["ally"] == share
+    assert merge_members_with_allies(results, "calm", "IND", shares)["ally"] == 0.6
+
+
+@pytest.mark.slow
+def test_share_of_allies_is_that_of_the_runs() -> None:
+    study = sim.run("asian_nato", sets=["pact.led=false", "pact.quorum=2"], replicates=20, until=2028, workers=1)
+    postures = study.table("countries").query("country == 'AUS' and year == 2028")["posture"]
+    assert 0 < (postures == "pact").mean() < 0.5
+    (standing,) = [one for one in build_summary(study.material).standings if one.alignment.scope == "AUS"]
+    assert (standing.posture, standing.posture_chance) == ("US ally", postures.isin(["ally", "pact"]).mean())

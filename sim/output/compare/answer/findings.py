@@ -104,7 +104,7 @@ def _write_legend(results: StudyResults, summary: ScenarioSummary, code: str) ->
 
 def _list_screen_rows(summary: ScenarioSummary) -> list[SummaryRow]:
     """List the region's rows. Members and costs are shown by country."""
-    rows = (*summary.sides, *summary.outcomes, *summary.conquests, *summary.powers)
+    rows = (*summary.sides, *summary.outcomes, *summary.conquests, *summary.powers, *summary.drivers)
     return [row for row in rows if row.outcome.name not in names_of([MEMBERS, *COST_OUTCOMES])]
 
 

@@ -7,7 +7,7 @@ from sim.common.schema.stored_policies import Settings, is_conditional, list_bui
 from sim.common.schema.tables import CONQUERED
 from sim.common.utils.formatting import format_percent
 from sim.common.utils.messages import Message, join_list, translatable
-from sim.output.compare.answer.standings import count_allies_and_members, read_final_posture_shares
+from sim.output.compare.answer.standings import count_allies_and_members, may_end_treaty, read_final_posture_shares
 from sim.output.shared.phrases import format_country_name
 from sim.studies.analysis.results import StudyResults
 
@@ -56,10 +56,8 @@ def describe_refusal(results: StudyResults, scenario: str) -> str:
 
 def _measure_treaty(results: StudyResults, scenario: str, code: str) -> float | None:
     """Return the share of runs in which a country ends as an ally. None if a policy may have ended its treaty."""
-    for policy in _list_policies(results, scenario, "treaty_offer", "hub_exit", "formal_pact"):
-        is_ended = policy.get("ended") and code in policy["countries"]
-        if is_ended or policy.get("replaces") or policy["type"] == "hub_exit":
-            return None
+    if may_end_treaty(results, scenario, code):
+        return None
     return count_allies_and_members(read_final_posture_shares(results, scenario)[code])
 
 

@@ -2,20 +2,31 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 
 from sim.common.schema.outcomes import ALL
 from sim.common.schema.outcomes.lists import PACT_CHANCES, SUMMARY_OUTCOMES, names_of
 from sim.common.schema.outcomes.resolver import ScopedOutcome
 from sim.common.utils.formatting import format_outcome_value, format_outcome_value_pair, format_percent
-from sim.common.utils.messages import Message, join_commas, join_sentences, make_possessive, make_sentence, translatable
+from sim.common.utils.messages import (
+    Message,
+    join_commas,
+    join_list,
+    join_sentences,
+    make_possessive,
+    make_sentence,
+    translatable,
+)
 from sim.output.compare.answer.rows import is_clear_effect
 from sim.output.compare.answer.shown_outcomes import show_outcome
-from sim.output.compare.answer.standings import ALLY, MEMBER, count_allies_and_members, find_likeliest_posture
+from sim.output.compare.answer.standings import ALLY, MEMBER, find_likeliest_posture
 from sim.output.shared.changed_countries import list_unsimulated_changes
 from sim.output.shared.outcome_headings import find_outcome_years
 from sim.output.shared.phrases import format_country_name, get_great_power_names, is_identical_row
 from sim.studies.analysis.results import Row, StudyResults
+
+_MIN_SPLIT_SHARE = 0.25  # of runs, on the side opposite to the likeliest posture
+_MIN_NAMED_SHARE = 0.1
 
 # A verb such as "falls" would read as a change over time, although the line in a figure may rise.
 _LEVELS = translatable(
@@ -101,21 +112,40 @@ def describe_subject(results: StudyResults, selected: ScopedOutcome, row: Row) -
 
 
 def find_usual_posture(results: StudyResults, shares: Mapping[str, float]) -> tuple[str, float]:
-    """Return a country's likeliest posture and its share of runs. Members of the hub's pact count as allies."""
-    shares = {name: shares.get(name, 0.0) for name in results.postures}  # their order decides a tie
-    if not any(map(results.manifest.has_hubless_pact, results.scenarios)):
-        shares = {**shares, ALLY: count_allies_and_members(shares), MEMBER: 0.0}
-    return find_likeliest_posture(shares, members_are_allies=False)
+    """Return a country's likeliest posture and its share of runs. The order of the postures decides a tie."""
+    return find_likeliest_posture({name: shares.get(name, 0.0) for name in results.postures}, members_are_allies=False)
 
 
-def state_posture(results: StudyResults, before: Mapping[str, float], after: Mapping[str, float]) -> str:
-    """Name a country's likeliest posture, and the baseline's if that is another, given its share of runs in each."""
-    (old, _), (new, share) = find_usual_posture(results, before), find_usual_posture(results, after)
+def list_split_postures(results: StudyResults, shares: Mapping[str, float], alignment: float) -> str:
+    """List a country's postures with their shares of runs, if the likeliest alone would mislead. Otherwise empty.
+
+    It would if its side is not that of the mean alignment, or if many runs end on the other side.
+    """
+    usual, _ = find_usual_posture(results, shares)
+    sides = {name: results.posture_sides.get(name, 0) for name in (usual, *shares)}
+    opposed = sum(share for name, share in shares.items() if sides[name] * sides[usual] < 0)
+    if sides[usual] * round(alignment, 2) >= 0 and opposed < _MIN_SPLIT_SHARE:
+        return ""
+    held = [name for name in sorted(shares, key=lambda name: -shares[name]) if shares[name] > 0]
+    rivals = [name for name in held if sides[name] * sides[usual] <= 0]
+    named = [usual, *rivals[:1], *(name for name in rivals[1:] if shares[name] >= _MIN_NAMED_SHARE)]
+    return join_list([_name_share(results, name, shares[name]) for name in named])
+
+
+def _name_share(results: StudyResults, posture: str, share: float) -> str:
+    return Message("“{posture}” in {share}", posture=results.posture_label(posture), share=format_percent(share))
+
+
+def state_posture(results: StudyResults, shares: Sequence[Mapping[str, float]], alignments: Sequence[float]) -> str:
+    """Name a country's likeliest posture, and any other of the baseline, whose shares and alignment come first."""
+    old_split, split = (list_split_postures(results, *pair) for pair in zip(shares, alignments, strict=True))
+    if split:
+        return Message("Its runs split: {postures}.", postures=split)
+    (old, _), (new, share) = (find_usual_posture(results, one) for one in shares)
     words = {"posture": results.posture_label(new), "share": format_percent(share)}
-    if old == new:
-        if after.get(MEMBER) and any(map(results.manifest.has_hubless_pact, results.scenarios)):
-            return Message(_KEPT_POSTURES[""], **words)  # members may stay allies too, but are not counted
-        return Message(_KEPT_POSTURES.get(new, _KEPT_POSTURES[""]), **words)
+    if old == new or old_split:
+        is_complete = not shares[-1].get(MEMBER)  # otherwise some members may be allies too
+        return Message(_KEPT_POSTURES[new if is_complete and new in _KEPT_POSTURES else ""], **words)
     return Message(
         "Its likeliest posture is “{posture}” ({share} of runs), instead of “{old}”.",
         old=results.posture_label(old),
