@@ -146,6 +146,12 @@ def write_legend(results: StudyResults) -> list[str]:
     return [results.insert_power_names(scale), PERIODS_NOTE, MEANS_NOTE]
 
 
+def state_assumed_price(results: StudyResults) -> str:
+    """Say what the hub's gain assumes."""
+    hub = get_great_power_names(results)["hub"]
+    return Message("Assumed: security is worth what {hub} now pays for the last of its forces.", hub=hub)
+
+
 def label_willingness(year: int | str | None) -> str:
     """Label the share of runs in which a country accepts the first offer, with its year if that is known."""
     return f"Willing to sign in {year}, % of runs" if year else "Willing at first offer, % of runs"
