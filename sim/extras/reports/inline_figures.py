@@ -111,7 +111,7 @@ def _render_captioned_figure(results: StudyResults, name: str, figure: Figure, f
         attributes=attributes,
         svg=_render_figure_as_svg(figure, figure_id, f"{captions[TITLE_ID]}. {captions[SUBTITLE_ID]}", tooltips),
         source=captions[SOURCE_ID],
-        data=render_collapsible_section("Data table", render_html_table(table)),
+        data=render_collapsible_section("Data table", render_html_table(table, whole=True)),
     )
 
 

@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+import math
 from collections.abc import Callable, Iterable
+from dataclasses import replace
 from typing import Any
 
 from markdown_it import MarkdownIt
@@ -14,6 +16,12 @@ from sim.common.utils.text_table import TextTable
 
 AnchorLookup = Callable[[str], str | None]
 """Returns the HTML id of the parameter with a given name, or None if the page does not list it."""
+
+_PAGE_WIDTH = 130
+"""Characters in a table row that fit across a printed A4 page."""
+
+_WRAPPED_WIDTH = 18
+"""Characters to which a longer cell can be wrapped and still be read."""
 
 
 def render_markdown_as_html(parts: Iterable[Block], find_anchor: AnchorLookup, level: int = 3) -> Markup:
@@ -63,11 +71,34 @@ def render_html_link(url: str, text: str) -> Markup:
     return Markup('<a href="{}">{}</a>').format(url, text)
 
 
-def render_html_table(table: TextTable) -> Markup:
-    """Render a table that scrolls sideways if it is too wide. A table without rows renders as nothing."""
+def render_html_table(table: TextTable, *, whole: bool = False) -> Markup:
+    """Render a table that scrolls sideways on a narrow screen. A table without rows renders as nothing.
+
+    Columns that do not fit on a printed page continue in further tables, unless the table must stay `whole`.
+    """
     if not table.rows:
         return Markup()
-    return Markup('<div class="scroll" tabindex="0">{}</div>').format(Markup(table.to_html()))
+    box = Markup('<div class="scroll" tabindex="0">{}</div>')
+    return Markup().join(box.format(Markup(part.to_html())) for part in ([table] if whole else _split_columns(table)))
+
+
+def _split_columns(table: TextTable) -> list[TextTable]:
+    """Split a table into parts of similar width that fit on a page. Each repeats the first column."""
+    widths = []
+    for header, *cells in zip(table.headers, *table.rows, strict=True):
+        longest = max(map(len, [*header.split(), *cells]))
+        widths.append(min(longest, _WRAPPED_WIDTH) + 2)
+    count = math.ceil(sum(widths[1:]) / (_PAGE_WIDTH - widths[0]))
+    groups = [[0] for _ in range(max(count, 1))]
+    for index in range(1, len(widths)):
+        groups[count * sum(widths[1:index]) // sum(widths[1:])].append(index)
+
+    parts = []
+    for group in groups:
+        headers, *rows = ([row[index] for index in group] for row in (table.headers, *table.rows))
+        note = table.note if group is groups[-1] else ""
+        parts.append(replace(table, headers=headers, rows=rows, title="" if parts else table.title, note=note))
+    return parts
 
 
 def render_collapsible_section(summary: str, content: Markup) -> Markup:

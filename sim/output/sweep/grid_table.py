@@ -303,8 +303,10 @@ def _split_into_tables(
         cells = [[row.label, *(column.format(row, marks_zero=marks_zero) for column in part)] for row in rows]
         styles: list[RowStyle] = [""] * len(cells)
         if summary.countries:
-            cells.insert(0, [summary.alignment_heading, *[""] * len(part)])
-            styles.insert(0, "group")
+            for position, heading in ((len(summary.countries), "Other outcomes"), (0, summary.alignment_heading)):
+                if position < len(rows):
+                    cells.insert(position, [heading, *[""] * len(part)])
+                    styles.insert(position, "group")
         is_unclear = any(text.endswith(UNCLEAR_MARK) for row in cells for text in row[1:])
         notes = " ".join([note, *_explain_omissions(rows, part), UNCLEAR_NOTE if is_unclear else ""]).strip()
         yield TextTable([across.title, *headers], cells, title, notes, styles, is_numeric=True)

@@ -9,8 +9,18 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Literal
 
+import numpy as np
+
 from sim.common.schema.outcomes import ALL, Outcome
-from sim.common.schema.outcomes.builtin import CRISES, DEFENDERS_WIN, EXPECTED_WARS, HAZARD
+from sim.common.schema.outcomes.builtin import (
+    CRISES,
+    DEFENDERS_WIN,
+    EXPECTED_WARS,
+    HAZARD,
+    PACT_AT_END,
+    PACT_EVER,
+    PACT_IN_TEN_YEARS,
+)
 from sim.common.schema.outcomes.lists import OUTCOME_GROUPS, names_of
 from sim.common.utils.formatting import (
     IDENTICAL,
@@ -23,6 +33,7 @@ from sim.common.utils.formatting import (
     format_outcome_difference,
     format_outcome_value,
 )
+from sim.common.utils.statistics import wilson_interval
 from sim.common.utils.text_table import RowStyle, TextTable
 from sim.output.shared.figure_titles import format_study_period
 from sim.studies.analysis.results import Row, StudyResults
@@ -140,6 +151,19 @@ def is_formatted_number_zero(text: str) -> bool:
     return not text.strip(f"+{MINUS}0.")
 
 
+def find_chance_interval(results: StudyResults, outcome: str, scenario: str) -> dict[str, float]:
+    """Return `ci_low` and `ci_high` for an effect that is simply a pact's chance, because the baseline has no pact.
+
+    A page then gives the chance one interval. An unclear effect stays unclear, and any other effect gets no entries.
+    """
+    row = results.effect_rows(outcome, scenario).get(ALL)
+    is_chance = outcome in names_of((PACT_IN_TEN_YEARS, PACT_AT_END, PACT_EVER))
+    if not (is_chance and row and row["level_a"] == 0 < row["level_b"]):
+        return {}
+    low, high = wilson_interval(np.array(row["level_b"] * results.world_count), results.world_count)
+    return {"ci_low": float(low) if row["ci_low"] > 0 else 0.0, "ci_high": float(high)}
+
+
 def group_headline_differences(results: StudyResults, scenario: str) -> dict[str, list[OutcomeDifference]]:
     """Return a scenario's differences in the headline outcomes and the user's own outcomes, by group."""
     differences: dict[str, list[OutcomeDifference]] = {}
@@ -149,7 +173,8 @@ def group_headline_differences(results: StudyResults, scenario: str) -> dict[str
         differences[group] = []
         for name in names:
             if rows := results.effect_rows(name, scenario):
-                differences[group].append(OutcomeDifference(results.outcomes[name], rows[ALL]))
+                row = {**rows[ALL], **find_chance_interval(results, name, scenario)}
+                differences[group].append(OutcomeDifference(results.outcomes[name], row))
     return differences
 
 

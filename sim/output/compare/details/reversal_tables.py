@@ -15,7 +15,7 @@ from sim.output.compare.answer.assumptions import name_assumption
 from sim.output.compare.answer.reversal_phrases import Conclusion, find_effect_rows
 from sim.output.compare.answer.rows import rounds_to_zero
 from sim.output.compare.answer.shown_outcomes import show_stored_outcome
-from sim.output.compare.details.result_tables import OutcomeDifference
+from sim.output.compare.details.result_tables import OutcomeDifference, find_chance_interval
 from sim.studies.analysis.results import Row, StudyResults
 
 if TYPE_CHECKING:
@@ -85,7 +85,8 @@ def _state_conclusion(results: StudyResults, row: Row) -> str:
 def _format_row(results: StudyResults, row: Row) -> tuple[str, ...]:
     """Format an effect and its conclusion. One that is about zero gets no cells."""
     shown = show_stored_outcome(results, row["outcome"], row["scope"])
-    difference = OutcomeDifference(shown.outcome, row)
+    interval = find_chance_interval(results, row["outcome"], row["scenario"]) if row["basis"] == ALL_RUNS else {}
+    difference = OutcomeDifference(shown.outcome, {**row, **interval})
     outcome = replace(shown.outcome, decimals=shown.outcome.decimals + difference.extra_decimals)
     if _is_negligible(row, outcome):
         return ()
