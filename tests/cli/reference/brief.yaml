@@ -12,7 +12,7 @@ pactsim brief results/compare-*:
   text:
   - '# What if Asia were offered its own NATO?'
   - 'In # the United States offers Australia, Japan and the Philippines a pact in which an attack on one is an attack
-    on all (quorum: # of #).'
+    on all (# of # must sign).'
   - '**The pact forms by # in # of # runs.**'
   - 'The pact needs all # and the US. Willing at the first offer, in # (largest cost): Australia # of # (its government
     and public opinion), Japan # of # (Article # of its constitution), Philippines # of #, the US # of # (America

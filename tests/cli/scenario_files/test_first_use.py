@@ -69,7 +69,7 @@ def test_pact_needs_all_and_has_a_full_duty_by_default(run_cli: RunCli) -> None:
 @pytest.mark.parametrize("duty", ["full", "1", "100%"])
 def test_full_duty_is_described_and_simulated_as_one(run_cli: RunCli, duty: str) -> None:
     text = " ".join(run_cli("check", "asian_nato", "--set", f"pact.duty={duty}").out.split())
-    assert "a pact whose members owe each other a full duty to fight (quorum: 3 of 3)." in text
+    assert "a pact whose members owe each other a full duty to fight (3 of 3 must sign)." in text
     named, default = (
         sim.run("asian_nato", sets=["pact.in_force=true", *sets], replicates=2, until=2029).table("countries")
         for sets in ([f"pact.duty={duty}"], [])
