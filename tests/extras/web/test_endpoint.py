@@ -10,6 +10,7 @@ import pytest
 
 import sim
 from sim.common.utils import resumable
+from sim.evidence.loader import load_evidence
 from sim.extras.web import live_runs
 from sim.extras.web.endpoint import answer_explorer_request
 
@@ -97,3 +98,14 @@ def test_client_abandons_only_its_own_task(monkeypatch: pytest.MonkeyPatch) -> N
         assert tasks.advance(client, name, compute(name)) is None
     assert ended == ["old"]
     assert tasks.advance("second", "other", compute("restarted")) == "other"
+
+
+def test_country_outside_a_pact_in_force_is_compared_with_joining() -> None:
+    pact = {"type": "formal_pact", "start": 2027, "invited": ["AUS", "JPN"], "open_to": ["IDN"], "in_force": True}
+    answer = sim.answer({**REQUEST, "scenario": {"extends": "status_quo", **SHORT, "policies": [pact]}, "world": 1})
+    member = ["conquered", *load_evidence().postures].index("pact")
+    in_2028 = dict(zip(answer["countries"], answer["why_by_year"][1][2], strict=True))
+    held, alternative, *_ = in_2028["IDN"]
+    assert held != member
+    assert alternative == member
+    assert member not in in_2028["MYS"][:2]
