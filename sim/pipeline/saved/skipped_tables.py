@@ -57,9 +57,11 @@ def add_skipped_tables(study: StoredStudy, progress: StageCallback, names: Colle
         wanted += effects
 
     progress("reruns of the pact", 0, 1)
-    designs = _restore_designs(study, wanted)
-    tables = designs.reruns.tabulate_slow_tables(progress)
-    if DESIGN_EFFECTS in wanted:
+    overrides = _read_points(study)
+    reruns = _restore_reruns(study, wanted, overrides)
+    designs = PactDesigns(reruns, overrides) if study.has_table(DESIGNS) else None
+    tables = reruns.tabulate_slow_tables(progress)
+    if designs is not None and DESIGN_EFFECTS in wanted:
         tables[DESIGN_EFFECTS] = designs.tabulate_effects(study)
     try:
         _save_in_study(study.path, tables)
@@ -88,23 +90,29 @@ def _find_obstacle(study: StoredStudy) -> str:
     return ""
 
 
-def _restore_designs(study: StoredStudy, tables: Sequence[str]) -> PactDesigns:
+def _read_points(study: StoredStudy) -> dict[str, list[str]]:
+    """Return the overrides of each design of a sweep. Other studies have none."""
+    if study.manifest.kind != "sweep":
+        return {}
+    points = study.table(DESIGNS)
+    return dict(zip(points["design"], map(json.loads, points["overrides"]), strict=True))
+
+
+def _restore_reruns(study: StoredStudy, tables: Sequence[str], points: Mapping[str, Sequence[str]]) -> PactReruns:
     """Rebuild the scenarios of a study, or the points of a sweep, with the reruns that give some tables."""
     manifest = study.manifest
     evidence = load_evidence()
     ids = np.arange(min(manifest.replicates, MAX_PACT_WORLDS))  # a job has designs only if no run has failed
-    if manifest.kind == "sweep":
-        points = study.table(DESIGNS)
-        overrides = dict(zip(points["design"], map(json.loads, points["overrides"]), strict=True))
-        factory = build_factory_of_points(manifest.scenarios[manifest.names[0]], overrides, evidence, manifest.seed)
-        return PactDesigns(PactReruns(factory, ids, {}), overrides)
+    if points:
+        base = manifest.scenarios[manifest.names[0]]
+        return PactReruns(build_factory_of_points(base, points, evidence, manifest.seed), ids, {})
     scenarios = tuple(restore_scenario_from_manifest(manifest, name, evidence) for name in manifest.names)
     factory = make_rerun_factory(ModelFactory(evidence.for_scenarios(*scenarios), scenarios))
     if manifest.kind == "ranking":
-        return PactDesigns(PactReruns(factory, ids, {}))
+        return PactReruns(factory, ids, {})
     finished = np.setdiff1d(np.arange(manifest.replicates), study.table("failures")["replicate"])
     ids = finished[:MAX_PACT_WORLDS]
-    return PactDesigns(PactReruns(factory, ids, simulate_offers(factory, ids), tuple(tables)))
+    return PactReruns(factory, ids, simulate_offers(factory, ids), tuple(tables))
 
 
 def _save_in_study(folder: Path, tables: Mapping[str, TableData]) -> None:

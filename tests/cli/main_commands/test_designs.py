@@ -166,7 +166,7 @@ def test_a_tie_names_no_leader(tmp_path):
 
 
 def test_a_lead_within_the_noise_names_no_leader(six):
-    designs = stage.PactDesigns(None)
+    designs = stage.PactDesigns(stage.PactReruns(None, np.arange(40), {}))
     noise = np.random.default_rng(1).normal(size=40)
     samples = {"two": stage._Sample(None, noise - noise.mean() + 0.1), "veto": stage._Sample(None, np.zeros(40))}
     selected = get_table(six).measures["clashes"].selected
@@ -226,9 +226,8 @@ def test_other_policies_are_no_effect_of_the_pact(files, tmp_path):
     (taxed,) = write_designs(tmp_path, {"taxed": ("With tariffs", "quorum: 2")}, tariff)
     study = sim.compare("status_quo", files["two"], taxed, **SIZE)
     effects = sim.run(taxed, **SIZE).table("pact_effects").set_index(["outcome", "scope"])
-    assert study.designs().loc["taxed", "hub_gain"] == pytest.approx(
-        effects.loc[("hub_utility.mean", "all"), "difference"]
-    )
+    expected = 100 * effects.loc[("flashpoint_deterrence.mean", "all"), "difference"]
+    assert study.designs().loc["taxed", "clashes"] == pytest.approx(expected)
     assert any("With tariffs" in line and "50%" in line for line in get_table(study).simulated)
 
 

@@ -47,9 +47,7 @@ AS_OFFERED = "As offered"
 IF_ALL_JOIN = "If all join"
 NO_PACT = "No pact"
 LEAST_WILLING = "Least willing"
-PAGE_LEGEND = (
-    f"The first row has levels, and the effects are changes from it. {ZERO_MARK} is about zero. {UNCLEAR_NOTE}"
-)
+PAGE_LEGEND = f"Effects are changes from the levels of the first row. {ZERO_MARK} is about zero. {UNCLEAR_NOTE}"
 
 _IMPOSED = "imposed"
 _NOBODY = "no design"
