@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 import subprocess
 from collections.abc import Callable
 from pathlib import Path
@@ -22,6 +23,7 @@ STUDIES = {
     "country": ("compare", *OPTIONS, "--country", "Korea"),
     "us": ("compare", *OPTIONS, "--country", "US"),
     "designs": ("compare", *OPTIONS, "pact_unready"),
+    "swept designs": ("sweep", "pact_with_korea", "--vary", "pact.quorum=2,3,4"),
     "sweep": ("sweep", "asian_nato", "--vary", "tariff=0:50:10"),
     "game": ("compare", "status_quo", GAME),
 }
@@ -41,13 +43,14 @@ _BLANK_LABELS = "for (const label of document.querySelectorAll('.drawing text'))
 _HEADINGS = """
 () => [...document.querySelectorAll("h1, h2, h3, h4, summary, caption, figcaption > *, tr.group, strong:only-child")]
   .filter((heading) => heading.checkVisibility())
+  .filter((heading) => !heading.matches("p > strong") || !heading.nextSibling)
   .map((heading) => heading.textContent)
 """
 
 
 def squeeze(text: str) -> str:
-    """Keep the letters and digits of a text, which a PDF file spaces and capitalises in its own way."""
-    return "".join(filter(str.isalnum, text.casefold()))
+    """Keep the letters, digits and full stops of a text, which a PDF file spaces and capitalises in its own way."""
+    return re.sub(r"[^\w.]", "", text.casefold())
 
 
 @pytest.fixture

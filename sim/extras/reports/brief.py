@@ -182,8 +182,9 @@ def build_brief_from_study(study: StoredStudy) -> ComparisonBrief:
     """Build the brief of a stored study. Raises InputError if the study is not a comparison."""
     manifest = study.manifest
     if not has_brief(manifest):
-        message = f"is a study of kind '{manifest.kind}', but a brief needs a comparison; run pactsim compare first"
-        raise InputError.at(manifest.study, message)
+        problem = f"is a study of kind '{manifest.kind}', but a brief needs a comparison"
+        report = f"pactsim report {manifest.study.rpartition('-')[2]}"
+        raise InputError.at(manifest.study, f"{problem}; for a document on this study, run: {report}")
     return build_brief(StudyAnswer(analyse_stored_worlds(study)))
 
 
