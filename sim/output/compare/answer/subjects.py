@@ -27,6 +27,7 @@ from sim.studies.analysis.results import Row, StudyResults
 
 _MIN_SPLIT_SHARE = 0.25  # of runs, on the side opposite to the likeliest posture
 _MIN_NAMED_SHARE = 0.1
+_MIN_LEANING = 0.25  # of the mean alignment
 
 # A verb such as "falls" would read as a change over time, although the line in a figure may rise.
 _LEVELS = translatable(
@@ -119,15 +120,17 @@ def find_usual_posture(results: StudyResults, shares: Mapping[str, float]) -> tu
 def list_split_postures(results: StudyResults, shares: Mapping[str, float], alignment: float) -> str:
     """List a country's postures with their shares of runs, if the likeliest alone would mislead. Otherwise empty.
 
-    It would if its side is not that of the mean alignment, or if many runs end on the other side.
+    It would if its side is not that of the mean alignment, or if many runs end on the other side. For a neutral
+    posture, that is the side on which the mean alignment clearly is.
     """
     usual, _ = find_usual_posture(results, shares)
     sides = {name: results.posture_sides.get(name, 0) for name in (usual, *shares)}
-    opposed = sum(share for name, share in shares.items() if sides[name] * sides[usual] < 0)
+    other_side = -sides[usual] or alignment * (abs(alignment) >= _MIN_LEANING)
+    opposed = sum(share for name, share in shares.items() if sides[name] * other_side > 0)
     if sides[usual] * round(alignment, 2) >= 0 and opposed < _MIN_SPLIT_SHARE:
         return ""
     held = [name for name in sorted(shares, key=lambda name: -shares[name]) if shares[name] > 0]
-    rivals = [name for name in held if sides[name] * sides[usual] <= 0]
+    rivals = [name for name in held if name != usual and sides[name] * sides[usual] <= 0]
     named = [usual, *rivals[:1], *(name for name in rivals[1:] if shares[name] >= _MIN_NAMED_SHARE)]
     return join_list([_name_share(results, name, shares[name]) for name in named])
 
