@@ -169,7 +169,7 @@ class DesignTable:
         """Return the findings, the table and its notes for a Markdown page."""
         headline, *reversal = self.findings
         notes = " ".join([*self.notes, *self.caveats, PAGE_LEGEND])
-        return [Markdown(format_markdown_bold(headline)), *reversal, self.tabulate(), notes, *self.simulated]
+        return [Markdown(format_markdown_bold(headline)), *reversal, self.tabulate(), notes]
 
     def tabulate(self, *, for_terminal: bool = False) -> TextTable:
         """Return the table. Only the terminal has headings that span columns."""
