@@ -5,7 +5,7 @@ from __future__ import annotations
 import math
 
 from sim.common.storage.sheets import Sheet, SheetCell, SheetHeading, SheetNumber
-from sim.output.compare.answer.designs import AS_OFFERED, LEAST_WILLING, NO_PACT, Cell, DesignTable, Measure
+from sim.output.compare.answer.designs import AS_OFFERED, LEAST_WILLING, NO_PACT, DesignCell, DesignTable, Measure
 from sim.output.compare.answer.parts import UNCLEAR_MARK
 from sim.output.sheets.cells import INTERVAL_HEADINGS
 
@@ -38,7 +38,7 @@ def _build_sheet(table: DesignTable) -> Sheet:
     return Sheet("Designs", table.heading, list(columns), list(zip(*columns.values(), strict=True)))
 
 
-def _convert_cell(measure: Measure, cell: Cell | None) -> SheetCell:
+def _convert_cell(measure: Measure, cell: DesignCell | None) -> SheetCell:
     if cell is None or math.isnan(cell.value):
         return cell.text if cell else ""
     mark = UNCLEAR_MARK if cell.text.endswith(UNCLEAR_MARK) else ""

@@ -55,7 +55,7 @@ _HEADER_WIDTH = 10
 
 
 @dataclass(frozen=True)
-class Cell:
+class DesignCell:
     """A number of one design, in the unit of the screen, where a share is a percentage.
 
     Attributes:
@@ -101,7 +101,7 @@ class Measure:
     is_change: bool
     level: float
     level_text: str
-    cells: Mapping[str, Cell]
+    cells: Mapping[str, DesignCell]
     leader: Row | None
     runs: int
 
@@ -201,7 +201,7 @@ class DesignTable:
             record: dict[str, Any] = {"design": design.name, "title": design.title}
             record |= {"least_willing": design.least_willing, "willing": 100 * design.willing}
             for column, measure in self.measures.items():
-                cell = measure.cells.get(design.name, Cell(math.nan, math.nan, math.nan, ""))
+                cell = measure.cells.get(design.name, DesignCell(math.nan, math.nan, math.nan, ""))
                 record |= {str(column): cell.value, f"{column}.ci_low": cell.low, f"{column}.ci_high": cell.high}
             records.append(record)
         return records
@@ -342,19 +342,21 @@ def _build_measure(results: StudyResults, column: DesignColumn, rows: Sequence[R
     )
 
 
-def _build_cell(column: DesignColumn, selected: ScopedOutcome, row: Row, scale: int) -> Cell:
+def _build_cell(column: DesignColumn, selected: ScopedOutcome, row: Row, scale: int) -> DesignCell:
     level, runs = row["level_b"], row["worlds"]
     if column == DesignColumn.CHANCE:
         if row["is_imposed"] and not row["is_conditional"]:
-            return Cell(math.nan, math.nan, math.nan, _IMPOSED)
+            return DesignCell(math.nan, math.nan, math.nan, _IMPOSED)
         low, high = wilson_interval(np.array(level * runs), runs)
-        return Cell(scale * level, scale * float(low), scale * float(high), format_share(level, runs))
+        return DesignCell(scale * level, scale * float(low), scale * float(high), format_share(level, runs))
     if math.isnan(row["difference"]):
-        return Cell(scale * level, math.nan, math.nan, format_outcome_value(selected.outcome, level).removesuffix("%"))
+        return DesignCell(
+            scale * level, math.nan, math.nan, format_outcome_value(selected.outcome, level).removesuffix("%")
+        )
     change = build_change(selected.outcome, row)
     text = format_effect(selected.outcome, change)
     is_clear = change.is_clear and text != ZERO_MARK
-    return Cell(scale * change.difference, scale * change.low, scale * change.high, text, is_clear)
+    return DesignCell(scale * change.difference, scale * change.low, scale * change.high, text, is_clear)
 
 
 # --- Sentences ---

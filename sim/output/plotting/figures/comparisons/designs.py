@@ -8,13 +8,13 @@ from matplotlib.figure import Figure
 
 from sim.common.schema.tables import DesignColumn
 from sim.common.utils.formatting import ZERO_MARK
-from sim.output.compare.answer.designs import AS_OFFERED, Cell, DesignTable, Measure
+from sim.output.compare.answer.designs import AS_OFFERED, DesignCell, DesignTable, Measure
 from sim.output.compare.answer.parts import UNCLEAR_MARK
 from sim.output.compare.answer.study import StudyAnswer
 from sim.output.plotting.forms.chart import Chart
 from sim.output.plotting.forms.rows import Entry, RowPanel, draw_bar_table
 
-_MISSING = Cell(math.nan, math.nan, math.nan, "")
+_MISSING = DesignCell(math.nan, math.nan, math.nan, "")
 
 
 def plot_designs(answer: StudyAnswer) -> dict[str, Figure]:
