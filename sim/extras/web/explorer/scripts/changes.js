@@ -34,6 +34,9 @@ const IGNORED_KEYS = [
   "policies",
 ];
 
+/** Settings that the baseline takes from the scenario. */
+const COMMON_KEYS = ["seed", "draws"];
+
 /** Dispatches an "undo" event after a change has been removed from the state. The results are then out of date. */
 export const changeEvents = new EventTarget();
 
@@ -115,7 +118,7 @@ function compareSettings(start, current) {
         if (newSetting) setNestedValue(draft, newSetting.keys, undefined);
         if (oldSetting) setNestedValue(draft, oldSetting.keys, oldSetting.value);
       });
-    const kind = Object.hasOwn(assumed, path) ? "assumption" : "policy";
+    const kind = Object.hasOwn(assumed, path) || COMMON_KEYS.includes(path) ? "assumption" : "policy";
     const replacesRange = typeof after === "number" && typeof before === "object";
     return [{ id: path, kind, replacesRange, message: describeParameterChange(path, before, after), undo }];
   });
