@@ -10,9 +10,12 @@ from pathlib import Path
 
 import numpy as np
 import pytest
+from matplotlib.colors import to_hex
+from matplotlib.patches import Rectangle
 
 import sim
 from sim.output.compare.answer.study import StudyAnswer
+from sim.output.plotting.style import GAIN_COLOUR, SCENARIO_COLOURS
 from sim.output.shared.terminal_page import lay_out_page
 from sim.output.terminal import render_study_for_terminal
 from sim.pipeline.stages import designs as stage
@@ -130,6 +133,15 @@ def test_six_designs_fit_one_screen(six, run_cli):
     assert all(any(line.startswith(title) and "%" in line for line in lines) for title, _ in TERMS.values())
     assert len(lines) <= 32
     assert max(len(line) for line in lines if str(six.path) not in line) <= 80
+
+
+@pytest.mark.parametrize(("rank", "colour"), [("US", GAIN_COLOUR), ("alignment.Japan", SCENARIO_COLOURS[0])])
+def test_a_rise_has_the_colour_of_its_direction(files, rank, colour):
+    study = sim.compare("status_quo", files["two"], files["consult"], rank=rank, **SIZE)
+    assert study.designs()["offered.ci_low"].iloc[0] > 0
+    _, offered, *_ = study.figure("designs").axes
+    bar = next(shape for shape in offered.get_children() if isinstance(shape, Rectangle))
+    assert to_hex(bar.get_facecolor()) == colour
 
 
 def test_every_route_has_the_same_table(six, run_cli, tmp_path):

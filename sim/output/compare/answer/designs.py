@@ -12,7 +12,7 @@ import numpy as np
 
 from sim.common.schema.manifest import find_common_year_range
 from sim.common.schema.outcomes import FIRST_YEARS
-from sim.common.schema.outcomes.builtin import DEFENDERS_WIN, PACT_EVER
+from sim.common.schema.outcomes.builtin import DEFENDERS_WIN, HUB_UTILITY, PACT_EVER
 from sim.common.schema.outcomes.resolver import ScopedOutcome
 from sim.common.schema.tables import DESIGN_EFFECTS, DESIGNS, DesignColumn
 from sim.common.utils.formatting import (
@@ -312,16 +312,16 @@ def _build_measure(results: StudyResults, column: DesignColumn, rows: Sequence[R
     elif column == DesignColumn.CONQUEST:
         country = results.manifest.country(selected.scope)
         header, name, unit = f"{country}\nfalls, %", f"Conquest of {country}", "%"
-    elif column == DesignColumn.HUB_GAIN:
+    elif selected.key == HUB_UTILITY.name:
         hub = get_great_power_names(results)["hub"]
         header, name, period = f"{hub.removeprefix('the ')}\ngain", f"Gain to {hub}", f"to {year}"
-        selected = replace(selected, outcome=replace(outcome, decimals=2, better="higher"))
+        selected = replace(selected, outcome=replace(outcome, decimals=2))
 
     outcome = selected.outcome
     scale = 100 if outcome.display == "percent" else 1
     is_change = not math.isnan(rows[0]["difference"])
     levels = {format_outcome_value(outcome, row["level_a"]).removesuffix("%") for row in rows}
-    has_level = is_change and len(levels) == 1 and column != DesignColumn.HUB_GAIN  # a utility has no natural zero
+    has_level = is_change and len(levels) == 1 and selected.key != HUB_UTILITY.name  # it has no natural zero
     cells = {row["design"]: _build_cell(column, selected, row, scale) for row in rows}
     leader = next((row for row in rows if row["leads"]), None)
     if leader and cells[leader["design"]].text == cells[leader["rival"]].text:  # too close to show
@@ -423,9 +423,10 @@ def _list_notes(results: StudyResults, measures: Mapping[DesignColumn, Measure],
     notes = [f"{AS_OFFERED}: against {title}, over all runs."]
     if DesignColumn.CLASHES in measures:
         notes.append(f"{IF_ALL_JOIN}: against the same scenario without its pact.")
-        notes.append(f"{measures[DesignColumn.HUB_GAIN].header.replace('\n', ' ')}: % of GDP a year.")
     else:
         notes.append(f"{IF_ALL_JOIN}: see --details.")
+    if gain := next((one for one in measures.values() if one.selected.key == HUB_UTILITY.name), None):
+        notes.append(f"{gain.header.replace('\n', ' ')}: % of GDP a year.")
     if (runs := min(measure.runs for measure in measures.values())) < chance.runs:
         notes.append(f"Changes that need reruns are from {runs:,} of the runs.")
     if conditional := [f"“{row['title']}”" for row in rows if row["is_conditional"]]:

@@ -47,8 +47,9 @@ def _build_panel(table: DesignTable, measure: Measure) -> RowPanel:
     if measure.level_text:
         start = f"from {measure.level_text}{'%' * (measure.selected.outcome.display == 'percent')}"
     unit = ", ".join(filter(None, [measure.unit, start]))
-    better = measure.selected.outcome.better if measure.is_change else ""
+    better = measure.selected.outcome.better
+    has_direction = measure.is_change and better != "neither"
     title, group = measure.label, measure.group
     if group != AS_OFFERED:
         title, group = measure.name, f"{group}, against no pact, {table.years}"
-    return RowPanel(title, unit, entries, "bar", group=group, better=better or "")
+    return RowPanel(title, unit, entries, "bar", group=group, better=better if has_direction else "")
