@@ -10,6 +10,8 @@ from contextlib import contextmanager
 from dataclasses import dataclass, field
 from importlib.util import find_spec
 from pathlib import Path
+lazy from difflib import get_close_matches
+lazy from shutil import which
 
 EXIT_OK = 0
 EXIT_FAILED = 1
@@ -191,8 +193,6 @@ def suggest_similar_name(name: str, names: Iterable[str]) -> str | None:
     A name made of the same words is preferred (`hub_trust` for `trust_in_us`), then one that differs by a slip
     of the pen or in its ending. A looser resemblance, as between `agents` and `events`, gives no suggestion.
     """
-    from difflib import get_close_matches
-
     by_spelling = {valid.casefold(): valid for valid in sorted(names, reverse=True)}
     by_words = {_normalise_words(valid): valid for valid in by_spelling.values()}
     words = _normalise_words(name)
@@ -281,8 +281,6 @@ def require_optional_package(command: str, module: str, packages: str) -> None:
 
 def _find_pip_command() -> str:
     """Return the pip command for the running interpreter, which may differ from the `pip` on the search path."""
-    from shutil import which
-
     pip = which("pip")
     if pip and Path(pip).parent == Path(sys.executable).parent:
         return "pip"

@@ -3,15 +3,14 @@
 from __future__ import annotations
 
 from pathlib import Path
-from typing import TYPE_CHECKING
+
+lazy import pandas as pd
 
 from sim.api.options import CountryTableSource, ScenarioChanges, collect_overrides, to_optional_path
 from sim.common.utils.keywords import check_keywords
 from sim.evidence.loader import load_evidence
 from sim.scenario.loader import ScenarioSource, load_scenario
-
-if TYPE_CHECKING:
-    import pandas as pd
+lazy from sim.scenario.country_table.writer import build_country_table
 
 
 @check_keywords
@@ -46,10 +45,6 @@ def countries(
         >>> sim.load_scenario("asian_nato", countries=table).countries  # with the stored name of trust_in_us
         {'JPN': {'hub_trust': 0.3}}
     """
-    import pandas as pd
-
-    from sim.scenario.country_table.writer import build_country_table
-
     loaded = load_scenario(scenario, collect_overrides(sets, countries), load_evidence(to_optional_path(evidence)))
     columns = build_country_table(loaded, loaded.include)
     table = pd.DataFrame({column.name: column.cells for column in columns}).set_index("country")

@@ -7,9 +7,14 @@ from html import escape
 from io import BytesIO, StringIO
 from typing import TYPE_CHECKING
 
+lazy from rich.console import Console
+
+lazy from sim.output.compare.answer.blocks import list_summary_blocks
+lazy from sim.output.explain.effect_parts import EffectPage
+
 if TYPE_CHECKING:
     from matplotlib.figure import Figure
-    from rich.console import Console, RenderableType
+    from rich.console import RenderableType
 
     from sim.common.utils.page import Block
     from sim.output.compare.answer.study import StudyAnswer
@@ -32,8 +37,6 @@ def render_rich_as_html(view: RenderableType) -> str:
 
 def render_summary_as_html(answer: StudyAnswer, scenario: str) -> str:
     """Render a scenario's summary as a heading, paragraphs and a table."""
-    from sim.output.compare.answer.blocks import list_summary_blocks
-
     summary = answer.summarise(scenario)
     changes = answer.context_after_sentences.list_opening(names_what_if=True)
     return _render_blocks_as_html(summary.heading, list_summary_blocks(summary, changes))
@@ -41,8 +44,6 @@ def render_summary_as_html(answer: StudyAnswer, scenario: str) -> str:
 
 def render_split_as_html(answer: StudyAnswer) -> str:
     """Render why a comparison came out as it did: the finding, paragraphs and tables."""
-    from sim.output.explain.effect_parts import EffectPage
-
     page = EffectPage(answer.results)
     return _render_blocks_as_html(f"{page.state_finding()}.", page.build_blocks(answer.context.list_changes()))
 
@@ -71,8 +72,6 @@ def make_figure_show_in_notebook(figure: Figure) -> Figure:
 
 def _print_to_recording_console(view: RenderableType) -> Console:
     """Print a view to an in-memory console and return the console."""
-    from rich.console import Console
-
     # In a notebook, Rich would otherwise display the view as well as record it.
     console = Console(
         record=True, file=StringIO(), width=TEXT_WIDTH, markup=False, highlight=False, emoji=False, force_jupyter=False

@@ -4,13 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 from importlib.util import find_spec
-from typing import TYPE_CHECKING
+
+lazy from rich.console import Console
 
 from sim.errors import log_warning
 from sim.pipeline.reporter import ProgressReporter
-
-if TYPE_CHECKING:
-    from sim.common.utils.progress import ProgressBar
+lazy from sim.common.utils.progress import ProgressBar
 
 _PROGRESS_DELAY_SECONDS = 2.0
 """How long work must take before a progress bar appears that the caller did not request."""
@@ -25,10 +24,6 @@ class LoggingProgressReporter(ProgressReporter):
 
     def progress_bar(self, total: int, description: str) -> ProgressBar:
         """Return a progress bar."""
-        from rich.console import Console
-
-        from sim.common.utils.progress import ProgressBar
-
         console = Console(stderr=True)
         is_interactive = console.is_terminal or console.is_jupyter
         silent = self._progress is False or (self._progress is None and not is_interactive)

@@ -6,6 +6,8 @@ import math
 import re
 from typing import TYPE_CHECKING
 
+lazy import pandas as pd
+
 from sim.api.lookup import resolve_outcome_argument
 from sim.common.schema.outcomes import ALL
 from sim.common.schema.parameter_names import to_display_path
@@ -16,8 +18,6 @@ from sim.studies.analysis.caveats import list_study_caveats
 from sim.studies.sweeps.overview import OVERVIEW_TABLES
 
 if TYPE_CHECKING:
-    import pandas as pd
-
     from sim.common.schema.outcomes.resolver import ScopedOutcome
     from sim.common.storage.studies import StoredStudy
     from sim.studies.analysis.results import StudyResults
@@ -27,8 +27,6 @@ _STATISTICS = ("mean", "ci_low", "ci_high", "low", "high")
 
 def build_point_frame(store: StoredStudy, results: StudyResults, outcome_name: str | None) -> pd.DataFrame:
     """Return a row for each scenario and point, with all outcomes' means or with the statistics of one outcome."""
-    import pandas as pd
-
     if outcome_name is None:
         summary = store.table("summary").astype({"scenario": str, "outcome": str, "scope": str})
         measured = set(zip(summary["outcome"], summary["scope"], strict=True))

@@ -10,6 +10,8 @@ from sim.common.parsing.files import display_path
 from sim.common.utils.quoting import format_shell_command
 from sim.errors import InputError
 from sim.pipeline.outcome_selection import COUNTRY_OPTION, OutcomeSelection
+lazy from sim.evidence.loader import load_evidence
+lazy from sim.scenario.names.country_resolvers import build_evidence_resolver
 
 
 def read_selection(
@@ -33,8 +35,6 @@ def reject_country_as_table(table: Path | None, evidence_folder: Path | None) ->
     """Raise `InputError` if the value of `--countries` is no file, but names countries."""
     if table is None or os.path.isfile(table):  # noqa: PTH113
         return
-    from sim.evidence.loader import load_evidence
-    from sim.scenario.names.country_resolvers import build_evidence_resolver
 
     resolver = build_evidence_resolver(load_evidence(evidence_folder))
     if any(map(resolver.find_members, resolver.split_list(display_path(table)))):

@@ -6,6 +6,8 @@ import os
 from collections.abc import Iterable, Iterator
 from pathlib import Path
 
+lazy from sim.evidence.paths import find_repository_root, get_package_data_dir
+
 COMPLETION_VARIABLE = "_PACTSIM_COMPLETE"
 """Environment variable that the shell sets when it requests completions."""
 
@@ -43,8 +45,6 @@ def _filter_by_prefix(prefix: str, names: Iterable[str]) -> list[str]:
 
 def _iter_yaml_stems(subfolder: Path) -> Iterator[str]:
     """Yield the stems of the YAML files in a subfolder of the current folder, the checkout and the package."""
-    from sim.evidence.paths import find_repository_root, get_package_data_dir
-
     folders = [Path.cwd() / subfolder, get_package_data_dir(str(subfolder))]
     checkout = find_repository_root()
     if checkout is not None:

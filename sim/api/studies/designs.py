@@ -2,14 +2,11 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+lazy import pandas as pd
 
 from sim.api.studies.base import Study
 from sim.common.schema.tables import DESIGN_EFFECTS
 from sim.errors import InputError
-
-if TYPE_CHECKING:
-    import pandas as pd
 
 
 class StudyOfDesigns(Study):
@@ -32,8 +29,6 @@ class StudyOfDesigns(Study):
             >>> sweep.designs()["title"].to_list()
             ['Quorum: 2 of 3', 'Quorum: 3 of 3']
         """
-        import pandas as pd
-
         self._add_skipped_tables([DESIGN_EFFECTS])
         table = self._answer.designs
         if table is None:

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+lazy import pandas as pd
+
 from sim.api.display import (
     render_rich_as_html,
     render_split_as_html,
@@ -14,10 +16,17 @@ from sim.common.parsing.files import match_scenario_name
 from sim.common.utils.keywords import check_method_keywords
 from sim.errors import InputError
 from sim.scenario.names.country_resolvers import build_study_resolver
+lazy from sim.output.explain.choices import (
+    compute_mean_posture_probabilities,
+    compute_mean_utility_terms,
+    describe_posture_choice,
+    list_explained_choices,
+    select_rows_of_explained_choice,
+)
+lazy from sim.output.explain.drift import label_drift_cause, read_drift_causes
+lazy from sim.output.explain.effect_parts import EffectPage
 
 if TYPE_CHECKING:
-    import pandas as pd
-
     from sim.output.explain.choices import ChoiceKey
 
 
@@ -53,9 +62,6 @@ class Explanation(Study):
             >>> sim.explain("status_quo", "JPN", 2030, replicates=5).answer()[0].startswith("Japan: US ally in ")
             True
         """
-        from sim.output.explain.choices import describe_posture_choice
-        from sim.output.explain.effect_parts import EffectPage
-
         finding = []
         if "effect_parts" in self.tables and scenario is None and country is None:
             finding = [f"{EffectPage(self.material).state_finding()}."]
@@ -82,8 +88,6 @@ class Explanation(Study):
             >>> terms.loc["yielding"].idxmin()
             'accommodate'
         """
-        from sim.output.explain.choices import compute_mean_utility_terms
-
         choice = self._find_choice(scenario, country)
         scenario_name, _, _ = choice
         frame = compute_mean_utility_terms(self.material, choice)
@@ -104,10 +108,6 @@ class Explanation(Study):
             >>> round(float(sim.explain("asian_nato", "JPN", 2030, replicates=5).chances().sum()), 6)
             1.0
         """
-        import pandas as pd
-
-        from sim.output.explain.choices import compute_mean_posture_probabilities
-
         probabilities = compute_mean_posture_probabilities(self.material, self._find_choice(scenario, country))
         return pd.Series(probabilities, name="probability")
 
@@ -129,8 +129,6 @@ class Explanation(Study):
             >>> sim.explain("asian_nato", "JPN", 2030, replicates=5).flips().loc["limit", "sets"]
             '--set JPN.duty_ceiling=0'
         """
-        from sim.output.explain.choices import select_rows_of_explained_choice
-
         frame = select_rows_of_explained_choice(self.material, "flips", self._find_choice(scenario, country))
         return frame.set_index("knob").drop(columns=["scenario", "country", "year"])
 
@@ -155,10 +153,6 @@ class Explanation(Study):
             >>> sim.explain("us_retreat", "JPN", 2030, replicates=5).drift().loc["trust", "meaning"]
             'trust in the US'
         """
-        import pandas as pd
-
-        from sim.output.explain.drift import label_drift_cause, read_drift_causes
-
         rows = read_drift_causes(self.material, self._find_choice(scenario, country))
         if not rows:
             raise InputError.at("drift", "the study did not record the drift; explain it again")
@@ -168,8 +162,6 @@ class Explanation(Study):
 
     def _find_choice(self, scenario: str | None, country: str | None) -> ChoiceKey:
         """Return the scenario, country and year of an explained choice, defaulting to the first of each."""
-        from sim.output.explain.choices import list_explained_choices
-
         scenario = self.scenarios[0] if scenario is None else match_scenario_name(scenario, self.scenarios)
         if scenario not in self.scenarios:
             raise make_unknown_name_error("scenario", scenario, self.scenarios)

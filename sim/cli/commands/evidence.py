@@ -19,6 +19,17 @@ from sim.common.utils.text_table import TextTable
 from sim.errors import EXIT_OK, InputError
 from sim.evidence.provenance import PROVENANCE_LEGEND, count_provenances, format_provenance_counts
 from sim.pipeline.options import JsonOption, SeedsOption
+lazy from sim.cli.evidence_checks import validate_evidence_folder
+lazy from sim.common.storage.data_notice import write_data_notice
+lazy from sim.common.storage.output_files import describe_os_error
+lazy from sim.common.storage.staging import list_files, temporary_folder
+lazy from sim.common.utils.retry import rename_folder
+lazy from sim.evidence.citations import iter_parameters, list_country_and_power_evidence
+lazy from sim.evidence.history_loader import validate_history_files
+lazy from sim.evidence.loader import load_evidence
+lazy from sim.evidence.paths import find_evidence_folder
+lazy from sim.evidence.posture_levels import varies_between_runs
+lazy from sim.output.inputs.evidence_lookup import list_evidence_entries, list_evidence_entry_names, look_up_evidence
 
 if TYPE_CHECKING:
     from sim.evidence.loader import Evidence
@@ -78,9 +89,6 @@ def show_input_evidence(
     pass it to any command with --evidence. The baseline is then recalibrated to the
     new value, so the results differ from those of --set.
     """
-    from sim.evidence.loader import load_evidence
-    from sim.output.inputs.evidence_lookup import list_evidence_entries, list_evidence_entry_names, look_up_evidence
-
     _check_option_conflicts(name, check, copy, edition)
     console = stdout_console()
     if copy is not None or check:
@@ -139,12 +147,6 @@ def _print_json_or_text(data: Mapping[str, Any], blocks: list[Block], *, as_json
 
 def _copy_evidence_folder(seeds: Path | None, target: Path) -> tuple[dict[str, Any], str]:
     """Copy the evidence folder, and return the JSON output and a confirmation."""
-    from sim.common.storage.data_notice import write_data_notice
-    from sim.common.storage.output_files import describe_os_error
-    from sim.common.storage.staging import list_files, temporary_folder
-    from sim.common.utils.retry import rename_folder
-    from sim.evidence.paths import find_evidence_folder
-
     source = find_evidence_folder(seeds)
     if target.exists():
         raise InputError.at(target, "already exists; choose a new folder")
@@ -166,12 +168,6 @@ def _copy_evidence_folder(seeds: Path | None, target: Path) -> tuple[dict[str, A
 
 def _validate_evidence_editions(seeds: Path | None) -> tuple[dict[str, Any], str]:
     """Validate all editions, and return the JSON output and a confirmation. Raise `InputError` with every problem."""
-    from sim.cli.evidence_checks import validate_evidence_folder
-    from sim.evidence.citations import iter_parameters
-    from sim.evidence.history_loader import validate_history_files
-    from sim.evidence.loader import load_evidence
-    from sim.evidence.paths import find_evidence_folder
-
     root = find_evidence_folder(seeds)
     problems = [*validate_evidence_folder(root), *validate_history_files(root)]
     if problems:
@@ -202,10 +198,6 @@ def _validate_evidence_editions(seeds: Path | None) -> tuple[dict[str, Any], str
 
 def _build_evidence_overview(evidence: Evidence) -> tuple[dict[str, Any], list[Block]]:
     """Summarise the size and provenance of the evidence and list its names, as JSON data and as text."""
-    from sim.evidence.citations import iter_parameters, list_country_and_power_evidence
-    from sim.evidence.posture_levels import varies_between_runs
-    from sim.output.inputs.evidence_lookup import list_evidence_entry_names
-
     names_by_category = list_evidence_entry_names(evidence)
     parameters = list(iter_parameters(evidence))
     provenance_counts = count_provenances(parameter.provenance for parameter in parameters)

@@ -21,6 +21,15 @@ from sim.pipeline.options import (
     ResultsOption,
     StudyArgument,
 )
+lazy from sim.common.storage.export import has_main_tables, is_single_file
+lazy from sim.common.storage.studies import is_unfinished_sweep, open_study
+lazy from sim.evidence.loader import load_evidence
+lazy from sim.pipeline.saved.export import can_export_tables, choose_export_format, export_tables
+lazy from sim.pipeline.saved.latest import find_named_study
+lazy from sim.pipeline.saved.skipped_tables import add_skipped_tables
+lazy from sim.policy.plugins import load_plugins
+lazy from sim.studies.analysis.tables.tidy import TIDY_TABLE, add_tidy_table
+lazy from sim.studies.sweeps.job import open_partial_sweep
 
 if TYPE_CHECKING:
     from sim.common.storage.export import ExportFormat
@@ -97,13 +106,6 @@ def export_study_tables(
     For an interrupted sweep, the finished runs are exported. The same study always
     produces identical files.
     """
-    from sim.common.storage.export import has_main_tables, is_single_file
-    from sim.pipeline.saved.export import can_export_tables, choose_export_format, export_tables
-    from sim.pipeline.saved.latest import find_named_study
-    from sim.pipeline.saved.skipped_tables import add_skipped_tables
-    from sim.policy.plugins import load_plugins
-    from sim.studies.analysis.tables.tidy import TIDY_TABLE, add_tidy_table
-
     table_names = tables or []
     results_dir = results or DEFAULT_RESULTS_DIR
     stored_study = _open_possibly_unfinished_study(
@@ -146,13 +148,8 @@ def _describe_first_tables(table_names: Collection[str]) -> list[str]:
 
 def _open_possibly_unfinished_study(folder: Path) -> StoredStudy:
     """Open a finished study, or the finished part of an interrupted sweep."""
-    from sim.common.storage.studies import is_unfinished_sweep, open_study
-
     if not is_unfinished_sweep(folder):
         return open_study(folder)
-
-    from sim.evidence.loader import load_evidence
-    from sim.studies.sweeps.job import open_partial_sweep
 
     study = open_partial_sweep(folder, load_evidence())
     print_warnings([f"{display_path(folder)} is unfinished; only its finished runs are exported"])

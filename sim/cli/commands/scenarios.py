@@ -15,6 +15,8 @@ from sim.common.utils.text_table import RowStyle, TextTable
 from sim.errors import EXIT_OK, InputError, suggest_similar_name
 from sim.output.shared.terminal_layout import MIN_TWO_COLUMN_WIDTH
 from sim.pipeline.options import JsonOption
+lazy from sim.common.parsing.files import display_path
+lazy from sim.scenario.files.catalogue import group_scenarios_by_heading, list_scenarios, list_sweeps
 
 if TYPE_CHECKING:
     from rich.console import Console
@@ -49,9 +51,6 @@ def list_scenarios_and_sweeps(
     Names are looked up in ./scenarios first, and then among the built-in
     scenarios. To use a file from anywhere else, give its path.
     """
-    from sim.common.parsing.files import display_path
-    from sim.scenario.files.catalogue import list_scenarios, list_sweeps
-
     scenarios: Sequence[ScenarioCatalogueEntry] = list_scenarios()
     sweeps: Sequence[ScenarioCatalogueEntry] = list_sweeps()
     if word is not None:
@@ -101,8 +100,6 @@ def _print_overview(
     console: Console, scenarios: Sequence[ScenarioCatalogueEntry], sweeps: Sequence[ScenarioCatalogueEntry]
 ) -> None:
     """Describe the main scenarios, and list the others by name."""
-    from sim.scenario.files.catalogue import group_scenarios_by_heading
-
     by_name = {entry.name: entry for entry in scenarios}
     main_scenarios = [by_name.pop(name) for name in MAIN_SCENARIOS if name in by_name]
     others = list(by_name.values())
@@ -130,9 +127,6 @@ def _print_hanging(console: Console, label: str, text: str, indent: int) -> None
 
 def _print_descriptions(console: Console, heading: str, entries: Sequence[ScenarioCatalogueEntry]) -> None:
     """Print a table of names and summaries for each folder."""
-    from sim.common.parsing.files import display_path
-    from sim.scenario.files.catalogue import group_scenarios_by_heading
-
     for folder in sorted({entry.path.parent for entry in entries}, key=display_path):
         folder_entries = [entry for entry in entries if entry.path.parent == folder]
         rows: list[tuple[str, str]] = []

@@ -4,18 +4,31 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 from pathlib import Path
-from typing import TYPE_CHECKING, Annotated
+from typing import Annotated
 
 import typer
 
-from sim.cli.terminal import print_json, print_study_page, print_unwrapped_lines, print_warnings
+from sim.cli.terminal import TerminalProgressBar, print_json, print_study_page, print_unwrapped_lines, print_warnings
 from sim.common.parsing.files import display_path
 from sim.errors import EXIT_OK, InputError
 from sim.output.plotting.options import DEFAULT_FORMATS, FORMATS, FigureOptions
 from sim.pipeline.options import DEFAULT_RESULTS_DIR, DEFAULT_STUDY, ResultsOption, StudyArgument, make_cli_value_option
-
-if TYPE_CHECKING:
-    from sim.output.story.story_page import RunStory
+lazy from sim.cli.footer import format_story_footer
+lazy from sim.common.storage.layout import is_study_folder
+lazy from sim.common.storage.output_files import check_output_folder, read_file_extension
+lazy from sim.common.storage.staging import stage_output_files
+lazy from sim.common.storage.studies import find_study_folder, list_latest_study_folders, open_study
+lazy from sim.common.utils.quoting import format_shell_command
+lazy from sim.output.plotting.figures.explanations.story import draw_story
+lazy from sim.output.plotting.files import save_study_figure
+lazy from sim.output.plotting.style import use_figure_style
+lazy from sim.output.story.story_page import RunStory
+lazy from sim.output.terminal import render_story
+lazy from sim.pipeline.question import QuestionSession, find_registered_question
+lazy from sim.pipeline.reporter import ProgressReporter
+lazy from sim.pipeline.stages.execute import run_question_and_save
+lazy from sim.scenario.files.search import find_scenario_files, resolve_built_in_name, suggest_scenario
+lazy from sim.studies.analysis.runs.selection import KINDS_WITH_STORIES, select_run
 
 EXAMPLES = {
     "story": ("pactsim story", "pactsim story latest --run 7", 'pactsim story latest --where "pact_in_force.end > 0"')
@@ -55,13 +68,6 @@ def tell_story_of_run(
     --where takes comparisons of outcomes, joined by "and", such as "wars > 0" or
     "alignment.Japan < 0.5 and CHANGE(crises) > 0". Write a share as 0.004 or 0.4%.
     """
-    from sim.cli.footer import format_story_footer
-    from sim.common.storage.output_files import read_file_extension
-    from sim.common.storage.studies import open_study
-    from sim.output.story.story_page import RunStory
-    from sim.output.terminal import render_story
-    from sim.studies.analysis.runs.selection import select_run
-
     extension = read_file_extension(output, FORMATS)
     stored = open_study(_find_or_create_study(study, results or DEFAULT_RESULTS_DIR, as_json=json))
     selected = select_run(stored, run, where, scenario)
@@ -81,12 +87,6 @@ def tell_story_of_run(
 
 def _find_or_create_study(study: str, results_dir: Path, *, as_json: bool) -> Path:
     """Return the folder of the study. For `latest`, a comparison is created if there is no run or comparison."""
-    from sim.common.storage.layout import is_study_folder
-    from sim.common.storage.studies import find_study_folder, list_latest_study_folders
-    from sim.common.utils.quoting import format_shell_command
-    from sim.scenario.files.search import find_scenario_files, resolve_built_in_name, suggest_scenario
-    from sim.studies.analysis.runs.selection import KINDS_WITH_STORIES
-
     is_study_missing = not list_latest_study_folders(results_dir, KINDS_WITH_STORIES)
     if study == DEFAULT_STUDY and is_study_missing and not is_study_folder(Path(study)):
         return _compare_default_scenarios(results_dir.absolute(), as_json=as_json)
@@ -108,12 +108,6 @@ def _find_or_create_study(study: str, results_dir: Path, *, as_json: bool) -> Pa
 
 
 def _compare_default_scenarios(results_dir: Path, *, as_json: bool) -> Path:
-    from sim.cli.terminal import TerminalProgressBar
-    from sim.common.storage.output_files import check_output_folder
-    from sim.pipeline.question import QuestionSession, find_registered_question
-    from sim.pipeline.reporter import ProgressReporter
-    from sim.pipeline.stages.execute import run_question_and_save
-
     class Reporter(ProgressReporter):
         def progress_bar(self, total: int, description: str) -> TerminalProgressBar:
             return TerminalProgressBar(total, description, silent=as_json)
@@ -137,12 +131,6 @@ def _compare_default_scenarios(results_dir: Path, *, as_json: bool) -> Path:
 
 def _save_figure(story: RunStory, target: Path, extension: str) -> Path:
     """Save the figure in a file with an extension, or in a folder, where only a typical run's is called `story`."""
-    from sim.common.storage.output_files import check_output_folder
-    from sim.common.storage.staging import stage_output_files
-    from sim.output.plotting.figures.explanations.story import draw_story
-    from sim.output.plotting.files import save_study_figure
-    from sim.output.plotting.style import use_figure_style
-
     manifest, run = story.manifest, story.run
     stem = "story"
     if run.history.scenario != manifest.names[-1]:

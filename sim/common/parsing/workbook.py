@@ -5,6 +5,8 @@ from __future__ import annotations
 import io
 from typing import TYPE_CHECKING, NamedTuple
 
+lazy from python_calamine import CalamineError, MergedCellsNotSupported, SheetTypeEnum, SheetVisibleEnum, load_workbook
+
 from sim.common.parsing.table_layout import DOCUMENTATION_NAME
 from sim.common.parsing.workbook_formats import FORMAT_ERRORS, CellRange, ImportedSheetFormatting, read_cell_formats
 
@@ -33,8 +35,6 @@ def read_table_sheet_from_workbook(content: bytes) -> ParsedWorkbookSheet:
     Raises:
         WorkbookError: The file is damaged, or several sheets hold a table.
     """
-    from python_calamine import CalamineError, load_workbook
-
     try:
         book = load_workbook(io.BytesIO(content))
         name, values, notes = _choose_sheet(book)
@@ -55,8 +55,6 @@ def read_table_sheet_from_workbook(content: bytes) -> ParsedWorkbookSheet:
 
 def _choose_sheet(book: CalamineWorkbook) -> tuple[str, list[list[object]], list[str]]:
     """Return the name and values of the sheet to read, and a note if hidden sheets were skipped."""
-    from python_calamine import SheetTypeEnum, SheetVisibleEnum
-
     visible: dict[str, list[list[object]]] = {}
     hidden: dict[str, list[list[object]]] = {}
     for sheet in book.sheets_metadata:
@@ -82,8 +80,6 @@ def _choose_sheet(book: CalamineWorkbook) -> tuple[str, list[list[object]], list
 
 def _read_merged_cells(book: CalamineWorkbook, sheet_name: str) -> list[CellRange]:
     """Return the merged ranges of a sheet. Those of an .ods file come from `read_cell_formats` instead."""
-    from python_calamine import MergedCellsNotSupported
-
     try:
         return book.get_sheet_by_name(sheet_name, load_merged_cells=True).merged_cell_ranges
     except MergedCellsNotSupported:

@@ -18,6 +18,8 @@ from itertools import islice, product
 from xml.etree import ElementTree
 from xml.etree.ElementTree import Element
 
+lazy import xlrd
+
 Cell = tuple[int, int]
 """Row and column, counted from 0."""
 CellRange = tuple[Cell, Cell]
@@ -215,8 +217,6 @@ def _lacks_ods_result(cell: Element) -> bool:
 
 # --- .xls -------------------------------------------------------------------------------------------------------------
 def _read_xls_cell_formats(content: bytes, sheet_name: str) -> ImportedSheetFormatting | None:
-    import xlrd
-
     try:
         book = xlrd.open_workbook(file_contents=content, formatting_info=True, logfile=io.StringIO())
         sheet = book.sheet_by_name(sheet_name)

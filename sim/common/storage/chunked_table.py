@@ -4,10 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass
-from typing import TYPE_CHECKING
 
-if TYPE_CHECKING:
-    import pyarrow as pa
+lazy import pyarrow as pa
 
 ROWS_PER_CHUNK = 60_000
 """Rows in a row group of a Parquet file. A chunk of this size is written without being copied."""
@@ -25,6 +23,4 @@ class ChunkedTable:
 
     def to_table(self) -> pa.Table:
         """Build the whole table."""
-        import pyarrow as pa
-
         return pa.concat_tables(self.iter_chunks())

@@ -10,6 +10,9 @@ from datetime import datetime
 from pathlib import Path
 from typing import Any
 
+lazy from xlsxwriter import Workbook
+lazy from xlsxwriter.exceptions import FileCreateError
+
 from sim.common.storage.codebook import CODEBOOK_COLUMNS, CodebookEntry
 from sim.common.storage.table_reader import StudyTableExportReader
 
@@ -41,9 +44,6 @@ def write_excel_workbook(
 @contextmanager
 def open_workbook(path: Path, created: datetime) -> Iterator[Any]:
     """Open a workbook to write row by row. A failed write raises its `OSError`, which XlsxWriter would wrap."""
-    from xlsxwriter import Workbook
-    from xlsxwriter.exceptions import FileCreateError
-
     try:
         with Workbook(str(path), {"constant_memory": True, "tmpdir": str(path.parent), "use_zip64": True}) as workbook:
             workbook.set_properties({"title": path.stem, "created": created})

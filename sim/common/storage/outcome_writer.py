@@ -7,19 +7,16 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from pathlib import Path
-from typing import TYPE_CHECKING, Self
+from typing import Self
 
 import numpy as np
 from numpy.typing import NDArray
+lazy import pyarrow as pa
 
 from sim.common.schema.outcomes import Array
 from sim.common.schema.outcomes.stored_columns import OutcomeColumns
 from sim.common.storage.output_files import convert_write_errors
-
-if TYPE_CHECKING:
-    import pyarrow as pa
-
-    from sim.common.storage.tables import IncrementalTableWriter
+lazy from sim.common.storage.tables import IncrementalTableWriter
 
 WORLDS_PER_ROW_GROUP = 2048
 """Number of worlds buffered before they are written, about 30 MB before compression."""
@@ -89,8 +86,6 @@ class OutcomeWriter:
         self._buffers = {column: np.full(shape, np.nan) for column in columns}
 
     def _flush(self) -> None:
-        from sim.common.storage.tables import IncrementalTableWriter
-
         if self._file is None:
             self._file = IncrementalTableWriter(self._path)
         with convert_write_errors(self._path.parent.parent, "the runs"):
@@ -98,8 +93,6 @@ class OutcomeWriter:
         self._buffered_count = 0
 
     def _buffers_to_arrow(self) -> pa.Table:
-        import pyarrow as pa
-
         world_count = self._buffered_count
         # The scenario and scope of each row of one world.
         scopes = self._scopes * len(self._scenarios)
@@ -117,7 +110,5 @@ class OutcomeWriter:
 
 def _repeat_as_dictionary_array(values: Sequence[str], times: int) -> pa.DictionaryArray:
     """Return a dictionary-encoded array that repeats a sequence of strings."""
-    import pyarrow as pa
-
     distinct, codes = np.unique(np.array(values), return_inverse=True)
     return pa.DictionaryArray.from_arrays(np.tile(codes.astype(np.int32), times), pa.array(distinct.tolist()))

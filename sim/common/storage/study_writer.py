@@ -33,6 +33,8 @@ from sim.common.storage.staging import (
 from sim.common.storage.studies import StoredStudy, commit_files_to_study, move_pending_files_into_place, read_manifest
 from sim.common.utils.hashing import hash_file_content
 from sim.errors import InputError
+lazy from sim.common.storage.table_comparison import do_tables_agree
+lazy from sim.common.storage.tables import TABLES_FOLDER, write_study_tables
 
 if TYPE_CHECKING:
     from sim.common.storage.tables import TableData
@@ -64,8 +66,6 @@ def stage_study(
         InputError: The name is invalid, or the target exists and is not a study.
         RunFailed: A file could not be written.
     """
-    from sim.common.storage.tables import write_study_tables
-
     if not is_valid_study_name(name):
         raise InputError.at(root, f"'{name[:MAX_NAME_LENGTH]}' is not a valid folder name")
     create_results_folder(root)
@@ -111,9 +111,6 @@ def extend_study(
         instead_of: Names of further tables that an earlier answer may have.
         earlier_files: Relative paths of the pages and figures that an earlier answer may have.
     """
-    from sim.common.storage.table_comparison import do_tables_agree
-    from sim.common.storage.tables import write_study_tables
-
     answer_names = {*instead_of, *tables}
     written = (folder.parent, "the study") if is_temporary_folder(folder) else (folder, "tables")
     with (
@@ -169,8 +166,6 @@ def record_generated_files(staging_dir: Path) -> None:
 
 def list_non_table_files(staging_dir: Path) -> list[str]:
     """Return the relative paths of the files in a temporary folder, apart from the manifest and the tables."""
-    from sim.common.storage.tables import TABLES_FOLDER
-
     return [file for file in list_files(staging_dir) if file.partition("/")[0] not in (MANIFEST_FILE, TABLES_FOLDER)]
 
 

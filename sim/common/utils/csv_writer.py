@@ -13,11 +13,14 @@ from collections.abc import Iterable, Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, TextIO
 
+lazy import pyarrow as pa
+lazy import pyarrow.compute as pc
+lazy from pandas.api.types import is_numeric_dtype
+
 from sim.common.utils.retry import replace_file
 
 if TYPE_CHECKING:
     import pandas as pd
-    import pyarrow as pa
 
 _FORMULA_START = "'*[=+\\-@\t\r\uff1d\uff0b\uff0d\uff20]"  # The last four are the full-width forms of =+-@.
 _FORMULA = re.compile(_FORMULA_START)
@@ -41,9 +44,6 @@ def unescape_spreadsheet_formula(cell: str) -> str:
 
 def unescape_formulas_in_table(table: pa.Table) -> pa.Table:
     """Apply `unescape_spreadsheet_formula` to every text column of an Arrow table."""
-    import pyarrow as pa
-    import pyarrow.compute as pc
-
     for index, field in enumerate(table.schema):
         if pa.types.is_string(field.type):
             texts = pc.replace_substring_regex(table[index], f"^{_ESCAPED_FORMULA.pattern}", r"\1")
@@ -53,8 +53,6 @@ def unescape_formulas_in_table(table: pa.Table) -> pa.Table:
 
 def write_csv_frame(file: TextIO, frame: pd.DataFrame, *, header: bool = True) -> None:
     """Append a DataFrame to an open CSV file. Missing values are left empty and numbers keep full precision."""
-    from pandas.api.types import is_numeric_dtype
-
     frame = frame.copy(deep=False)
     for name in frame.columns:
         if is_numeric_dtype(frame[name]):

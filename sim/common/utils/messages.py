@@ -16,6 +16,8 @@ from functools import cache
 from string import Formatter
 from typing import Any
 
+lazy import yaml
+
 from sim.common.utils.formatting import MINUS, attach_unit
 
 
@@ -85,8 +87,6 @@ def _build_message(template: str, arguments: Mapping[str, str], capitalized: boo
 @cache
 def register_text_type_with_yaml(text_type: type[str]) -> None:
     """Make PyYAML write a subclass of `str` as a plain string. Call it on first use, to keep imports light."""
-    import yaml
-
     for representer in (yaml.representer.SafeRepresenter, yaml.representer.Representer):
         representer.add_representer(text_type, lambda dumper, text: dumper.represent_str(str(text)))
 

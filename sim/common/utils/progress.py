@@ -7,6 +7,8 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from typing import TYPE_CHECKING, Self
 
+lazy from rich.progress import BarColumn, MofNCompleteColumn, Progress, TextColumn, TimeRemainingColumn
+
 from sim.common.utils.interrupts import stop_if_interrupted
 
 if TYPE_CHECKING:
@@ -36,8 +38,6 @@ class ProgressBar:
             silent: Whether to draw nothing.
             delay: Seconds before the bar appears, so that quick jobs show none.
         """
-        from rich.progress import BarColumn, MofNCompleteColumn, Progress, TextColumn, TimeRemainingColumn
-
         self.total = total
         self.done = 0
         self._progress = Progress(

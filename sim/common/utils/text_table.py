@@ -8,6 +8,8 @@ from dataclasses import dataclass, replace
 from functools import cached_property
 from typing import Literal
 
+lazy from markupsafe import escape
+
 from sim.common.utils.formatting import MISSING_VALUE, NO_DIFFERENCE, ZERO_MARK
 from sim.common.utils.markdown import escape_markdown, escape_markdown_paragraph, format_markdown_bold
 
@@ -86,8 +88,6 @@ class TextTable:
 
     def to_html(self) -> str:
         """Render the table as HTML for a notebook or a web page."""
-        from markupsafe import escape  # not available in the browser
-
         if self.commands:
             return self._with_command_column().to_html()
         caption = f"<caption>{escape(self.title)}</caption>" if self.title else ""
@@ -99,8 +99,6 @@ class TextTable:
 
     def _html_row(self, cells: Sequence[str], scope: Literal["col", "row"], style: RowStyle = "") -> str:
         """Render the header row (`scope="col"`), or a body row whose first cell is its header."""
-        from markupsafe import escape  # not available in the browser
-
         parts = []
         for index, (cell, numeric) in enumerate(zip(cells, self.numeric_columns, strict=True)):
             alignment = "right" if numeric else "left"

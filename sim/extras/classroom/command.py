@@ -14,10 +14,25 @@ from sim.common.parsing.files import display_path, to_absolute_path
 from sim.errors import EXIT_OK, InputError
 from sim.extras.web.dashboard_command import NoBrowserOption, PortOption
 from sim.pipeline.options import make_cli_value_option
+lazy from sim.common.storage.output_files import write_output_file
+lazy from sim.common.utils.locks import file_lock
+lazy from sim.evidence.loader import load_evidence
+lazy from sim.extras.classroom.network import list_network_addresses
+lazy from sim.extras.classroom.pages import render_printable_role_cards
+lazy from sim.extras.classroom.save_file import (
+    SaveFileGameSection,
+    initialize_classroom_game,
+    load_saved_game,
+    relative_path,
+)
+lazy from sim.extras.classroom.server import ALL_INTERFACES, LOOPBACK, ClassroomGameServer
+lazy from sim.extras.classroom.session import ClassroomGameSession
+lazy from sim.extras.web.server import bind_server_to_port, open_in_browser
+lazy from sim.scenario.files.search import YAML_SUFFIXES, looks_like_file_path
+lazy from sim.scenario.names.country_resolvers import build_evidence_resolver
 
 if TYPE_CHECKING:
     from sim.extras.classroom.save_file import RestoredClassroomGame
-    from sim.extras.classroom.session import ClassroomGameSession
 
 EXAMPLES = {
     "class": (
@@ -70,9 +85,6 @@ def host_classroom_game(
     The game is saved in FILE. Run the same command to continue it, on this or
     another computer. All other commands accept the file as a scenario.
     """
-    from sim.common.utils.locks import file_lock
-    from sim.extras.classroom.session import ClassroomGameSession
-
     path = _check_save_file_path(file)
     settings: dict[str, Any] = {
         "seats": _expand_seats(seats) if seats else None,
@@ -96,8 +108,6 @@ def host_classroom_game(
 
 def _check_save_file_path(file: Path) -> Path:
     """Return the save file's path, adding a missing suffix. It must be a valid path for a scenario file."""
-    from sim.scenario.files.search import YAML_SUFFIXES
-
     path = file if file.suffix else file.with_suffix(YAML_SUFFIXES[0])
     if path.suffix not in YAML_SUFFIXES:
         raise InputError.at(path, f"a game file must end in {' or '.join(YAML_SUFFIXES)}")
@@ -108,15 +118,11 @@ def _check_save_file_path(file: Path) -> Path:
 
 def _path_relative_to_save_file(path: Path, save_file: Path) -> str:
     """Return a path in the form in which the save file refers to it."""
-    from sim.extras.classroom.save_file import relative_path
-
     return relative_path(save_file.parent, path)
 
 
 def _normalise_scenario_option(scenario: str | None, save_file: Path) -> str | None:
     """Return a scenario's name unchanged, or its path relative to the save file."""
-    from sim.scenario.files.search import looks_like_file_path
-
     if scenario and looks_like_file_path(scenario):
         return _path_relative_to_save_file(to_absolute_path(scenario), save_file)
     return scenario
@@ -124,17 +130,12 @@ def _normalise_scenario_option(scenario: str | None, save_file: Path) -> str | N
 
 def _expand_seats(text: str) -> tuple[str, ...]:
     """Return the codes for `--seats`. The deck reports unknown names."""
-    from sim.evidence.loader import load_evidence
-    from sim.scenario.names.country_resolvers import build_evidence_resolver
-
     resolver = build_evidence_resolver(load_evidence())
     return tuple(code for name in resolver.split_list(text) for code in resolver.expand(name))
 
 
 def _load_or_create_game(path: Path, settings: Mapping[str, Any]) -> RestoredClassroomGame:
     """Create a game with the given settings, or load an existing one and check that its settings are the same."""
-    from sim.extras.classroom.save_file import SaveFileGameSection, initialize_classroom_game, load_saved_game
-
     if not path.exists():
         defaults = {"world": 1 + secrets.randbelow(MAX_RANDOM_WORLD)}
         return initialize_classroom_game(path, SaveFileGameSection(**{**defaults, **settings}))
@@ -148,19 +149,12 @@ def _load_or_create_game(path: Path, settings: Mapping[str, Any]) -> RestoredCla
 
 def _write_printable_cards(file: Path, saved: RestoredClassroomGame) -> None:
     """Write the role cards and ballots to an HTML file."""
-    from sim.common.storage.output_files import write_output_file
-    from sim.extras.classroom.pages import render_printable_role_cards
-
     write_output_file(file, render_printable_role_cards(saved.deck, saved.snapshots[0].hands).encode())
     print(f"Wrote {display_path(file)}. Open it in a browser and print it.")
 
 
 def _serve_game(session: ClassroomGameSession, host: str | None, port: int | None, *, open_browser: bool) -> None:
     """Print the game's addresses and serve it until Ctrl-C."""
-    from sim.extras.classroom.network import list_network_addresses
-    from sim.extras.classroom.server import ALL_INTERFACES, LOOPBACK, ClassroomGameServer
-    from sim.extras.web.server import bind_server_to_port, open_in_browser
-
     network_addresses = list_network_addresses()
     if not host:
         host = ALL_INTERFACES if network_addresses else LOOPBACK

@@ -6,6 +6,8 @@ import re
 from ipaddress import IPv4Address
 from typing import NamedTuple
 
+lazy import ifaddr
+
 _VIRTUAL_ADAPTERS = (
     r"docker|podman|lxc|br-|bridge1\d\d|veth|virbr|vbox|virtual|vmnet|vmware|hyper-v|wsl|u?tun|tap|wg|zt|vpn|tailscale"
     r"|bluetooth"
@@ -35,8 +37,6 @@ class NetworkAddress(NamedTuple):
 
 def list_network_addresses() -> list[NetworkAddress]:
     """List this machine's IPv4 network addresses, starting with the one that phones are most likely to reach."""
-    import ifaddr
-
     addresses = []
     for adapter in ifaddr.get_adapters():
         names = f"{adapter.name} {adapter.nice_name}".lower()

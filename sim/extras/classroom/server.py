@@ -14,6 +14,7 @@ from typing import Any, Literal
 from urllib.parse import parse_qs, urlsplit
 
 from pydantic import BaseModel, ValidationError
+lazy import segno
 
 from sim.errors import PactsimError, log_warning
 from sim.extras.classroom import pages
@@ -33,8 +34,6 @@ WRONG_ADDRESS_MESSAGE = "Open the address that the projector shows."
 @lru_cache(4)
 def render_qr_code(address: str) -> str:
     """Render an address as a QR code in SVG format."""
-    import segno
-
     buffer = BytesIO()
     segno.make(address, micro=False).save(buffer, kind="svg", xmldecl=False, omitsize=True)
     return buffer.getvalue().decode()

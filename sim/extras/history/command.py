@@ -12,6 +12,14 @@ from sim.errors import EXIT_OK, InputError
 from sim.evidence.provenance import MODEL_LABELLED
 from sim.pipeline.completion import complete_country_codes
 from sim.pipeline.options import JsonOption, SeedsOption
+lazy from sim.common.parsing.files import display_path
+lazy from sim.common.storage.output_files import check_output_folder
+lazy from sim.evidence.history_loader import load_alignment_history
+lazy from sim.evidence.loader import load_evidence
+lazy from sim.evidence.records import ALL_COUNTRIES
+lazy from sim.extras.history.files import save_history
+lazy from sim.extras.history.views import HistoryViews
+lazy from sim.scenario.names.country_resolvers import build_evidence_resolver
 
 EXAMPLES = {
     "history": (
@@ -55,14 +63,6 @@ def show_posture_history(
     A year is marked doubtful if another posture is possible within the ranges of
     the estimated depths of cooperation.
     """
-    from sim.common.parsing.files import display_path
-    from sim.common.storage.output_files import check_output_folder
-    from sim.evidence.history_loader import load_alignment_history
-    from sim.evidence.loader import load_evidence
-    from sim.evidence.records import ALL_COUNTRIES
-    from sim.extras.history.views import HistoryViews
-    from sim.scenario.names.country_resolvers import build_evidence_resolver
-
     evidence = load_evidence(seeds)
     resolver = build_evidence_resolver(evidence)
     code = None
@@ -78,8 +78,6 @@ def show_posture_history(
     data, blocks = views.describe_periods(code) if year is None else views.describe_year(code, year)
     data["attribution"] = ATTRIBUTION
     if results is not None:
-        from sim.extras.history.files import save_history  # imports Matplotlib
-
         data["files"] = save_history(record, code, results)
 
     if json:

@@ -38,6 +38,8 @@ from sim.output.shared.limitations import describe_model_limitations, explain_th
 from sim.scenario.wording.description import describe_policies, list_policy_clauses
 from sim.studies.analysis.loader import analyse_stored_worlds
 from sim.studies.analysis.results import StudyResults
+lazy from sim.output.plotting.renderer import draw_figure_by_name
+lazy from sim.output.plotting.style import use_figure_style
 
 if TYPE_CHECKING:
     from sim.common.storage.studies import StoredStudy
@@ -110,9 +112,6 @@ class ComparisonBrief:
 
     def picture(self) -> bytes:
         """Return the chart as a PNG image."""
-        from sim.output.plotting.renderer import draw_figure_by_name
-        from sim.output.plotting.style import use_figure_style
-
         buffer = io.BytesIO()
         with use_figure_style():
             figure = next(iter(draw_figure_by_name(self.shown, self.opening.source).values()))

@@ -11,6 +11,11 @@ from sim.cli.terminal import print_json, stdout_console
 from sim.common.parsing.files import display_path
 from sim.errors import EXIT_OK
 from sim.pipeline.options import DEFAULT_RESULTS_DIR, DEFAULT_STUDY, JsonOption, ResultsOption, StudyArgument
+lazy from sim.common.storage.output_files import check_output_file
+lazy from sim.common.storage.studies import open_study
+lazy from sim.common.utils.formatting import wrap_paragraph
+lazy from sim.extras.reports.brief import build_brief_from_study, has_brief
+lazy from sim.pipeline.saved.latest import find_named_study
 
 EXAMPLES = {
     "brief": (
@@ -36,11 +41,6 @@ def summarise_comparison_for_brief(
     limitations. If FILE ends in .md, it is written as Markdown with the chart in
     a separate file; otherwise it is written as HTML.
     """
-    from sim.common.storage.output_files import check_output_file
-    from sim.common.storage.studies import open_study
-    from sim.extras.reports.brief import build_brief_from_study, has_brief
-    from sim.pipeline.saved.latest import find_named_study
-
     folder = find_named_study(study, results or DEFAULT_RESULTS_DIR, has_brief)
     if output is not None:
         check_output_file(output, "the brief", "brief.html")
@@ -68,8 +68,6 @@ def summarise_comparison_for_brief(
 
 def _print_markdown(text: str) -> None:
     """Print Markdown, wrapped to the terminal's width. Indented commands stay on one line so they can be copied."""
-    from sim.common.utils.formatting import wrap_paragraph
-
     console = stdout_console()
     for line in text.splitlines():
         should_wrap = console.is_terminal and not line.startswith(" ")

@@ -13,6 +13,9 @@ from sim.common.storage.output_files import check_output_file
 from sim.common.storage.studies import StoredStudy, find_study_folder, open_study
 from sim.common.utils.keywords import check_keywords
 from sim.pipeline.options import DEFAULT_RESULTS_DIR
+lazy from sim.evidence.loader import load_evidence
+lazy from sim.extras.reports.brief import build_brief_from_study
+lazy from sim.extras.web.explorer.publish import write_explorer_page
 
 if TYPE_CHECKING:
     from sim.api.studies import Study
@@ -38,8 +41,6 @@ def brief(study: Study | str | Path, path: str | Path | None = None) -> Comparis
         >>> sim.brief(sim.compare("status_quo", "hub_exit", replicates=20)).answer[0]
         'South Korea has nuclear weapons in 55% of runs, instead of 10%.'
     """
-    from sim.extras.reports.brief import build_brief_from_study
-
     file = None if path is None else check_output_file(to_absolute_path(path), "the brief", "brief.html")
     page = build_brief_from_study(_get_stored_study(study))
     if file is not None:
@@ -82,9 +83,6 @@ def explore(
         >>> page.read_text(encoding="utf-8").startswith("<!DOCTYPE html>")
         True
     """
-    from sim.evidence.loader import load_evidence
-    from sim.extras.web.explorer.publish import write_explorer_page
-
     stored_study = _get_stored_study(study)
     output = to_absolute_path(path)
     reporter = LoggingProgressReporter(progress)

@@ -20,6 +20,11 @@ from sim.pipeline.options import (
     SeedsOption,
     StudyArgument,
 )
+lazy from sim.common.storage.studies import find_study_folder, open_study
+lazy from sim.evidence.loader import load_evidence
+lazy from sim.extras.web.explorer.publish import write_explorer_page
+lazy from sim.extras.web.explorer.runtime import download_runtime
+lazy from sim.policy.plugins import load_plugins
 
 EXAMPLES = {
     "explore": (
@@ -77,12 +82,6 @@ def write_interactive_page(
     Link previews need an image with its own URL. --address writes one next to the
     page; upload both files.
     """
-    from sim.common.storage.studies import find_study_folder, open_study
-    from sim.evidence.loader import load_evidence
-    from sim.extras.web.explorer.publish import write_explorer_page
-    from sim.extras.web.explorer.runtime import download_runtime
-    from sim.policy.plugins import load_plugins
-
     if runtime_folder is not None:
         _print_files(download_runtime(runtime_folder), as_json=json)
         return EXIT_OK

@@ -8,6 +8,8 @@ from collections.abc import Sequence
 from itertools import groupby, zip_longest
 from typing import NamedTuple
 
+lazy from rich.cells import cell_len, set_cell_size
+
 from sim.common.utils.formatting import MINUS, MISSING_VALUE, NO_DIFFERENCE, ZERO_MARK, protect_number_spaces
 from sim.common.utils.text_table import TextTable
 
@@ -39,7 +41,6 @@ def _count_columns(text: str) -> int:
     """Return the number of terminal columns that a text takes."""
     if text.isascii():
         return len(text)
-    from rich.cells import cell_len  # slow to import, and `check` needs nothing else of Rich
 
     return cell_len(text)
 
@@ -72,7 +73,6 @@ def shorten_to_width(text: str, width: int = SCREEN_WIDTH) -> str:
     text = _replace_control_characters(text)
     if _count_columns(text) <= width:
         return text
-    from rich.cells import set_cell_size
 
     return set_cell_size(text, width - 1).rstrip(", ") + "\N{HORIZONTAL ELLIPSIS}"
 

@@ -20,6 +20,7 @@ from sim.output.story.reaction_story import list_reaction_notes
 from sim.output.story.story_events import StoryLine, describe_how_to_read_reasons, tell_events
 from sim.scenario.wording.description import find_reacting_policies
 from sim.studies.analysis.results import StudyResults
+lazy from sim.studies.analysis.runs.selection import TYPICAL_RULE
 
 if TYPE_CHECKING:
     from sim.common.schema.manifest import Manifest
@@ -133,8 +134,6 @@ class RunStory:
     @property
     def selection(self) -> str:
         """How the run was chosen. Empty if it was chosen by its number, or is the only one."""
-        from sim.studies.analysis.runs.selection import TYPICAL_RULE
-
         run = self.run
         if not run.n_candidates or self.manifest.replicates == 1:
             return ""

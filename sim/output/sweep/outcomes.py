@@ -6,7 +6,8 @@ import math
 from collections.abc import Collection, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
-from typing import TYPE_CHECKING
+
+lazy import pandas as pd
 
 from sim.common.schema.outcomes import ALL
 from sim.common.schema.outcomes.builtin import ALIGNMENT, HUB_UTILITY, PACT_IN_TEN_YEARS
@@ -26,10 +27,6 @@ from sim.output.sweep.pact_offers import (
 from sim.studies.analysis.caveats import is_void
 from sim.studies.analysis.results import SELECTION_OPTION, Row, StudyResults, dataframe_to_dicts
 from sim.studies.sweeps.overview import OVERVIEW_TABLES
-
-if TYPE_CHECKING:
-    import pandas as pd
-
 
 MAX_DEFAULT_OUTCOMES = 6
 
@@ -72,8 +69,6 @@ class SweptOutcome(ScopedOutcome):
 
     def select_frame(self, results: StudyResults, table: str) -> pd.DataFrame:
         """Return its rows in a table of the sweep, or else in the overview's version of that table. May be empty."""
-        import pandas as pd
-
         for name in (table, OVERVIEW_TABLES.get(table)):
             if name is not None and name in results.tables:
                 frame = results.frame(name)

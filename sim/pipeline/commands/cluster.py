@@ -8,10 +8,10 @@ from typing import TYPE_CHECKING, Annotated
 
 from sim.errors import InputError, InputProblem, SourceLocation, require_optional_package
 from sim.pipeline.options import make_cli_value_option
+lazy from sim.studies.sweeps.execution.dask_runner import DaskSweepExecutor
 
 if TYPE_CHECKING:
     from sim.pipeline.question import QuestionSession
-    from sim.studies.sweeps.execution.dask_runner import DaskSweepExecutor
 
 
 class SweepExecutorChoice(StrEnum):
@@ -45,6 +45,5 @@ def connect_dask_cluster(
         return nullcontext()
 
     require_optional_package("--executor dask", "distributed", "distributed")
-    from sim.studies.sweeps.execution.dask_runner import DaskSweepExecutor
 
     return DaskSweepExecutor(scheduler, session.workers, lambda line: session.warn([line]))

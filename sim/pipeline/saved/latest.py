@@ -15,6 +15,7 @@ from sim.common.storage.studies import (
 )
 from sim.common.utils.quoting import format_shell_command
 from sim.errors import InputError
+lazy from sim.scenario.files.search import find_scenario_files, is_scenario_file_name, resolve_built_in_name
 
 KINDS_WITH_OUTCOMES = ("compare", "run", "ranking", "sweep")
 
@@ -32,8 +33,6 @@ def find_named_study(name: str, results: Path, is_suitable: Callable[[Manifest],
         results: The results folder.
         is_suitable: Returns whether a study has what the command needs of `latest`.
     """
-    from sim.scenario.files.search import find_scenario_files, is_scenario_file_name, resolve_built_in_name
-
     try:
         folder = find_study_folder(name, results)
     except InputError:

@@ -18,6 +18,7 @@ from sim.pipeline.stages.simulate import build_simulation_manifest, count_reques
 from sim.studies.analysis.loader import load_stored_study_results
 from sim.studies.analysis.results import FOCUS_OPTION, SELECTION_OPTION
 from sim.studies.simulation.request import RunRequest
+lazy from sim.common.storage.tables import matches_checksum
 
 _FIELDS_THAT_MAY_DIFFER = {
     "created",
@@ -88,8 +89,6 @@ def _describe(manifest: Manifest) -> dict[str, object]:
 
 
 def _is_intact(study: StoredStudy) -> bool:
-    from sim.common.storage.tables import matches_checksum
-
     folder, manifest = study.path, study.manifest
     if is_manifest_edited((folder / MANIFEST_FILE).read_text(encoding="utf-8")):
         return False

@@ -33,6 +33,7 @@ from sim.studies.analysis.loader import load_stored_study_results
 from sim.studies.explanation.pact_terms import MAX_PACT_WORLDS, PACT_EFFECT_TABLES, simulate_offers
 from sim.studies.explanation.reruns import make_rerun_factory
 from sim.studies.simulation.factory import ModelFactory
+lazy from sim.common.storage.tables import write_study_tables
 
 if TYPE_CHECKING:
     from sim.common.storage.tables import TableData
@@ -135,8 +136,6 @@ def _list_saved_figures(folder: Path, manifest: Manifest) -> list[Path]:
 
 def _save_while_open(study: StoredStudy, tables: Mapping[str, TableData]) -> None:
     """Keep tables in a temporary folder for as long as a study is open."""
-    from sim.common.storage.tables import write_study_tables
-
     folder = Path(tempfile.mkdtemp(prefix="pactsim-"))
     weakref.finalize(study, shutil.rmtree, folder, ignore_errors=True)
     study.manifest = view_with_tables(study.manifest, write_study_tables(folder, tables), folder)

@@ -29,6 +29,8 @@ from sim.studies.explanation.pact_terms import (
 )
 from sim.studies.explanation.reruns import make_rerun_factory
 from sim.studies.simulation.factory import ModelFactory, WorldIds
+lazy from sim.studies.analysis.runs.scoped_values import read_scoped_values
+lazy from sim.studies.sweeps.job import execute_sweep
 
 if TYPE_CHECKING:
     from sim.common.storage.tables import TableData
@@ -64,8 +66,6 @@ def has_baseline_per_row(rank: str, baseline: Scenario) -> bool:
 
 def run_ranking_job(session: QuestionSession, job: SweepJob, cluster: DaskSweepExecutor | None = None) -> Answer:
     """Simulate what a new or unfinished ranking lacks, and return its answer."""
-    from sim.studies.sweeps.job import execute_sweep
-
     session.warn(job.notes)
     plan = job.sweep.plan
     with session.progress_bar(plan.worlds, f"simulating {len(plan.bases)} scenarios") as bar:
@@ -145,8 +145,6 @@ def tabulate_ranking(results: StudyResults, run_values: Mapping[str, Array]) -> 
 
 def read_ranked_values(worlds: StoredWorldTrajectories) -> dict[str, Array]:
     """Return the outcome to rank by in each scenario, shape (requested worlds,). Unfinished worlds are NaN."""
-    from sim.studies.analysis.runs.scoped_values import read_scoped_values
-
     study = worlds.study
     values = read_scoped_values(worlds, get_ranked_outcome(study.manifest), "--rank")
     return dict(zip(study.scenarios, values, strict=True))

@@ -8,6 +8,8 @@ from collections.abc import Mapping, Sequence
 from datetime import datetime
 from typing import NamedTuple
 
+lazy from xlsxwriter import Workbook
+
 from sim.common.schema.parameter_names import to_display_parameter_name
 from sim.common.utils.csv_writer import escape_spreadsheet_formula
 from sim.scenario.country_table.columns import (
@@ -99,8 +101,6 @@ def render_country_csv(columns: Sequence[CountryTableColumn]) -> bytes:
 
 def render_country_workbook(columns: Sequence[CountryTableColumn]) -> bytes:
     """Return the content of an Excel workbook. Each parameter's header has its meaning as a comment."""
-    from xlsxwriter import Workbook
-
     output = io.BytesIO()
     with Workbook(output, {"in_memory": True}) as workbook:
         # A fixed date gives the same bytes each time, so that --force keeps no copy of an unedited table.

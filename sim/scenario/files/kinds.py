@@ -7,6 +7,7 @@ from pathlib import Path
 from sim.common.parsing.yaml_reader import read_yaml
 from sim.errors import InputError
 from sim.scenario.models import OVERRIDE_SECTIONS, ScenarioFileSchema
+lazy from sim.common.schema.registry import discover_question_specs
 
 
 def infer_file_kind(path: Path) -> str:
@@ -28,8 +29,6 @@ def infer_file_kind(path: Path) -> str:
 
 def get_file_readers() -> dict[str, str]:
     """Return the `module:function` reader for each kind of file that a question package defines."""
-    from sim.common.schema.registry import discover_question_specs
-
     readers: dict[str, str] = {}
     for spec in discover_question_specs().values():
         readers.update(spec.file_readers)

@@ -12,6 +12,7 @@ from collections.abc import Collection, Mapping
 from typing import Any
 
 from sim.common.schema.manifest import Manifest, ManifestTableEntry
+lazy from sim.common.schema.outcomes.reserved_names import BUILTIN_COLUMNS, BUILTIN_OUTCOME_NAMES
 
 _RENAMED_KEY = "renamed"
 """The key of an upgraded manifest with the new names, by the checksum of each file that still has the old ones."""
@@ -22,8 +23,6 @@ def rename_in_manifest(manifest: Manifest) -> Manifest:
     records = manifest.options.get("agent", {}).get("records", {})
     if not records and not manifest.facts.outcomes:
         return manifest
-    # This imports NumPy, which tab completion must do without.
-    from sim.common.schema.outcomes.reserved_names import BUILTIN_COLUMNS, BUILTIN_OUTCOME_NAMES
 
     columns = _choose_new_names(records, BUILTIN_COLUMNS)
     outcomes = _choose_new_names([outcome["name"] for outcome in manifest.facts.outcomes], BUILTIN_OUTCOME_NAMES)

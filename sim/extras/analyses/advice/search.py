@@ -8,6 +8,8 @@ from itertools import islice, product
 from typing import TYPE_CHECKING, Any
 
 import numpy as np
+lazy import optuna
+lazy from optuna.distributions import CategoricalDistribution, FloatDistribution, IntDistribution
 
 from sim.extras.analyses.advice.levers import Lever, LeverSearchSpace, Setting
 from sim.model.numerics import Floats
@@ -78,8 +80,6 @@ def _iter_nsga2_generations(
 
     The caller must add the losses of each generation to `losses` before it asks for the next one.
     """
-    import optuna
-
     optuna.logging.set_verbosity(optuna.logging.WARNING)
     with warnings.catch_warnings():  # Optuna marks this crossover as experimental.
         warnings.simplefilter("ignore", optuna.exceptions.ExperimentalWarning)
@@ -105,8 +105,6 @@ def _iter_nsga2_generations(
 
 def _make_optuna_distribution(lever: Lever) -> BaseDistribution:
     """Return the Optuna distribution of a lever: over its range if it is continuous, else over its value indices."""
-    from optuna.distributions import CategoricalDistribution, FloatDistribution, IntDistribution
-
     if not lever.values:
         return FloatDistribution(lever.low, lever.high)
     if lever.is_numeric:

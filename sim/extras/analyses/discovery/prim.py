@@ -12,6 +12,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 
 import numpy as np
+lazy from scipy.special import betainc
 
 from sim.extras.analyses.discovery.boxes import (
     MAX_RESTRICTED_DIMENSIONS,
@@ -270,8 +271,6 @@ def compute_quasi_p_value(cases: DiscoveryCases, box: ParameterBox, wider: Param
     The binomial tail P(X >= k) of n draws with success p is the regularised incomplete beta function I_p(k, n - k + 1).
     All cases of one design point count as a single draw, which is conservative.
     """
-    from scipy.special import betainc
-
     inside = box.contains(cases.columns)
     if not cases.of_interest[inside].any():
         return 1.0

@@ -5,14 +5,11 @@ from __future__ import annotations
 from collections.abc import Iterable
 from dataclasses import dataclass
 from functools import cached_property
-from typing import TYPE_CHECKING
 
 import numpy as np
+lazy import pyarrow as pa
 
 from sim.model.numerics import Flags, Floats, Ints
-
-if TYPE_CHECKING:
-    import pyarrow as pa
 
 
 @dataclass(frozen=True)
@@ -52,8 +49,6 @@ class NetworkActors:
 
     def build_actor_table(self, camps: Iterable[int]) -> pa.Table:
         """Build the result table `actors`, given each actor's camp (1, 2, or 0 for none)."""
-        import pyarrow as pa
-
         return pa.table(
             {
                 "actor": self.codes,
@@ -76,8 +71,6 @@ class NetworkActors:
             against: Whether a pair conflicts with the camps, or is an alliance that a member would end.
             include: The pairs to list. By default, all.
         """
-        import pyarrow as pa
-
         if include is None:
             include = np.ones_like(against)
         first, second = np.nonzero(np.triu(include, 1))

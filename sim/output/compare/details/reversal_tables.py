@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import replace
-from typing import TYPE_CHECKING
+
+lazy import pandas as pd
 
 from sim.common.schema.outcomes import Outcome
 from sim.common.schema.outcomes.builtin import COUNTED_WARS
@@ -17,9 +18,6 @@ from sim.output.compare.answer.rows import rounds_to_zero
 from sim.output.compare.answer.shown_outcomes import show_stored_outcome
 from sim.output.compare.details.result_tables import OutcomeDifference, find_chance_interval
 from sim.studies.analysis.results import Row, StudyResults
-
-if TYPE_CHECKING:
-    import pandas as pd
 
 _BASIS_LABELS = {ALL_RUNS: "Over all runs", IF_IMPOSED: "If all join"}
 
@@ -59,8 +57,6 @@ def tabulate_conclusions(results: StudyResults, scenario: str) -> TextTable:
 
 def build_conclusions_frame(results: StudyResults, scenario: str) -> pd.DataFrame:
     """Return a scenario's rows of both tables, with each conclusion in words."""
-    import pandas as pd
-
     rows = [
         row for basis in (*_BASIS_LABELS, WHERE_FORMED) for row in find_effect_rows(results, scenario, basis).values()
     ]

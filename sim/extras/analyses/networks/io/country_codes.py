@@ -14,6 +14,8 @@ from functools import cache
 from pathlib import Path
 from typing import NamedTuple
 
+lazy import pycountry
+
 from sim.common.parsing.country_names import (
     find_country_codes,
     find_unique_country_code,
@@ -128,8 +130,6 @@ def normalise_case_and_punctuation(name: str) -> str:
 
 def get_unambiguous_country_name(code: str) -> str:
     """Return the usual name of a country, or its official name if the usual one is shared with another."""
-    import pycountry
-
     name = get_country_name(code)
     if len(find_country_codes(name)) > 1:
         return str(getattr(pycountry.countries.lookup(code), "official_name", name))
@@ -168,8 +168,6 @@ def _lookup_country_by_cow_number(text: str) -> str | None:
 
 
 def _lookup_country_by_iso_number(text: str) -> str | None:
-    import pycountry
-
     match = _NUMERIC_CODE.fullmatch(text)
     if match is None:
         return None

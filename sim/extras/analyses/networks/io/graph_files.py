@@ -7,6 +7,8 @@ import re
 from pathlib import Path
 from typing import Any
 
+lazy import networkx as nx
+
 from sim.common.parsing.files import decode_text, display_path, read_bytes
 from sim.common.parsing.table_formats import MAX_TABLE_BYTES
 from sim.common.parsing.table_layout import TableRow
@@ -38,8 +40,6 @@ def read_graph_file_as_rows(path: Path, *, nodes: bool) -> list[TableRow]:
 
 def _parse_graph_file(path: Path) -> Any:
     """Parse a graph file with networkx, choosing the format by the suffix."""
-    import networkx as nx
-
     file = display_path(path)
     suffix = path.suffix.lower()
     content = read_bytes(path, file, MAX_TABLE_BYTES)
