@@ -31,9 +31,9 @@ pactsim export results/run-* --table countries --table levels --json:
         expected_conquests, demand_loss]
       content: 410da965
     levels:
-      rows: 727
+      rows: 728
       columns: [scenario, outcome, kind, scope, mean, low, high, worlds]
-      content: 868207a1
+      content: 92c8cc77
 pactsim export results/run-* --format stata --table levels -o stata --json:
   exit: 0
   json: as in a call above

@@ -5,6 +5,7 @@ takes:
 - --country, --countries NAME
 - --outcome NAME
 - '--format FORMAT [default: png and svg]'
+- --title TEXT
 - --no-headline
 - '--dpi N [default: 150]'
 - '-o, --output PATH [default: STUDY/figures]'
