@@ -15,6 +15,9 @@ class ModelInYears(Model):  # type: ignore[misc]
 
     _default_schedule: Any
 
+    def __init__(self, rng: int) -> None:
+        super().__init__(rng=rng)
+
     def _sim_start_clock(self, base_year: float) -> None:
         """Set the clock, and replace Mesa's schedule with one step in every `dt` years."""
         self._default_schedule.cancel()

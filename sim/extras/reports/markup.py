@@ -93,7 +93,7 @@ def _split_columns(table: TextTable) -> list[TextTable]:
     for index in range(1, len(widths)):
         groups[count * sum(widths[1:index]) // sum(widths[1:])].append(index)
 
-    parts = []
+    parts: list[TextTable] = []
     for group in groups:
         headers, *rows = ([row[index] for index in group] for row in (table.headers, *table.rows))
         note = table.note if group is groups[-1] else ""
