@@ -7,7 +7,7 @@ from functools import cache
 
 import numpy as np
 
-from renewal.findings import COMMANDS, CRISES, impose_pact, measure_added_crises, read_scores, write_minus
+from renewal.findings import COMMANDS, CRISES, ODDS, impose_pact, measure_added_crises, read_scores, write_minus
 from renewal.parts import Block, Quote, format_table
 from renewal.runs import measure_pact_chance, measure_paired_runs, read_figures
 from sim.studies.simulation.measurement import OutcomeToMeasure
@@ -16,8 +16,6 @@ CLAIMS = "sim/docs/claims.md"
 GAINS = "sim/docs/gains.md"
 SCORECARD = "sim/docs/scorecard.md"
 VALIDATION = "results/validation.md"
-
-ODDS = OutcomeToMeasure("flashpoint_deterrence.mean")
 
 
 # --- Who decides ---

@@ -17,7 +17,7 @@ from manual import ROOT, read_page
 
 from renewal.effect_sizes import measure_response_to_lost_cover
 from renewal.parts import Block, Quote, format_table
-from renewal.runs import measure_pact_chance, measure_paired_runs
+from renewal.runs import measure_pact_chance, measure_paired_runs, read_figures
 from sim.evidence.loader import Evidence, load_evidence
 from sim.scenario.loader import ScenarioSource, load_scenario
 from sim.studies.simulation.measurement import OutcomeToMeasure
@@ -26,6 +26,7 @@ README = "README.md"
 EVIDENCE_PAGE = "sim/docs/evidence.md"
 
 CRISES = OutcomeToMeasure("crises.sum")
+ODDS = OutcomeToMeasure("flashpoint_deterrence.mean")
 TAIWAN_RISK = OutcomeToMeasure("expected_conquests.sum", ("TWN",))
 JAPAN_ALIGNMENT = OutcomeToMeasure("alignment.end", ("JPN",))
 KOREA_SPENDING = OutcomeToMeasure("effort.end", ("KOR",))
@@ -34,10 +35,10 @@ PACT_BY_2035 = OutcomeToMeasure("pact_in_force.ten_years")
 COMMANDS = ("us", "national", "veto")
 
 
-def impose_pact(command: str = "national") -> dict[str, Any]:
+def impose_pact(command: str = "national", duty: str = "full") -> dict[str, Any]:
     """Return the scenario in which all join the pact. `command` says who decides on a war."""
-    policy = {"id": "pact", "in_force": True, "command": command}
-    return {"name": f"pact_{command}", "extends": "asian_nato", "policies": [policy]}
+    policy = {"id": "pact", "in_force": True, "command": command, "duty": duty}
+    return {"name": f"pact_{command}_{duty.replace(' ', '_')}", "extends": "asian_nato", "policies": [policy]}
 
 
 def write_minus(text: str) -> str:
@@ -47,12 +48,22 @@ def write_minus(text: str) -> str:
 # --- The README ---
 
 
-def measure_chances_by_terms() -> list[float]:
-    return [
-        measure_pact_chance("pact.duty=article 5"),
-        measure_pact_chance("pact.quorum=2"),
-        measure_pact_chance(scenario="pact_with_foresight"),
-    ]
+def measure_chances_by_duty() -> list[float]:
+    return [measure_pact_chance(f"pact.duty={duty}") for duty in ("article 5", "consult")]
+
+
+def measure_added_odds_by_duty() -> list[float]:
+    """Return the points of clashes that defenders gain if all join, from the strictest duty to the loosest."""
+    pacts = [impose_pact(duty=duty) for duty in ("full", "article 5", "consult")]
+    baseline, *odds = measure_paired_runs(["status_quo", *pacts], [ODDS])[0].mean(1)
+    return [100 * (value - baseline) for value in odds]
+
+
+def measure_gains() -> list[float]:
+    """Return the gains of the Philippines and the US if all join, in % of GDP a year."""
+    outcomes = [OutcomeToMeasure("utility.mean", ("PHL",)), OutcomeToMeasure("hub_utility.mean")]
+    before, after = measure_paired_runs(["status_quo", impose_pact()], outcomes).mean(2).T
+    return list(after - before)
 
 
 @cache
@@ -62,16 +73,21 @@ def measure_added_crises() -> float:
     return float(after / before - 1)
 
 
-def measure_taiwan_risks(command: str) -> list[float]:
-    """Return the risk of conquest without a pact, and if all join one with this `command`."""
-    return list(measure_paired_runs(["status_quo", impose_pact(command)], [TAIWAN_RISK])[0].mean(1))
+def measure_taiwan_risks() -> list[float]:
+    """Return the risk of conquest without a pact, and if all join one."""
+    return list(measure_paired_runs(["status_quo", impose_pact()], [TAIWAN_RISK])[0].mean(1))
 
 
-def measure_moves_of_japan(*overrides: str) -> tuple[float, float]:
+def measure_moves_of_japan() -> tuple[float, float]:
     """Return how far tariffs lower Japan's alignment, and how far the offer of a pact raises it."""
     scenarios = ["status_quo", "tariffs_rise", "asian_nato"]
-    baseline, tariffs, offer = measure_paired_runs(scenarios, [JAPAN_ALIGNMENT], *overrides)[0].mean(1)
+    baseline, tariffs, offer = measure_paired_runs(scenarios, [JAPAN_ALIGNMENT])[0].mean(1)
     return baseline - tariffs, offer - baseline
+
+
+def read_price_for_leaving() -> list[float]:
+    """Return the factor on the US price of security at which leaving Asia leads, from the guide's example."""
+    return read_figures("sim/docs/gains.md", r"Asia” would lead at ([\d.]+) times")
 
 
 def measure_range_of_polled_chances() -> tuple[float, float]:
@@ -271,23 +287,18 @@ def build_trust_table() -> str:
 
 PARTS = (
     Quote(README, "seldom forms: in {:.0%} of runs by 2035", lambda: [measure_pact_chance()]),
-    Quote(
-        README,
-        "in {:.0%} with NATO's looser wording, in {:.0%} if two suffice, and in {:.0%} if governments foresee",
-        measure_chances_by_terms,
-    ),
-    Quote(README, "without it, the pact forms in {:.0%}", lambda: [measure_pact_chance("parameters.mutual_defence=1")]),
     Quote(README, "a lower chance, of {:.0f} to {:.0f}%", measure_range_of_polled_chances),
-    Quote(README, "there are {:.0%} more crises by 2045", lambda: [measure_added_crises()]),
-    Quote(README, "conquest by 2045, from {:.1%} to {:.1%}", lambda: measure_taiwan_risks("national")),
-    Quote(README, "and the risk is {:.1%}", lambda: measure_taiwan_risks("veto")[1:]),
-    Quote(README, "it hardly changes ({:.1%})", lambda: measure_taiwan_risks("us")[1:]),
-    Quote(README, "alignment in 2045 by {:.2f}, whereas the offer raises it by {:.2f}", measure_moves_of_japan),
+    Quote(README, "in {:.0%} with NATO's wording, and in {:.0%} if members only consult", measure_chances_by_duty),
     Quote(
         README,
-        "At a third of that strength, the effects on Japan are {:.2f} and {:.2f}",
-        lambda: measure_moves_of_japan(f"cooperation_response={load_evidence().law['cooperation_response'].value / 3}"),
+        "win {:.1f} points more clashes with a full duty, {:.1f} with NATO's wording and {:.1f} with consultation",
+        measure_added_odds_by_duty,
     ),
+    Quote(README, "there are {:.0%} more crises by 2045", lambda: [measure_added_crises()]),
+    Quote(README, "the Philippines gains {:.1f}% of GDP a year and the US {:.1f}%", measure_gains),
+    Quote(README, "conquest by 2045, from {:.1%} to {:.1%}", measure_taiwan_risks),
+    Quote(README, "At {:.2f} times that price", read_price_for_leaving),
+    Quote(README, "alignment in 2045 by {:.2f}, whereas the offer raises it by {:.2f}", measure_moves_of_japan),
     Quote(README, "builds a bomb by 2045 in {:.0%} of runs", measure_korean_bomb),
     Quote(README, "and in the model by {}", lambda: [measure_response_to_lost_cover().lstrip("+")]),
     Quote(
