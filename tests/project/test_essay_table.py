@@ -11,15 +11,15 @@ from sim.evidence.loader import Evidence
 from sim.output.inputs.evidence_lookup import look_up_evidence
 
 
-def test_command_names_the_claims_of_the_table(evidence: Evidence) -> None:
-    lines = read_page(essay_table.PAGE).splitlines()
-    rows = " ".join(line for line in lines if line.startswith("| C") and "JPN" in line)
+def test_command_names_the_figures_of_the_table_and_the_other_statements(evidence: Evidence) -> None:
     named = set()
-    for name in essay_table.PARAMETERS:
+    for name in ("trust_in_us", "trade_dependence", "median_age"):
         (entry,) = look_up_evidence(evidence, f"JPN.{name}")
         named |= {claim["id"] for claim in entry["essays"]}
-    assert named <= set(re.findall(r"C\d{3}", rows))
-    assert {"C016", "C068", "C111"} <= named
+    figures = {name for name in named if evidence.claims[name].kind == "figure"}
+    assert figures <= set(re.findall(r"C\d{3}", read_page(essay_table.PAGE)))
+    assert {"C016", "C068"} <= figures
+    assert "C111" in named
 
 
 def test_each_of_the_17_figures_is_compared_with_its_value(evidence: Evidence) -> None:

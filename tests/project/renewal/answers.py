@@ -7,36 +7,14 @@ from functools import cache
 
 import numpy as np
 
-from renewal.findings import COMMANDS, CRISES, ODDS, impose_pact, measure_added_crises, read_scores, write_minus
-from renewal.parts import Block, Quote, format_table
+from renewal.findings import CRISES, ODDS, measure_added_crises, read_scores
+from renewal.parts import Quote
 from renewal.runs import measure_pact_chance, measure_paired_runs, read_figures
 from sim.studies.simulation.measurement import OutcomeToMeasure
 
 CLAIMS = "sim/docs/claims.md"
-GAINS = "sim/docs/gains.md"
 SCORECARD = "sim/docs/scorecard.md"
 VALIDATION = "results/validation.md"
-
-
-# --- Who decides ---
-
-
-def build_command_table() -> str:
-    outcomes = [
-        OutcomeToMeasure(ODDS.outcome, ("taiwan_strait",)),
-        *(OutcomeToMeasure(name) for name in ("allied_forces.mean", "usable_bases.mean", "hub_wars.sum")),
-        *(OutcomeToMeasure("utility.mean", (code,)) for code in ("AUS", "JPN", "PHL")),
-    ]
-    baseline, *pacts = measure_paired_runs(["status_quo", *map(impose_pact, COMMANDS)], outcomes).mean(2).T
-    rows = []
-    for command, pact in zip(COMMANDS, pacts, strict=True):
-        change = pact - baseline
-        cells = [f"{100 * change[0]:+.1f}"]
-        cells += [f"{share:+.0%}" for share in change[1:4] / baseline[1:4]]
-        cells += [f"{utility:+.2f}" for utility in change[4:]]
-        rows.append([f"`{command}`", *map(write_minus, cells)])
-    header = ["`command`", "Defenders prevail in the Taiwan Strait, points", "Allied forces", "Usable bases", "US wars"]
-    return format_table([*header, "Australia's utility", "Japan's", "The Philippines'"], rows)
 
 
 # --- Each author's argument ---
@@ -99,18 +77,16 @@ def measure_lost_odds(scenario: str, *overrides: str) -> tuple[float, float]:
 
 
 PARTS = (
-    Block(GAINS, "who decides", build_command_table),
-    Quote(
-        CLAIMS,
-        "Crises to 2045 rise by {:.0%}, whereas the same pact without his mechanism adds {:.0%}",
-        lambda: (measure_rise("cha_view"), measure_added_crises()),
-    ),
     Quote(
         CLAIMS,
         "{:.0%} fewer crises, if the pact itself does not anger China | `emboldening` above {:.1f}",
         measure_ratner,
     ),
-    Quote(CLAIMS, "A pact adds {:.0%} to crises", lambda: [measure_rise("cha_view")]),
+    Quote(
+        CLAIMS,
+        "A pact adds {:.0%} to crises instead of {:.0%}",
+        lambda: (measure_rise("cha_view"), measure_added_crises()),
+    ),
     Quote(
         CLAIMS,
         "{:.0%} fewer crises there, if the sites are worth 20,000 troops | `presence_anger` above {:.1f}",

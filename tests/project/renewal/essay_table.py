@@ -1,4 +1,4 @@
-"""The manual's table of the essays' statements and the values used."""
+"""The manual's table of the essays' figures and the values used."""
 
 from __future__ import annotations
 
@@ -9,10 +9,7 @@ from sim.evidence.records import EssayClaim
 from sim.output.inputs.evidence_lookup import find_claims_about_value
 
 PAGE = "sim/docs/evidence.md"
-PARAMETERS = ("hub_trust", "export_share_challenger", "working_age_change", "median_age")
-"""Every statement about these is listed. For other parameters, only figures are."""
-
-HEADER = ("the essay's statement", "parameter", "value used", "how they compare")
+HEADER = ("the essay's figure", "parameter", "value used", "how they compare")
 ESSAYS = {
     "rust": "Rust",
     "walt": "Walt",
@@ -41,19 +38,18 @@ def _format_values(evidence: Evidence, claim: EssayClaim, name: str) -> str:
 
 
 def format_essay_table() -> str:
-    """Format a row for each statement of the essays that concerns a value. Rows that are otherwise equal are merged."""
+    """Format a row for each figure of the essays that concerns a value."""
     evidence = load_evidence()
-    statements: dict[tuple[str, ...], list[str]] = {}
+    rows = []
     for claim in evidence.claims.values():
         values = {}
         for name in claim.bears_on:
-            is_listed = claim.kind == "figure" or name in PARAMETERS
-            if is_listed and (text := _format_values(evidence, claim, name)):
+            if claim.kind == "figure" and (text := _format_values(evidence, claim, name)):
                 values[f"`{to_display_parameter_name(name)}`"] = text
         if values:
-            cells = ("; ".join(values), "; ".join(values.values()), claim.note or "No figure.")
-            statements.setdefault(cells, []).append(f"{claim.id} ({ESSAYS[claim.document]}): {claim.text}")
-    return format_table(HEADER, [(" ".join(texts), *cells) for cells, texts in statements.items()])
+            statement = f"{claim.id} ({ESSAYS[claim.document]}): {claim.text}"
+            rows.append((statement, "; ".join(values), "; ".join(values.values()), claim.note or ""))
+    return format_table(HEADER, rows)
 
 
 PARTS = (Block(PAGE, "essays", format_essay_table),)

@@ -11,7 +11,6 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import Any
 
-import numpy as np
 import yaml
 from manual import ROOT, read_page
 
@@ -31,8 +30,6 @@ TAIWAN_RISK = OutcomeToMeasure("expected_conquests.sum", ("TWN",))
 JAPAN_ALIGNMENT = OutcomeToMeasure("alignment.end", ("JPN",))
 KOREA_SPENDING = OutcomeToMeasure("effort.end", ("KOR",))
 PACT_BY_2035 = OutcomeToMeasure("pact_in_force.ten_years")
-
-COMMANDS = ("us", "national", "veto")
 
 
 def impose_pact(command: str = "national", duty: str = "full") -> dict[str, Any]:
@@ -104,45 +101,6 @@ def measure_korean_bomb() -> list[float]:
 def read_scores(*keys: str) -> list[int]:
     scores = json.loads(read_page("results/scorecard.json"))
     return [scores[key] for key in keys]
-
-
-# --- More runs ---
-
-
-def measure_many_runs(scenarios: list[ScenarioSource], outcomes: list[OutcomeToMeasure], *overrides: str) -> np.ndarray:
-    return measure_paired_runs(scenarios, outcomes, "seed=7", *overrides, runs=10_000)
-
-
-def format_means(values: np.ndarray, spec: str) -> list[str]:
-    """Return two cells: the mean of each row of runs, and the widest of their 95% margins of error."""
-    means = "; ".join(format(mean, spec) for mean in values.mean(1))
-    margin = 1.96 * values.std(1, ddof=1).max() / np.sqrt(values.shape[1])
-    return [write_minus(means), f"±{margin:{spec.lstrip('+')}}"]
-
-
-def build_more_runs_table() -> str:
-    offers = [
-        ("asian_nato",),
-        ("asian_nato", "pact.duty=article 5"),
-        ("asian_nato", "pact.quorum=2"),
-        ("pact_with_foresight",),
-    ]
-    formed = [measure_many_runs([name], [PACT_BY_2035], "horizon.end=2035", *sets)[0, 0] for name, *sets in offers]
-
-    scenarios: list[ScenarioSource] = ["status_quo", *map(impose_pact, COMMANDS), "tariffs_rise", "asian_nato"]
-    levels = measure_many_runs(scenarios, [CRISES, TAIWAN_RISK, JAPAN_ALIGNMENT])
-    crises, risk, japan = levels[:, 1:] - levels[:, :1]
-
-    rows = [
-        ["pact by 2035: strict; NATO's wording; two suffice; foresight", *format_means(np.array(formed), ".0%")],
-        ["crises to 2045, if all join", *format_means(crises[1:2], "+.2f")],
-        [
-            "conquest of Taiwan by 2045 if all join, in points: US command; national; veto",
-            *format_means(100 * risk[:3], "+.2f"),
-        ],
-        ["Japan's alignment in 2045: `tariffs_rise`; `asian_nato`", *format_means(japan[3:], "+.3f")],
-    ]
-    return format_table(["", "against the status quo", "95% interval"], rows)
 
 
 # --- Other inputs ---
@@ -306,7 +264,6 @@ PARTS = (
         "better in {} of {} tests, unclear in {} and worse in {}",
         lambda: read_scores("better", "comparisons", "doubtful", "lost"),
     ),
-    Block(EVIDENCE_PAGE, "more runs", build_more_runs_table),
     Block(EVIDENCE_PAGE, "other inputs", build_other_inputs_table),
     Block(EVIDENCE_PAGE, "trust from polls", build_trust_table),
 )

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from renewal.parts import Block, format_table
+from sim.common.utils.formatting import format_unit
 from sim.evidence.loader import load_evidence
 from sim.evidence.records import SourcedParameter
 from sim.model.inputs import POSTURE_ATTRIBUTES
@@ -23,9 +24,10 @@ def _format_coefficients() -> str:
     fixed = []
     for name, coefficient in sorted(evidence.law.items()):
         is_sampled = coefficient.draw != "held" and coefficient.low < coefficient.high
-        row = (f"`{name}`", format_range(coefficient), coefficient.unit, coefficient.meaning)
+        value = f"{format_range(coefficient)} {format_unit(coefficient.unit)}".rstrip()
+        row = (f"`{name}`", value, coefficient.meaning)
         (sampled if is_sampled else fixed).append(row)
-    headings = ("value (range)", "unit", "meaning")
+    headings = ("value (range)", "meaning")
     tables = (
         format_table(("drawn coefficient", *headings), sampled),
         format_table(("fixed coefficient", *headings), fixed),

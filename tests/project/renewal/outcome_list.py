@@ -10,10 +10,11 @@ from sim.common.schema.tables import RUN_TABLES
 from sim.errors import SourceLocation
 from sim.studies.analysis.outcome_resolvers import build_scenario_outcome_resolver
 
-DEFINED_BY_COLUMN = {
-    "allied_forces", "capability", "cooperation", "gdp", "margin", "polarisation", "reputation", "trust",
-}  # fmt: skip
-"""The stems whose label is followed by the meaning of their column."""
+DEFINED_BY_COLUMN = {"allied_forces", "capability", "gdp"}
+"""The stems whose label is followed by the meaning of their column. The glossary defines the other terms."""
+
+FAMILIES = ("posture.", "utility_", "hub_utility_")
+"""The text above the table describes the stems that begin with these."""
 
 
 def format_outcome_table() -> str:
@@ -22,6 +23,8 @@ def format_outcome_table() -> str:
     catalogue = resolver.outcomes
     rows = []
     for stem in sorted(set(map(strip_suffix, catalogue.all_names))):
+        if stem.startswith(FAMILIES):
+            continue
         default = resolver.resolve(stem, SourceLocation("outcome")).outcome
         standard, on_request = [], []
         for name in dict.fromkeys([default.name, *catalogue.all_names]):
@@ -35,8 +38,7 @@ def format_outcome_table() -> str:
             meaning = definition if definition.startswith(meaning) else f"{meaning}: {definition}"
         if on_request:
             standard.append(f"({', '.join(on_request)})")
-        unit = "share of countries" if stem.startswith("posture.") else default.unit
-        rows.append((f"`{stem}`", ", ".join(standard), meaning, unit))
+        rows.append((f"`{stem}`", ", ".join(standard), meaning, default.unit))
     return format_table(("Stem", "Suffixes", "Meaning", "Unit"), rows)
 
 
