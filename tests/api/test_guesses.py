@@ -29,7 +29,7 @@ def test_plot_draws_the_leading_figure(make, lead):
 
 def test_plot_passes_its_arguments_to_figure(monkeypatch):
     monkeypatch.setattr(sim.Study, "figure", lambda _, *given, **options: (given, options))
-    options = {"countries": "Japan", "outcome": "trust", "headline": False}
+    options = {"countries": "Japan", "outcome": "trust", "headline": False, "title": "Trust"}
     assert sim.Study(None).plot("alignment", 1, **options) == (("alignment", 1), options)
 
 
