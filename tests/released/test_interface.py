@@ -15,7 +15,7 @@ import sim
 
 pytestmark = pytest.mark.usefixtures("with_other_terms")
 
-LATEST = Path(__file__).parent / "1a5aed3"
+LATEST = Path(__file__).parent / "72df4b8"
 CHANGELOG = Path(__file__).parents[2] / "CHANGELOG.md"
 EXAMPLES = dict(re.findall(r"(?ms)^## (\S+)\n(.*?)(?=^## |\Z)", (LATEST / "examples.md").read_text(encoding="utf-8")))
 """The examples of each page. A block with a title is a file, and STUDY stands for the latest study."""
@@ -96,7 +96,7 @@ def test_examples_work_as_typed(page, pactsim, monkeypatch):
             Path(title).parent.mkdir(parents=True, exist_ok=True)
             Path(title).write_text(text, encoding="utf-8")
         elif language == "python":
-            exec(text.replace("    @sim.stage\n", ""), namespace)  # the changelog's upgrade step
+            exec(text, namespace)
         else:
             for line in text.splitlines():
                 pactsim(*scale_down_command(line))
