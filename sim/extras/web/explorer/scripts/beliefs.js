@@ -1,7 +1,7 @@
 /** The form in which readers state their beliefs, and the table of answers by belief. */
 
 import { data } from "./data.js";
-import { byId, element, inputsNamed, query, setText } from "./dom.js";
+import { byId, element, headingRow, inputsNamed, query, setText } from "./dom.js";
 import { replaceControls } from "./form-controls.js";
 import { message } from "./messages.js";
 import { answeredBeliefs, BELIEF_SLOTS, beliefKey, findView, state } from "./state.js";
@@ -103,7 +103,7 @@ function chooseTableBeliefs() {
 function createTableParts(columnBelief, rowBelief) {
   const { ask, steps } = data.beliefs[columnBelief];
   const question = element("tr", {}, element("th", { colspan: 3, scope: "colgroup" }, ask));
-  const headings = element("tr", {}, ...steps.map((text) => element("th", { scope: "col" }, text)));
+  const headings = headingRow(steps);
   const head = element("thead", {}, question, headings);
   const columns = listAnswers(columnBelief);
   if (rowBelief === undefined) {

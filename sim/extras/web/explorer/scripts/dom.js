@@ -116,6 +116,35 @@ export function svgElement(tag, attributes = {}, ...children) {
 }
 
 /**
+ * Create the row that heads a table's columns.
+ * @param {Phrase[]} headings
+ */
+export function headingRow(headings) {
+  return element("tr", {}, ...headings.map((text) => element("th", { scope: "col" }, text)));
+}
+
+/**
+ * Create a row that starts with its label.
+ * @param {(Node | Phrase)[]} cells
+ */
+export function labelledRow([label, ...cells]) {
+  return element("tr", {}, element("th", { scope: "row" }, label), ...cells.map((cell) => element("td", {}, cell)));
+}
+
+/**
+ * Create a table whose rows start with their labels.
+ * @param {Phrase[][]} rows The first holds the headings.
+ */
+export function textTable([headings, ...rows]) {
+  return element(
+    "table",
+    {},
+    element("thead", {}, headingRow(headings)),
+    element("tbody", {}, ...rows.map(labelledRow)),
+  );
+}
+
+/**
  * Create a button.
  * @param {Phrase} label
  * @param {() => void} onClick

@@ -109,9 +109,6 @@ export function slider(id, spec, getValue, { onMove, onRelease }) {
     onMove(readValue());
   });
   input.addEventListener("change", () => onRelease(readValue()));
-  // The history counts the keys that move one slider as one step.
-  input.addEventListener("keydown", () => input.classList.add("keyed"));
-  input.addEventListener("pointerdown", () => input.classList.remove("keyed"));
   update();
   return { node, update };
 }

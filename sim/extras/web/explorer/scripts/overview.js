@@ -2,7 +2,7 @@
 
 import { currentSummary } from "./answer.js";
 import { data } from "./data.js";
-import { byId, element } from "./dom.js";
+import { byId, element, headingRow } from "./dom.js";
 import { joinSentences } from "./messages.js";
 import { previewLabel } from "./preview.js";
 import { answeredBeliefs, state } from "./state.js";
@@ -38,7 +38,7 @@ function summaryTable({ heading, labels, shownRows, countries }, { cells, levels
       ...table[row].map((text) => element("td", { class: text.endsWith("?") ? "unclear" : undefined }, new Text(text))),
     ),
   );
-  const head = element("tr", {}, ...headings.map((text) => element("th", { scope: "col" }, text)));
+  const head = headingRow(headings);
   if (data.isPreview) head.firstElementChild?.append(previewLabel());
   return [element("table", { class: "roads" }, element("thead", {}, head), element("tbody", {}, ...rows))];
 }

@@ -2,11 +2,11 @@
 
 import { currentSummary } from "./answer.js";
 import { data } from "./data.js";
-import { byId, element } from "./dom.js";
+import { byId, element, headingRow, labelledRow } from "./dom.js";
 import { message } from "./messages.js";
 import { state } from "./state.js";
 
-/** @import { ModelResponse, Phrase } from "./types.js" */
+/** @import { ModelResponse } from "./types.js" */
 
 /**
  * Return a level if all join, with the pact's effect on it. These are the last results to arrive.
@@ -20,14 +20,6 @@ function formatAllJoin({ say, overview }, key) {
   const [, , effect] = say.cells[row];
   if (level) return `${level} (${effect})`;
   return data.live ? "…" : "—";
-}
-
-/**
- * @param {Phrase} label
- * @param {(Node | Phrase)[]} cells
- */
-function tableRow(label, cells) {
-  return element("tr", {}, element("th", { scope: "row" }, label), ...cells.map((cell) => element("td", {}, cell)));
 }
 
 /** Show the table, or nothing unless a pact is on offer. */
@@ -46,12 +38,12 @@ export function renderPactTrade() {
   const subheading = element("th", { scope: "rowgroup", colspan: headings.length }, "If all join (the pact’s effect)");
   const effects = Object.entries(allJoinRows).map(([key, row]) => {
     const cells = answers.map((answer) => new Text(formatAllJoin(answer, key)));
-    return tableRow(labels[row], cells);
+    return labelledRow([labels[row], ...cells]);
   });
   table.classList.toggle("compares", Boolean(previous));
   table.append(
-    element("thead", {}, element("tr", {}, ...headings.map((text) => element("th", { scope: "col" }, text)))),
-    element("tbody", {}, tableRow(message("Forms by {year}, share of runs", { year }), chances)),
+    element("thead", {}, headingRow(headings)),
+    element("tbody", {}, labelledRow([message("Forms by {year}, share of runs", { year }), ...chances])),
     element("tbody", {}, element("tr", {}, subheading), ...effects),
   );
 }

@@ -48,20 +48,6 @@ export function findPolicy(scenario, type) {
 }
 
 /**
- * Return a draft's pact, after adding one if it has none.
- * @param {ScenarioDraft} draft
- * @param {string[]} invited Codes of the countries to invite to a new pact.
- * @returns {Policy}
- */
-export function ensurePact(draft, invited) {
-  const existing = findPolicy(draft, "formal_pact");
-  if (existing) return existing;
-  const pact = { type: "formal_pact", id: "pact", start: getStartYear(), invited };
-  draft.policies.push(pact);
-  return pact;
-}
-
-/**
  * Keep a pact's thresholds valid. A pact that invites fewer countries than its quorum needs all of them.
  * @param {Policy} pact
  */

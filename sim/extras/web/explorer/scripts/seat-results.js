@@ -1,7 +1,7 @@
 /** The screens of the single-player game that report what followed a decision. */
 
 import { countryNames, data, describeShare, findCountry } from "./data.js";
-import { element } from "./dom.js";
+import { element, headingRow } from "./dom.js";
 import { seatScenario } from "./live-results.js";
 import { joinSentences, message, toMessage } from "./messages.js";
 import { findPolicy } from "./scenario.js";
@@ -26,9 +26,8 @@ function formatShare(share) {
  * @param {Phrase[][]} rows
  */
 function resultTable(headings, rows) {
-  const head = element("tr", {}, ...headings.map((text) => element("th", { scope: "col" }, text)));
   const body = rows.map((cells) => element("tr", {}, ...cells.map((cell) => element("td", {}, cell))));
-  return element("table", { class: "roads result" }, head, ...body);
+  return element("table", { class: "roads result" }, headingRow(headings), ...body);
 }
 
 /**

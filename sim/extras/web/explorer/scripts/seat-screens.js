@@ -1,7 +1,7 @@
 /** The screens of the single-player game: one for each decision, and one for the ending. See also seat-results.js. */
 
 import { countryNames, data, describeShare, lastYear } from "./data.js";
-import { element } from "./dom.js";
+import { element, headingRow } from "./dom.js";
 import { currentScenario } from "./live-results.js";
 import { joinSentences, joinWithCommas, message } from "./messages.js";
 import { countRunsWithHub, runChoices, summarizeOutcome } from "./seat-runs.js";
@@ -186,8 +186,7 @@ function alternativesTable(seat, playedOutcome) {
     previewChoices(seat, choices, (outcome) => placeholder.replaceWith(alternativeRow(seat, choices, outcome)));
     return placeholder;
   });
-  const head = element("tr", {}, ...headings.map((text) => element("th", { scope: "col" }, text)));
-  return element("table", { class: "roads" }, head, ...rows);
+  return element("table", { class: "roads" }, headingRow(headings), ...rows);
 }
 
 /**

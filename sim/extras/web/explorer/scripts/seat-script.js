@@ -2,7 +2,7 @@
 
 import { countryNames, data, lastYear } from "./data.js";
 import { joinNames, joinSentences, message } from "./messages.js";
-import { createDraft, ensurePact, findCondition, findPolicy, getSimulatedValue } from "./scenario.js";
+import { createDraft, findCondition, findPolicy, getSimulatedValue, getStartYear } from "./scenario.js";
 import { toTranslatableString } from "./translation.js";
 
 /** @import { Phrase, Policy, Scenario, ScenarioDraft } from "./types.js" */
@@ -239,7 +239,10 @@ function isOpenTo(pact, country) {
  */
 function offerPact(draft, country) {
   const founders = new Set([...DEFAULT_FOUNDERS.filter((code) => code in countryNames()), country]);
-  const pact = ensurePact(draft, [...founders]);
+  /** @type {Policy} */
+  const newPact = { type: "formal_pact", id: "pact", start: getStartYear(), invited: [...founders] };
+  const pact = findPolicy(draft, "formal_pact") ?? newPact;
+  if (pact === newPact) draft.policies.push(pact);
   if (!isOpenTo(pact, country)) pact.open_to = [...(pact.open_to ?? []), country];
   return pact;
 }
