@@ -179,7 +179,7 @@ def test_chance_of_a_pact_is_measured_after_its_latest_offer() -> None:
     chances = sweep.table("worlds").groupby("point")["pact_in_force.ever"].mean()
     text = " ".join(lay_out(sweep.material))
     assert f"The pact's chance by 2037 is between {chances.min():.0%} and {chances.max():.0%}." in text
-    assert f"baseline it is {chances[1]:.0%} (90% CI " in text  # the second point is the scenario as it is
+    assert f"baseline gives {chances[1]:.0%} (90% CI " in text  # the second point is the scenario as it is
     assert "A later" in text
 
 
