@@ -27,7 +27,7 @@ from sim.extras.web.explorer.page import build_explorer_and_dashboard_data, buil
 from sim.extras.web.explorer.translations import TRANSLATIONS_FILE, iter_translatable_texts
 from sim.model.hub_utility import UNSIZED_COST_NAMES, UNSIZED_COSTS
 from sim.model.utility import HOME_PARTS
-from sim.output.compare.answer.country_rows import MEANS_NOTE
+from sim.output.compare.answer.parts import MEANS_NOTE
 from sim.output.explain.step_labels import POLICY_LABELS
 from sim.output.plotting.basemap import BORDERS_NOTE
 from sim.output.shared.limitations import describe_model_limitations

@@ -10,7 +10,7 @@ from typing import NamedTuple
 
 from sim.common.utils.formatting import MISSING_VALUE, NOT_MODELLED, join_words
 from sim.common.utils.text_table import RowStyle, TextTable
-from sim.output.compare.answer.parts import MARKS_LEGEND, UNCLEAR_MARK, UNCLEAR_NOTE
+from sim.output.compare.answer.parts import MARKS_LEGEND, UNCLEAR_MARK, UNCLEAR_NOTE, leave_room_for_mark
 from sim.output.compare.answer.rows import format_effect
 from sim.output.shared.terminal_layout import SCREEN_WIDTH, pad_to_width, wrap_lines
 from sim.output.sweep.summary_parts import BASELINE, Cell, SweepFactor, SweepRow, SweepSummary, select_evenly
@@ -57,7 +57,7 @@ class _Column(NamedTuple):
         text = _OMITTED if row.omission else MISSING_VALUE
         if change and not row.omission:
             text = format_effect(row.selected.outcome, change) if marks_zero else change.text
-        return text if text.endswith(UNCLEAR_MARK) else f"{text} "  # so that the digits of a column line up
+        return leave_room_for_mark(text)
 
 
 def _list_level_columns(summary: SweepSummary, levels: Sequence[int], line: Cell) -> list[_Column]:

@@ -11,6 +11,7 @@ from numpy.typing import NDArray
 from sim.common.schema.outcomes.builtin import HUB_UTILITY
 from sim.common.schema.outcomes.wording import Wording
 from sim.output.compare.answer.parts import Change
+from sim.output.compare.answer.shown_outcomes import show_change
 from sim.output.sweep.outcomes import SweptOutcome
 from sim.output.sweep.summary_parts import BASELINE, Cell, SweepFactor, SweepRow
 from sim.studies.analysis.omissions import describe_omission
@@ -131,9 +132,9 @@ class SweepRowReader:
 
     def read_gain_of_hub(self) -> SweepRow:
         """Return the hub's utility under the name of its gain. Its level has no meaning, so relate it to a baseline."""
-        label = self.results.insert_power_names("Gain of {hub}")
+        outcome = show_change(self.results, SweptOutcome(HUB_UTILITY)).outcome
         wording = Wording(subject="the mean gain of {hub} to {year} (% of GDP a year)")
-        gain = SweptOutcome(replace(HUB_UTILITY, label=label, decimals=2, wording=wording))
+        gain = SweptOutcome(replace(outcome, wording=wording))
         return self.read(gain, gain.label_with_unit)
 
     def _select_changes(self, selected: SweptOutcome, factor: SweepFactor) -> pd.DataFrame:

@@ -16,6 +16,7 @@ from matplotlib.patches import Rectangle
 import sim
 from sim.output.compare.answer.study import StudyAnswer
 from sim.output.plotting.style import GAIN_COLOUR, SCENARIO_COLOURS
+from sim.output.ranking.ranking_matrix import RankingMatrix
 from sim.output.shared.terminal_page import lay_out_page
 from sim.output.terminal import render_study_for_terminal
 from sim.pipeline.stages import designs as stage
@@ -135,6 +136,40 @@ def test_six_designs_fit_one_screen(six, run_cli):
     assert max(len(line) for line in lines if str(six.path) not in line) <= 80
 
 
+def test_long_terms_give_way_to_the_table(six):
+    table = get_table(six)
+    assert len(lay_out_page([replace(table, simulated=[*table.simulated] * 3).build_page()])) <= 29
+
+
+def test_options_name_every_scenario_and_state_the_pact_once(six, run_cli):
+    opening = run_cli("results", str(six.path), "--country", "US").out.partition("\n\n")[0]
+    assert all(title in opening for title in ("Status quo", *(title for title, _ in TERMS.values())))
+    assert opening.count("offers") == 1
+
+
+def test_all_options_are_drawn_on_one_scale(six):
+    _, *panels = six.figure("options", countries=["US"]).axes
+    scales = [np.ptp(axes.get_xlim()) / axes.bbox.width for axes in panels]
+    assert scales == pytest.approx([scales[0]] * 6)
+
+
+@pytest.mark.parametrize("rank", ["US", "Japan"])
+def test_a_ranked_gain_has_no_level(files, rank):
+    study = sim.compare("status_quo", files["two"], files["consult"], rank=rank, **TINY)
+    lead = RankingMatrix(study.material).lead
+    assert math.isnan(lead.level)
+    assert math.isnan(study.designs().attrs["offered"]["no_pact"])
+    assert (lead.name, lead.selected.outcome.decimals) == (get_table(study).ranked.name, 2)
+
+
+def test_the_chance_of_a_selected_pact_has_wilsons_interval(files, run_cli):
+    """Wilson's 90% interval is the two roots of (share - p)² = 1.645² p (1 - p) / runs."""
+    study = sim.compare("status_quo", files["two"], quick=True, results="results", **SIZE)
+    share, k = study.levels("pact")["mean"].iloc[1], 1.645**2 / SIZE["replicates"]
+    low, high = 100 * np.sort(np.roots([1 + k, -2 * share - k, share**2]))
+    assert f"+{low:.0f} to +{high:.0f}" in run_cli("results", str(study.path), "--outcome", "pact").out
+
+
 @pytest.mark.parametrize(("rank", "colour"), [("US", GAIN_COLOUR), ("alignment.Japan", SCENARIO_COLOURS[0])])
 def test_a_rise_has_the_colour_of_its_direction(files, rank, colour):
     study = sim.compare("status_quo", files["two"], files["consult"], rank=rank, **SIZE)
@@ -201,7 +236,7 @@ def test_the_assumption_that_reverses_a_lead_is_named(six):
     rows = [{**row, **reversal} if row["leads"] else row for row in results.rows("design_effects")]
     table = StudyAnswer(replace(results, tables={**results.tables, "design_effects": rows})).designs
     assert "`provocation`" in table.reversal
-    assert len(lay_out_page([table.build_page(" ")])) <= 29
+    assert len(lay_out_page([table.build_page()])) <= 29
 
 
 def test_each_design_costs_at_most_one_rerun(files, monkeypatch):

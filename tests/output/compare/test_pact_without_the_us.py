@@ -13,6 +13,7 @@ import sim
 from sim.output.compare.answer.build import build_summary
 from sim.output.compare.answer.standings import merge_members_with_allies
 from sim.output.compare.answer.votes import list_votes
+from sim.output.plotting.figures.comparisons.postures import read_final_postures
 from sim.output.plotting.figures.comparisons.votes import plot_pact_signing_utility
 from sim.studies.analysis.results import StudyResults
 
@@ -52,6 +53,12 @@ def test_figure_has_one_bar_for_the_us() -> None:
     bars = [name for name in read_values(figure) if "The US (ratifies)" in name]
     assert len(bars) == 1
     assert "Before" in bars[0]
+
+
+@pytest.mark.slow
+def test_drawn_share_of_allies_says_that_it_omits_members() -> None:
+    study = sim.run("asian_nato", sets=["pact.led=false"], replicates=4, until=2028, workers=1, quick=True)
+    assert list(read_final_postures(study.material, "asian_nato", "KOR")) == ["US ally, no pact"]
 
 
 @pytest.mark.slow

@@ -32,6 +32,7 @@ class Wording(NamedTuple):
         summary_decimals: The decimals of the region's value in comparisons, rankings and sweeps.
         says_mean: Whether the short label says that the value is a mean, so that its period need not.
         conquest_label: The label of one `{country}`'s conquest, without its year.
+        gain_label: The label of a change, if only changes have a meaning and the level has none.
         noun: What is counted, in the plural.
         event: What is true of a country in the runs that count, as a predicate.
         directions: A change in the region's value.
@@ -56,6 +57,7 @@ class Wording(NamedTuple):
     summary_decimals: int | None = None
     says_mean: bool = False
     conquest_label: str = ""
+    gain_label: str = ""
     noun: str = ""
     event: str = ""
     directions: Directions | None = None

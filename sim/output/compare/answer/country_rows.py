@@ -18,7 +18,7 @@ from sim.common.utils.messages import Message, translatable
 from sim.errors import InputError, SourceLocation
 from sim.output.compare.answer.focus import is_hub, scope_outcome
 from sim.output.compare.answer.futures import find_faded_peak, list_yearly_effects
-from sim.output.compare.answer.parts import MARKS_LEGEND, PEAK_MARK
+from sim.output.compare.answer.parts import MEANS_NOTE, PEAK_MARK
 from sim.output.compare.answer.rows import build_change, format_effect
 from sim.output.compare.answer.standings import ALLY
 from sim.output.shared.phrases import format_country_name, get_great_power_names
@@ -28,7 +28,6 @@ MIN_POSTURE_SHARE = 0.05
 """A headline says that a country goes either way if each side gains this share of runs."""
 
 PERIODS_NOTE = "Spending and holding out are means. Losses are a total, in % of one year's GDP."
-MEANS_NOTE = f"Means of all runs, not a forecast.   {MARKS_LEGEND}"
 
 
 class CountryRow(NamedTuple):

@@ -17,11 +17,11 @@ from sim.studies.analysis.scenario_facts import find_pact
 _MAX_DESCRIBED_DESIGNS = 12
 
 
-def describe_designs(results: StudyResults) -> list[str]:
-    """Return the lines above the table of designs. The rows of a sweep are named after their terms."""
+def describe_designs(results: StudyResults, *, names_all: bool = False) -> list[str]:
+    """Return the lines above the table of designs. With `names_all`, every scenario of a comparison has a line."""
     manifest = results.manifest
     context = build_context(results, after_sentences=True)
-    if manifest.kind == "sweep":
+    if manifest.kind == "sweep":  # its rows are named after their terms
         return [*describe_each_scenario(results), *context.list_changes(), *describe_study_holds(manifest)]
     if len(results.scenarios) - 1 > _MAX_DESCRIBED_DESIGNS:
         return build_context(results).list_opening()
@@ -51,6 +51,9 @@ def describe_designs(results: StudyResults) -> list[str]:
                 line = f"{label}."
             else:
                 own.insert(0, pacts[name])
+        elif names_all:
+            label = f"{label} ({'as above' if name in pacts else 'no pact'})"
+            line = f"{label}."
         if own:
             line = f"{label}: {describe_policies(resolved, own)}"
         if line:

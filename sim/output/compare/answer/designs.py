@@ -8,11 +8,9 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any
 
-import numpy as np
-
 from sim.common.schema.manifest import find_common_year_range
 from sim.common.schema.outcomes import FIRST_YEARS
-from sim.common.schema.outcomes.builtin import DEFENDERS_WIN, HUB_UTILITY, PACT_EVER
+from sim.common.schema.outcomes.builtin import DEFENDERS_WIN, PACT_EVER
 from sim.common.schema.outcomes.resolver import ScopedOutcome
 from sim.common.schema.tables import DESIGN_EFFECTS, DESIGNS, DesignColumn
 from sim.common.utils.formatting import (
@@ -27,19 +25,20 @@ from sim.common.utils.formatting import (
 from sim.common.utils.markdown import Markdown, format_markdown_bold
 from sim.common.utils.messages import capitalize_first
 from sim.common.utils.page import Block, Section
-from sim.common.utils.statistics import wilson_interval
+from sim.common.utils.statistics import share_interval
 from sim.common.utils.text_table import TextTable
 from sim.errors import SourceLocation
 from sim.output.compare.answer.assumptions import format_assumption_name
 from sim.output.compare.answer.build import warn_of_few_runs
 from sim.output.compare.answer.context import build_context
 from sim.output.compare.answer.design_terms import describe_designs
-from sim.output.compare.answer.parts import MARKS_LEGEND, UNCLEAR_MARK, UNCLEAR_NOTE
+from sim.output.compare.answer.parts import MEANS_NOTE, UNCLEAR_MARK, UNCLEAR_NOTE, leave_room_for_mark
 from sim.output.compare.answer.reversal_phrases import Conclusion
 from sim.output.compare.answer.rows import build_change, format_effect
 from sim.output.compare.answer.shares import format_share
-from sim.output.compare.answer.shown_outcomes import show_outcome
+from sim.output.compare.answer.shown_outcomes import show_change
 from sim.output.shared.phrases import get_great_power_names
+from sim.output.shared.terminal_page import lay_out_page
 from sim.studies.analysis.results import Row, StudyResults
 from sim.studies.analysis.tables.ranking import get_ranked_outcome, is_ranked_on_request
 
@@ -51,7 +50,9 @@ PAGE_LEGEND = f"Effects are changes from the levels of the first row. {ZERO_MARK
 
 _IMPOSED = "imposed"
 _NOBODY = "no design"
+_SEE_DETAILS = "For the terms of each design and any other changes, see --details."
 _HEADER_WIDTH = 10
+_MAX_HEIGHT = 23  # lines beside the designs' rows
 
 
 @dataclass(frozen=True)
@@ -159,11 +160,15 @@ class DesignTable:
         """The headline, and any reversal."""
         return list(filter(None, [self.headline, self.reversal]))
 
-    def build_page(self, separator: str = "\n") -> Section:
-        """Return the terminal's screen. `separator` joins the sentences on what was simulated."""
-        notes = [" ".join(self.notes), *self.caveats, f"Means of all runs, not a forecast.   {MARKS_LEGEND}"]
+    def build_page(self) -> Section:
+        """Return the terminal's screen. What was simulated shrinks to a paragraph, or its first sentence, to fit."""
+        notes = [" ".join(self.notes), *self.caveats, MEANS_NOTE]
         table = replace(self.tabulate(for_terminal=True), note="\n".join(notes))
-        return Section(self.heading, [separator.join(self.simulated), "\n".join(self.findings), table])
+        for simulated in ("\n".join(self.simulated), " ".join(self.simulated), f"{self.simulated[0]}\n{_SEE_DETAILS}"):
+            page = Section(self.heading, [simulated, "\n".join(self.findings), table])
+            if len(lay_out_page([page])) <= _MAX_HEIGHT + len(self.designs):
+                break
+        return page
 
     def list_blocks(self) -> list[Block]:
         """Return the findings, the table and its notes for a Markdown page."""
@@ -179,8 +184,8 @@ class DesignTable:
                 measure.cells[one.name].text if one.name in measure.cells else MISSING_VALUE for one in self.designs
             ]
             texts.insert(0, measure.level_text)
-            if for_terminal and any(text.endswith(UNCLEAR_MARK) for text in texts):  # so that the digits line up
-                texts = [text if text.endswith(UNCLEAR_MARK) or not text else f"{text} " for text in texts]
+            if for_terminal and any(text.endswith(UNCLEAR_MARK) for text in texts):
+                texts = list(map(leave_room_for_mark, texts))
             header = measure.header if for_terminal else measure.full_label
             columns.append((measure.group, header, texts))
         refusers = ["", *(design.least_willing for design in self.designs)]
@@ -234,7 +239,9 @@ def build_design_table(results: StudyResults) -> DesignTable | None:
     stored: dict[str, list[Row]] = {}
     for row in (*results.rows(DESIGNS), *results.rows(DESIGN_EFFECTS)):
         stored.setdefault(row["column"], []).append(row)
-    measures = {column: _build_measure(results, column, stored[column]) for column in DesignColumn if column in stored}
+    years = find_common_year_range(manifest)
+    assert years is not None
+    measures = {name: _build_measure(results, name, stored[name], years) for name in DesignColumn if name in stored}
 
     chance = ranked = measures[DesignColumn.CHANCE]
     if is_ranked_on_request(manifest) and get_ranked_outcome(manifest).key != chance.selected.key:
@@ -242,14 +249,14 @@ def build_design_table(results: StudyResults) -> DesignTable | None:
     designs = [_build_design(results, row) for row in _sort_rows(results, stored[DesignColumn.CHANCE], ranked)]
     titles = {design.name: design.title for design in designs}
 
-    first_year, last_year = _find_years(results)
+    period = f"{years[0]}-{years[1]}"
     countries = format_count(len(manifest.facts.countries), "country", "countries")
-    size = f"{countries}, {first_year}-{last_year}, {format_count(chance.runs, 'paired run')}"
+    size = f"{countries}, {period}, {format_count(chance.runs, 'paired run')}"
     leads = _list_leads(measures, ranked)
     shown = [measure.selected for measure in measures.values()]
     return DesignTable(
         heading=f"{len(designs)} designs of a pact: {size}",
-        years=f"{first_year}-{last_year}",
+        years=period,
         simulated=describe_designs(results),
         headline=_state_leaders(leads, titles),
         reversal=_state_reversal(results, leads, titles),
@@ -259,12 +266,6 @@ def build_design_table(results: StudyResults) -> DesignTable | None:
         notes=_list_notes(results, measures, stored[DesignColumn.CHANCE]),
         caveats=[*build_context(results).list_caveats(shown), *warn_of_few_runs(results)],
     )
-
-
-def _find_years(results: StudyResults) -> tuple[int, int]:
-    years = find_common_year_range(results.manifest)
-    assert years is not None
-    return years
 
 
 # --- Rows and columns ---
@@ -295,11 +296,11 @@ def _build_design(results: StudyResults, row: Row) -> Design:
     return Design(row["design"], row["title"], name, row["willing"] if code else math.nan)
 
 
-def _build_measure(results: StudyResults, column: DesignColumn, rows: Sequence[Row]) -> Measure:
+def _build_measure(results: StudyResults, column: DesignColumn, rows: Sequence[Row], years: tuple[int, int]) -> Measure:
     resolver = replace(results.outcome_resolver, measured=None)  # the reruns measure more than a sweep does
-    shown = show_outcome(results, resolver.resolve(rows[0]["outcome"], SourceLocation(DESIGNS)))
+    shown = show_change(results, resolver.resolve(rows[0]["outcome"], SourceLocation(DESIGNS)))
     selected, outcome = shown.selected, shown.outcome
-    first_year, year = _find_years(results)
+    first_year, year = years
     name, period, unit = shown.name, shown.period, shown.unit
     header = textwrap.fill(shown.label, _HEADER_WIDTH, break_long_words=False)
     if column == DesignColumn.CHANCE:
@@ -312,16 +313,13 @@ def _build_measure(results: StudyResults, column: DesignColumn, rows: Sequence[R
     elif column == DesignColumn.CONQUEST:
         country = results.manifest.country(selected.scope)
         header, name, unit = f"{country}\nfalls, %", f"Conquest of {country}", "%"
-    elif selected.key == HUB_UTILITY.name:
-        hub = get_great_power_names(results)["hub"]
-        header, name, period = f"{hub.removeprefix('the ')}\ngain", f"Gain to {hub}", f"to {year}"
-        selected = replace(selected, outcome=replace(outcome, decimals=2))
+    elif outcome.wording.gain_label:
+        header, period = name.replace(" ", "\n", 1), f"to {outcome.until or year}"
 
-    outcome = selected.outcome
     scale = 100 if outcome.display == "percent" else 1
     is_change = not math.isnan(rows[0]["difference"])
     levels = {format_outcome_value(outcome, row["level_a"]).removesuffix("%") for row in rows}
-    has_level = is_change and len(levels) == 1 and selected.key != HUB_UTILITY.name  # it has no natural zero
+    has_level = is_change and len(levels) == 1 and not outcome.wording.gain_label
     cells = {row["design"]: _build_cell(column, selected, row, scale) for row in rows}
     leader = next((row for row in rows if row["leads"]), None)
     if leader and cells[leader["design"]].text == cells[leader["rival"]].text:  # too close to show
@@ -347,8 +345,8 @@ def _build_cell(column: DesignColumn, selected: ScopedOutcome, row: Row, scale: 
     if column == DesignColumn.CHANCE:
         if row["is_imposed"] and not row["is_conditional"]:
             return DesignCell(math.nan, math.nan, math.nan, _IMPOSED)
-        low, high = wilson_interval(np.array(level * runs), runs)
-        return DesignCell(scale * level, scale * float(low), scale * float(high), format_share(level, runs))
+        low, high = share_interval(level, runs)
+        return DesignCell(scale * level, scale * low, scale * high, format_share(level, runs))
     if math.isnan(row["difference"]):
         return DesignCell(
             scale * level, math.nan, math.nan, format_outcome_value(selected.outcome, level).removesuffix("%")
@@ -425,8 +423,8 @@ def _list_notes(results: StudyResults, measures: Mapping[DesignColumn, Measure],
         notes.append(f"{IF_ALL_JOIN}: against the same scenario without its pact.")
     else:
         notes.append(f"{IF_ALL_JOIN}: see --details.")
-    if gain := next((one for one in measures.values() if one.selected.key == HUB_UTILITY.name), None):
-        notes.append(f"{gain.header.replace('\n', ' ')}: % of GDP a year.")
+    gains = [f"{one.name}: {one.unit}." for one in measures.values() if one.selected.outcome.wording.gain_label]
+    notes += dict.fromkeys(gains)
     if (runs := min(measure.runs for measure in measures.values())) < chance.runs:
         notes.append(f"Changes that need reruns are from {runs:,} of the runs.")
     if conditional := [f"“{row['title']}”" for row in rows if row["is_conditional"]]:

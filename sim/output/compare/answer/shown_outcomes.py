@@ -9,11 +9,12 @@ from sim.common.schema.outcomes.builtin import CRISES, EXPECTED_WARS
 from sim.common.schema.outcomes.lists import POSITIONS, names_of
 from sim.common.schema.outcomes.resolver import ScopedOutcome
 from sim.common.utils.formatting import format_unit
+from sim.common.utils.messages import capitalize_first
 from sim.errors import SourceLocation
 from sim.output.shared.outcome_headings import find_outcome_years, name_outcome, qualify_count_of_allies
 from sim.studies.analysis.results import StudyResults
 
-_PREPOSITIONS = {"end": "in", "mean": "mean to"}
+PREPOSITIONS = {"end": "in", "mean": "mean to"}
 _UNITS_IN_LABEL = ("countries", CRISES.unit, EXPECTED_WARS.unit)
 """Units that would repeat the outcome's label."""
 
@@ -63,7 +64,7 @@ def show_outcome(results: StudyResults, selected: ScopedOutcome) -> ShownOutcome
     wording = outcome.wording
     name = name_outcome(results, selected)
     unit = qualify_count_of_allies(results, selected) or _name_undated_unit(results, selected)
-    preposition = _PREPOSITIONS.get(outcome.when, "by")
+    preposition = PREPOSITIONS.get(outcome.when, "by")
 
     if selected.kind != "country" and wording.short_label:
         name = results.insert_power_names(wording.short_label)
@@ -84,6 +85,16 @@ def show_outcome(results: StudyResults, selected: ScopedOutcome) -> ShownOutcome
     years = find_outcome_years(results, outcome)
     last_year = years[1] if years else outcome.until or "the last year"
     return ShownOutcome(replace(selected, outcome=outcome), name, unit, f"{preposition} {last_year}")
+
+
+def show_change(results: StudyResults, selected: ScopedOutcome) -> ShownOutcome:
+    """Return how to print a change in an outcome. That in a utility is a gain, such as `US gain`."""
+    shown = show_outcome(results, selected)
+    if not (label := selected.outcome.wording.gain_label):
+        return shown
+    label = capitalize_first(results.insert_power_names(label))
+    gain = replace(selected, outcome=replace(selected.outcome, label=label, decimals=2))
+    return replace(shown, selected=gain, name=gain.label)
 
 
 def _name_undated_unit(results: StudyResults, selected: ScopedOutcome) -> str:

@@ -18,7 +18,7 @@ from sim.common.utils.messages import (
     translatable,
 )
 from sim.output.compare.answer.rows import is_clear_effect
-from sim.output.compare.answer.shown_outcomes import show_outcome
+from sim.output.compare.answer.shown_outcomes import show_change, show_outcome
 from sim.output.compare.answer.standings import ALLY, MEMBER, find_likeliest_posture
 from sim.output.shared.changed_countries import list_unsimulated_changes
 from sim.output.shared.outcome_headings import find_outcome_years
@@ -92,6 +92,8 @@ def add_number_of_runs(results: StudyResults, sentence: str, row: Row) -> str:
 def describe_subject(results: StudyResults, selected: ScopedOutcome, row: Row) -> str:
     """Return a clause such as "Japan's alignment in 2045 is 0.75, instead of 0.78"."""
     shown = show_outcome(results, selected)
+    if results.is_comparison and selected.outcome.wording.gain_label:
+        shown, row = show_change(results, selected), {**row, "level_a": 0.0, "level_b": row["difference"]}
     if not results.is_comparison:
         kind, levels = "run", {"level": format_outcome_value(shown.outcome, row["mean"])}
     else:

@@ -32,13 +32,6 @@ def read_shares_with_allies_and_members(results: StudyResults, scenario: str) ->
     return {code: {**shares, ALLY_OR_MEMBER: count_allies_and_members(shares)} for code, shares in by_country.items()}
 
 
-def label_posture_column(results: StudyResults, posture: str) -> str:
-    """Return the label of a posture or of `ALLY_OR_MEMBER`."""
-    if posture == ALLY_OR_MEMBER:
-        return f"{results.posture_label('ally')} or member"
-    return results.posture_label(posture)
-
-
 def describe_alignment_scale(results: StudyResults) -> str:
     """Return the ends of the alignment scale, such as `-1 (China) to +1 (the US)`."""
     return results.insert_power_names(f"{MINUS}1 ({{challenger}}) to +1 ({{hub}})")
@@ -99,17 +92,17 @@ def tabulate_final_country_postures(results: StudyResults, scenario: str) -> Tex
     ]
     all_shares = [shares for by_country in by_scenario for shares in by_country.values()]
     postures = [posture for posture in results.postures if any(shares[posture] for shares in all_shares)]
+    headers = ["Country", *map(results.share_label, postures)]
     note = ""
     if "ally" in postures and "pact" in postures:
         postures.append(ALLY_OR_MEMBER)
-        ally = results.posture_label("ally")
-        note = f"The last column is the sum of “{ally}” and “{results.posture_label('pact')}”."
+        headers.append(f"{results.posture_label('ally')} or member")
+        note = f"The last column is the sum of “{results.share_label('ally')}” and “{results.posture_label('pact')}”."
 
     rows = []
     for code in sort_countries_by_alignment(results, scenario):
         cells = format_posture_cells([by_country[code] for by_country in by_scenario], postures)
         rows.append((results.manifest.country(code), *cells))
-    headers = ("Country", *(label_posture_column(results, posture) for posture in postures))
     title = f"Posture in {results.last_year}, % of runs: {_describe_shown_scenarios(results, scenario)}"
     return TextTable(headers, rows, title, note)
 

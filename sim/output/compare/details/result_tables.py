@@ -9,19 +9,9 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Literal
 
-import numpy as np
-
 from sim.common.schema.outcomes import ALL, Outcome
-from sim.common.schema.outcomes.builtin import (
-    CRISES,
-    DEFENDERS_WIN,
-    EXPECTED_WARS,
-    HAZARD,
-    PACT_AT_END,
-    PACT_EVER,
-    PACT_IN_TEN_YEARS,
-)
-from sim.common.schema.outcomes.lists import OUTCOME_GROUPS, names_of
+from sim.common.schema.outcomes.builtin import CRISES, DEFENDERS_WIN, EXPECTED_WARS, HAZARD, PACT_AT_END
+from sim.common.schema.outcomes.lists import OUTCOME_GROUPS, PACT_CHANCES, names_of
 from sim.common.utils.formatting import (
     IDENTICAL,
     MAX_EXTRA_DECIMALS,
@@ -33,7 +23,7 @@ from sim.common.utils.formatting import (
     format_outcome_difference,
     format_outcome_value,
 )
-from sim.common.utils.statistics import wilson_interval
+from sim.common.utils.statistics import share_interval
 from sim.common.utils.text_table import RowStyle, TextTable
 from sim.output.shared.figure_titles import format_study_period
 from sim.studies.analysis.results import Row, StudyResults
@@ -156,12 +146,12 @@ def find_chance_interval(results: StudyResults, outcome: str, scenario: str) -> 
 
     A page then gives the chance one interval. An unclear effect stays unclear, and any other effect gets no entries.
     """
-    row = results.effect_rows(outcome, scenario).get(ALL)
-    is_chance = outcome in names_of((PACT_IN_TEN_YEARS, PACT_AT_END, PACT_EVER))
-    if not (is_chance and row and row["level_a"] == 0 < row["level_b"]):
+    is_chance = results.is_comparison and outcome in names_of((*PACT_CHANCES, PACT_AT_END))
+    row = results.effect_rows(outcome, scenario).get(ALL) if is_chance else None
+    if not (row and row["level_a"] == 0 < row["level_b"]):
         return {}
-    low, high = wilson_interval(np.array(row["level_b"] * results.world_count), results.world_count)
-    return {"ci_low": float(low) if row["ci_low"] > 0 else 0.0, "ci_high": float(high)}
+    low, high = share_interval(row["level_b"], results.world_count)
+    return {"ci_low": low if row["ci_low"] > 0 else 0.0, "ci_high": high}
 
 
 def group_headline_differences(results: StudyResults, scenario: str) -> dict[str, list[OutcomeDifference]]:

@@ -50,7 +50,7 @@ def plot_posture_shares_over_time(results: StudyResults, *, countries: Sequence[
         columns[title] = {}
         for code in countries or results.countries_by_change:
             paths = zip(results.postures, frame.loc[code].to_numpy().T, strict=True)
-            stack = {results.posture_label(posture): shares for posture, shares in paths if shares.any()}
+            stack = {results.share_label(posture): shares for posture, shares in paths if shares.any()}
             columns[title][results.manifest.country(code)] = stack
             labels.update(stack)
     notes = [describe_margin_of_shares(results.path_world_count)]
@@ -61,7 +61,7 @@ def plot_posture_shares_over_time(results: StudyResults, *, countries: Sequence[
 def read_final_postures(results: StudyResults, scenario: str, code: str) -> dict[str, float]:
     """Return the share of runs in which a country ends in each posture, by label. Shares of zero are left out."""
     shares = zip(results.postures, results.final_posture_shares(scenario)[code], strict=True)
-    return {results.posture_label(posture): share for posture, share in shares if share}
+    return {results.share_label(posture): share for posture, share in shares if share}
 
 
 def _get_posture_alignment(results: StudyResults, posture: str) -> float:
@@ -74,7 +74,7 @@ def build_posture_legend(results: StudyResults, labels: Collection[str]) -> dict
     """Return the colours of the postures with some labels, from the challenger's side to the hub's."""
     colours = {}
     for posture in results.postures:
-        label = results.posture_label(posture)
+        label = results.share_label(posture)
         if label in labels:
             colours[label] = posture_colour(posture, _get_posture_alignment(results, posture))
     return colours

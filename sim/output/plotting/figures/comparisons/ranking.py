@@ -14,7 +14,7 @@ from matplotlib.patches import Rectangle
 from sim.common.schema.manifest import distinguish_scenario_texts
 from sim.common.utils.formatting import MISSING_VALUE, SMALLEST_MOVE, format_outcome_value, truncate_text
 from sim.output.compare.answer.parts import UNCLEAR_MARK, UNCLEAR_NOTE
-from sim.output.compare.answer.shown_outcomes import show_outcome
+from sim.output.compare.answer.shown_outcomes import show_change
 from sim.output.plotting.charts import FigureLayout
 from sim.output.plotting.colours import move_colour
 from sim.output.plotting.differences import draw_move_key
@@ -99,10 +99,11 @@ def _draw_bars(matrix: RankingMatrix, title: str) -> Figure:
             entries.append(Entry(label, change.value, text, is_clear=change.is_clear))
         else:
             entries.append(Entry(titles.get(name, name), text=MISSING_VALUE))
-    change_from = f"Change{' in points' if outcome.display == 'percent' else ''} from “{titles[matrix.baseline]}”"
-    unit = f"{change_from} ({format_outcome_value(outcome, lead.level)})"
+    unit = f"Change{' in points' if outcome.display == 'percent' else ''} from “{titles[matrix.baseline]}”"
+    if not outcome.wording.gain_label:
+        unit += f" ({format_outcome_value(outcome, lead.level)})"
     better = "" if outcome.better == "neither" else outcome.better
-    panel = RowPanel(show_outcome(matrix.results, lead.selected).label, unit, entries, better=better)
+    panel = RowPanel(show_change(matrix.results, lead.selected).label, unit, entries, better=better)
     chart = Chart(
         matrix.results,
         title,
