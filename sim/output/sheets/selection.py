@@ -5,7 +5,6 @@ from __future__ import annotations
 from sim.common.storage.sheets import Sheet, SheetCell
 from sim.errors import SourceLocation
 from sim.output.compare.answer.rows import build_change
-from sim.output.compare.details.result_tables import find_chance_interval
 from sim.output.sheets.cells import EFFECT_HEADINGS, convert_change, convert_level
 from sim.output.sheets.headings import head_selected_outcome
 from sim.studies.analysis.results import SELECTION_OPTION
@@ -28,8 +27,7 @@ def build_selection_sheet(lookup: StoredOutcomeLookup) -> Sheet:
             cells: list[SheetCell] = [*labels, results.manifest.title(scenario), row["worlds"]]
             cells += [convert_level(outcome, row[column]) for column in levels]
             if results.is_comparison:
-                interval = find_chance_interval(results, key, scenario)
-                cells += convert_change(outcome, build_change(outcome, {**row, **interval}))
+                cells += convert_change(outcome, build_change(outcome, row))
             rows.append(cells)
     effects = EFFECT_HEADINGS if results.is_comparison else ()
     headings = ["Outcome", "Place", "Scenario", "Runs", *levels.values(), *effects]

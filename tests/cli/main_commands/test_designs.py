@@ -162,12 +162,13 @@ def test_a_ranked_gain_has_no_level(files, rank):
     assert (lead.name, lead.selected.outcome.decimals) == (get_table(study).ranked.name, 2)
 
 
-def test_the_chance_of_a_selected_pact_has_wilsons_interval(files, run_cli):
+def test_the_chance_of_a_selected_pact_has_wilsons_interval(files):
     """Wilson's 90% interval is the two roots of (share - p)² = 1.645² p (1 - p) / runs."""
-    study = sim.compare("status_quo", files["two"], quick=True, results="results", **SIZE)
+    study = sim.compare("status_quo", files["two"], quick=True, **SIZE)
     share, k = study.levels("pact")["mean"].iloc[1], 1.645**2 / SIZE["replicates"]
-    low, high = 100 * np.sort(np.roots([1 + k, -2 * share - k, share**2]))
-    assert f"+{low:.0f} to +{high:.0f}" in run_cli("results", str(study.path), "--outcome", "pact").out
+    low, high = np.sort(np.roots([1 + k, -2 * share - k, share**2]))
+    found = study.difference("pact")
+    assert (found.low, found.high) == pytest.approx((low, high), abs=1e-3)
 
 
 @pytest.mark.parametrize(("rank", "colour"), [("US", GAIN_COLOUR), ("alignment.Japan", SCENARIO_COLOURS[0])])

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from itertools import chain
 
+from sim.common.schema.tables import DESIGNS
 from sim.common.utils.messages import Message
 from sim.output.compare.answer.context import build_context
 from sim.output.compare.answer.simulated import describe_each_scenario
@@ -51,7 +52,7 @@ def describe_designs(results: StudyResults, *, names_all: bool = False) -> list[
                 line = f"{label}."
             else:
                 own.insert(0, pacts[name])
-        elif names_all:
+        elif names_all and not (own and name in pacts):
             label = f"{label} ({'as above' if name in pacts else 'no pact'})"
             line = f"{label}."
         if own:
@@ -59,6 +60,12 @@ def describe_designs(results: StudyResults, *, names_all: bool = False) -> list[
         if line:
             lines.append(line)
     return [*lines, *context.list_changes(), *context.state_notes()]
+
+
+def has_rival_designs(results: StudyResults) -> bool:
+    """Return whether a study has a table of designs, and not one pact in all scenarios."""
+    first, *others = (find_pact(results, name) for name in results.scenarios)
+    return DESIGNS in results.tables and any(other != first for other in others)
 
 
 def _has_clause(clauses: Sequence[PolicyClause], clause: PolicyClause) -> bool:

@@ -9,7 +9,6 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from sim.common.schema.outcomes import ALL, YEAR_SEPARATOR, Outcome
 from sim.common.schema.outcomes.builtin import ALIGNMENT, PACT_EVER, PACT_IN_TEN_YEARS
-from sim.common.schema.tables import DESIGNS
 from sim.common.utils.formatting import (
     IDENTICAL,
     MISSING_VALUE,
@@ -26,7 +25,7 @@ from sim.common.utils.text_table import TextTable
 from sim.output.compare.answer.build import warn_of_few_runs
 from sim.output.compare.answer.context import open_several_scenarios
 from sim.output.compare.answer.country_rows import list_country_rows, write_legend
-from sim.output.compare.answer.design_terms import describe_designs
+from sim.output.compare.answer.design_terms import describe_designs, has_rival_designs
 from sim.output.compare.answer.focus import Focus, choose_focus, find_owner, pick_selected
 from sim.output.compare.answer.futures import describe_faded_effects
 from sim.output.compare.answer.moves import MIN_RELIABLE_RUNS
@@ -38,7 +37,7 @@ from sim.output.compare.answer.study import StudyAnswer
 from sim.output.compare.answer.subjects import state_levels
 from sim.output.compare.details.option_tables import build_options
 from sim.output.compare.details.options import CountryOptions
-from sim.output.compare.details.result_tables import OutcomeDifference, find_chance_interval
+from sim.output.compare.details.result_tables import OutcomeDifference
 from sim.output.shared import outcome_headings as headings
 from sim.output.shared.changes import is_before_after
 from sim.output.shared.phrases import IDENTICAL_NOTE, is_identical_row
@@ -152,9 +151,8 @@ def _build_opening(answer: StudyAnswer, advised: Sequence[CountryOptions]) -> Se
     if len(results.scenarios) > 2:
         count = format_count(len(results.scenarios) - 1, "scenario")
         title = f"{count} vs. {results.manifest.title(results.scenarios[0])}"
-        lines = (
-            describe_designs(results, names_all=True) if DESIGNS in results.tables else open_several_scenarios(results)
-        )
+        are_designs = has_rival_designs(results)
+        lines = describe_designs(results, names_all=True) if are_designs else open_several_scenarios(results)
     else:
         title = name_scenarios(results, scenario)
         lines = [*describe_scenarios(results, scenario), *answer.context_after_sentences.list_opening()]
@@ -206,9 +204,7 @@ def _list_lines(results: StudyResults, rows: Sequence[ScopedOutcome], selected: 
     lines = []
     for row, label in zip(rows, headings.label_places(results, rows), strict=True):
         outcome = replace(row.outcome, decimals=row.outcome.decimals + extra_decimals)
-        stored = selected.values[row.key].items()
-        values = {name: {**one, **find_chance_interval(results, row.key, name)} for name, one in stored}
-        lines.append(_Line(label, outcome, values, results.is_modelled(row)))
+        lines.append(_Line(label, outcome, selected.values[row.key], results.is_modelled(row)))
     return lines
 
 

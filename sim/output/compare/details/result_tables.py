@@ -10,8 +10,8 @@ from dataclasses import dataclass, replace
 from typing import Literal
 
 from sim.common.schema.outcomes import ALL, Outcome
-from sim.common.schema.outcomes.builtin import CRISES, DEFENDERS_WIN, EXPECTED_WARS, HAZARD, PACT_AT_END
-from sim.common.schema.outcomes.lists import OUTCOME_GROUPS, PACT_CHANCES, names_of
+from sim.common.schema.outcomes.builtin import CRISES, DEFENDERS_WIN, EXPECTED_WARS, HAZARD
+from sim.common.schema.outcomes.lists import OUTCOME_GROUPS, names_of
 from sim.common.utils.formatting import (
     IDENTICAL,
     MAX_EXTRA_DECIMALS,
@@ -23,10 +23,11 @@ from sim.common.utils.formatting import (
     format_outcome_difference,
     format_outcome_value,
 )
-from sim.common.utils.statistics import share_interval
 from sim.common.utils.text_table import RowStyle, TextTable
+from sim.output.compare.answer.rows import rounds_to_zero
 from sim.output.shared.figure_titles import format_study_period
 from sim.studies.analysis.results import Row, StudyResults
+from sim.studies.analysis.scenario_facts import find_chance_interval
 
 DifferenceVerdict = Literal["better", "worse", "higher", "lower", "unclear"]
 
@@ -90,9 +91,7 @@ class OutcomeDifference:
     @property
     def is_reportable(self) -> bool:
         """Whether the difference is significant and does not round to zero."""
-        return self.verdict != "unclear" and not is_formatted_number_zero(
-            format_outcome_difference(self.outcome, self.row["difference"])
-        )
+        return self.verdict != "unclear" and not rounds_to_zero(self.outcome, self.row["difference"])
 
     @property
     def probability_higher(self) -> float:
@@ -139,19 +138,6 @@ class OutcomeDifference:
 def is_formatted_number_zero(text: str) -> bool:
     """Return whether a formatted number shows only zeros."""
     return not text.strip(f"+{MINUS}0.")
-
-
-def find_chance_interval(results: StudyResults, outcome: str, scenario: str) -> dict[str, float]:
-    """Return `ci_low` and `ci_high` for an effect that is simply a pact's chance, because the baseline has no pact.
-
-    A page then gives the chance one interval. An unclear effect stays unclear, and any other effect gets no entries.
-    """
-    is_chance = results.is_comparison and outcome in names_of((*PACT_CHANCES, PACT_AT_END))
-    row = results.effect_rows(outcome, scenario).get(ALL) if is_chance else None
-    if not (row and row["level_a"] == 0 < row["level_b"]):
-        return {}
-    low, high = share_interval(row["level_b"], results.world_count)
-    return {"ci_low": low if row["ci_low"] > 0 else 0.0, "ci_high": high}
 
 
 def group_headline_differences(results: StudyResults, scenario: str) -> dict[str, list[OutcomeDifference]]:

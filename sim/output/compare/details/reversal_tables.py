@@ -16,8 +16,9 @@ from sim.output.compare.answer.assumptions import name_assumption
 from sim.output.compare.answer.reversal_phrases import Conclusion, find_effect_rows
 from sim.output.compare.answer.rows import rounds_to_zero
 from sim.output.compare.answer.shown_outcomes import show_stored_outcome
-from sim.output.compare.details.result_tables import OutcomeDifference, find_chance_interval
+from sim.output.compare.details.result_tables import OutcomeDifference
 from sim.studies.analysis.results import Row, StudyResults
+from sim.studies.analysis.scenario_facts import find_chance_interval
 
 _BASIS_LABELS = {ALL_RUNS: "Over all runs", IF_IMPOSED: "If all join"}
 
