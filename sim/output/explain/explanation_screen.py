@@ -135,7 +135,7 @@ def _compare_modal_postures(results: StudyResults, explained: Sequence[ChoiceKey
     """Name the countries whose most common posture in a scenario is not the one in the first scenario."""
     rows = {choice[:2]: choices.get_modal_posture_row(results, choice) for choice in explained}
     parts = [
-        f"{results.manifest.country(code)} ({results.posture_label(row['posture'])}, {format_percent(row['chosen'])})"
+        f"{results.manifest.country(code)} ({results.share_label(row['posture'])}, {format_percent(row['chosen'])})"
         for (name, code), row in rows.items()
         if name == scenario and rows.get((explained[0][0], code), row)["posture"] != row["posture"]
     ]
