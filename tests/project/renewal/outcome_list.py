@@ -13,7 +13,15 @@ from sim.studies.analysis.outcome_resolvers import build_scenario_outcome_resolv
 DEFINED_BY_COLUMN = {"allied_forces", "capability", "gdp"}
 """The stems whose label is followed by the meaning of their column. The glossary defines the other terms."""
 
-FAMILIES = ("posture.", "utility_", "hub_utility_")
+FAMILIES = (
+    "posture.",
+    "utility_",
+    "hub_utility_",
+    "hub_gdp",
+    "hub_capability",
+    "challenger_gdp",
+    "challenger_capability",
+)
 """The text above the table describes the stems that begin with these."""
 
 
