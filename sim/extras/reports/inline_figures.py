@@ -182,7 +182,7 @@ def build_table_from_tooltips(tooltips: Iterable[TooltipBox], results: StudyResu
     for tooltip in tooltips:
         subject, _, value = tooltip.text.rpartition(": ")
         name, _, column = subject.rpartition(", ")
-        if column not in years:
+        if not name or column not in years:
             name = subject
             column = ""
         values_by_name.setdefault(name, {})[column] = value
