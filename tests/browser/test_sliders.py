@@ -122,8 +122,9 @@ def test_link_of_format_4_keeps_its_meaning(address, page):
         {"type": "coercion", "start": 2027, "strength": 3, "when": "war.South Korea or posture.JPN != ally"},
         {"type": "embargo", "start": 2027, "share": 0.3, "countries": ["AUS", "JPN"]},
         {"type": "embargo", "start": 2027, "share": 0.1},
-        {"type": "embargo", "start": 2029, "end": 2030, "share": 0.5, "countries": ["JPN"]},
+        {"type": "embargo", "start": 2029, "end": 2029, "share": 0.5, "countries": ["JPN"]},
         {"type": "set_parameter", "start": 2030, "parameter": "powers.CHN.gdp", "value": 15000},
+        {"type": "embargo", "start": 2030, "end": 2030, "share": 0.2, "countries": ["KOR"]},  # ends with the horizon
     ]
     explorer = load_explorer(page(), address)
     claims = {"south_china_sea": {"claims": {"VNM": 0.9}}}
@@ -133,9 +134,9 @@ def test_link_of_format_4_keeps_its_meaning(address, page):
 
     scenario = load_scenario(evaluate(explorer, "currentScenario()"))
     grid = build_time_grid(scenario.evidence, scenario)
-    embargo = apply_policies_to_neutral_levers(scenario.policies, grid).embargo[1:6]
-    assert embargo[:, grid.countries.index("JPN")] == pytest.approx([0.37, 0.37, 0.5, 0.5, 0.37])
-    assert embargo[:, grid.countries.index("KOR")] == pytest.approx([0.1] * 5)
+    embargo = apply_policies_to_neutral_levers(scenario.policies, grid).embargo[1:5]
+    assert embargo[:, grid.countries.index("JPN")] == pytest.approx([0.37, 0.37, 0.5, 0.37])
+    assert embargo[:, grid.countries.index("KOR")] == pytest.approx([0.1, 0.1, 0.1, 0.2])
     _, reacting, _, _, _, slump, *_ = scenario.policies
     assert reacting.when == "war.South Korea >= 1 or (posture.JPN != ally or posture.JPN == pact)"
     assert reacting.combines

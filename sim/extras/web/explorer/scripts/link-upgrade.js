@@ -62,7 +62,9 @@ function omitReplacedPeriods(policy, levels, everyone) {
   if (!later.length) return [{ ...policy, combines: true }];
 
   const dates = new Set([start, ...later.flatMap((other) => [other.start, other.end])]);
-  const starts = [...dates].filter((date) => date < end).sort((first, second) => first - second);
+  // The model refuses a part that starts after the last year.
+  const limit = Math.min(end, toTime(Number(data.years.at(-1)), 1));
+  const starts = [...dates].filter((date) => date === start || date < limit).sort((first, second) => first - second);
   return starts.flatMap((first, index) => {
     const last = starts[index + 1] ?? end;
     const replacing = later.filter((other) => other.start <= first && first < other.end);
