@@ -100,6 +100,20 @@ def test_stored_command_has_todays_options(command, expected):
     assert migrated["command"] == migrated["ranking"]["command"] == expected.split()
 
 
+def test_level_that_is_replaced_to_the_last_year_does_not_resume(evidence):
+    """The embargoes of 10% and 30% leave 0.9 x 0.7 of the trade."""
+    embargoes = [
+        {"type": "embargo", "share": 0.1, "start": 2027},
+        {"type": "embargo", "share": 0.3, "start": 2027},
+        {"type": "embargo", "share": 0.5, "start": 2029, "end": 2030},
+    ]
+    stored = {"extends": "status_quo", "horizon": {"start": 2026, "end": 2030}, "policies": embargoes}
+    migrated = migrate_to_current_format({"format_version": 3, "scenario": stored}, Path("manifest.json"))
+    (model,) = ModelFactory(evidence, (load_scenario(migrated["scenario"]),)).build_models(range(1))
+    japan = model.inputs.grid.countries.index("JPN")
+    assert model.levers.embargo[:, japan, 0] == pytest.approx([0, 0.37, 0.37, 0.5, 0.5])
+
+
 def test_migration_runs_once():
     path = FILES / "manifest.json"
     migrated = migrate_to_current_format(json.loads(path.read_text("utf-8")), path)

@@ -16,10 +16,10 @@ LEVEL_TYPES = (*STRENGTH_TYPES, "embargo", "export_controls", "base_veto", "burd
 Entry = dict[str, Any]
 
 
-def combine_equal_starts(policies: Sequence[Entry], everyone: Sequence[str]) -> list[Entry]:
+def combine_equal_starts(policies: Sequence[Entry], everyone: Sequence[str], last_year: float) -> list[Entry]:
     """Return policies in which the levels that start together combine, until a later one replaces them all.
 
-    Each policy keeps its position. One that resumes after a later level has ended gets a copy at the end.
+    Each policy keeps its position. One that resumes by the last year, after a later level, gets a copy at the end.
     """
     restated = list(policies)
     for policy_type in LEVEL_TYPES:
@@ -32,7 +32,7 @@ def combine_equal_starts(policies: Sequence[Entry], everyone: Sequence[str]) -> 
         if any(_start_together(*pair) for pair in combinations(levels.values(), 2)):
             for index, policy in levels.items():
                 restated[index], *copies = _omit_replaced_periods(policy, list(levels.values()), everyone)
-                restated += copies
+                restated += [copy for copy in copies if _read_span(copy)[0] < last_year + 1]
     return restated
 
 
@@ -71,9 +71,9 @@ def _read_span(policy: Entry) -> tuple[float, float]:
         return to_decimal_year(day, closing=closing)
 
     start = read(policy["start"])
-    return start, read(policy["end"], closing=True) if policy.get("end") else start + (
-        policy.get("duration") or math.inf
-    )
+    if policy.get("end"):
+        return start, read(policy["end"], closing=True)
+    return start, start + (policy.get("duration") or math.inf)
 
 
 def _to_moment(time: float, *, closing: bool = False) -> int | str:

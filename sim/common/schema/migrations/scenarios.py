@@ -40,6 +40,7 @@ _TRENDING_PATH = re.compile(
 _BETWEEN_TESTS = re.compile(r"(\s*(?:[()]|!(?!=)|\b(?:and|or|not)\b)\s*)", re.IGNORECASE)
 _TEST_OF_ALLY = re.compile(r"(.*\bposture\b.*?) ?([=!])= ?[^=]*\bally\b.?", re.IGNORECASE)
 _TEST_OF_ROLE = re.compile(r"war\.(?!taiwan|korea$|.*sea$)[^<>=!]+", re.IGNORECASE)
+_USUAL_LAST_YEAR = 2045
 _CLAIMANTS = {
     "taiwan_strait": ("TWN",),
     "south_china_sea": ("PHL", "VNM", "MYS", "IDN", "TWN", "BRN"),
@@ -119,8 +120,9 @@ def migrate_from_format_3(content: Any) -> Any:
     def restate(scenario: Entry) -> Entry:
         policies = [_restate_policy(policy, scenario) for policy in scenario["policies"]]
         flashpoints = scenario.get("flashpoints") or {}
+        last_year = (scenario.get("horizon") or {}).get("end") or _USUAL_LAST_YEAR
         return {
-            "policies": combine_equal_starts(policies, scenario.get("include") or ["all"]),
+            "policies": combine_equal_starts(policies, scenario.get("include") or ["all"], last_year),
             "flashpoints": {name: _restate_claims(name, entry, scenario) for name, entry in flashpoints.items()},
         }
 
