@@ -100,14 +100,15 @@ def test_stored_command_has_todays_options(command, expected):
     assert migrated["command"] == migrated["ranking"]["command"] == expected.split()
 
 
-def test_level_that_is_replaced_to_the_last_year_does_not_resume(evidence):
+@pytest.mark.parametrize("horizon", [{"start": 2026, "end": 2030}, 2030])
+def test_level_that_is_replaced_to_the_last_year_does_not_resume(evidence, horizon):
     """The embargoes of 10% and 30% leave 0.9 x 0.7 of the trade."""
     embargoes = [
         {"type": "embargo", "share": 0.1, "start": 2027},
         {"type": "embargo", "share": 0.3, "start": 2027},
         {"type": "embargo", "share": 0.5, "start": 2029, "end": 2030},
     ]
-    stored = {"extends": "status_quo", "horizon": {"start": 2026, "end": 2030}, "policies": embargoes}
+    stored = {"extends": "status_quo", "horizon": horizon, "policies": embargoes}
     migrated = migrate_to_current_format({"format_version": 3, "scenario": stored}, Path("manifest.json"))
     (model,) = ModelFactory(evidence, (load_scenario(migrated["scenario"]),)).build_models(range(1))
     japan = model.inputs.grid.countries.index("JPN")

@@ -90,7 +90,7 @@ class ClassroomGameState:
         inherited = [to_stored_policy(policy) for policy in self.base.policies if pact or policy.type != "formal_pact"]
         # The event and the cards of a round act together.
         together = [*inherited, *map(dict, join_rounds(policies))]
-        entries = combine_equal_starts(together, self.base.include, self.base.horizon.end)
+        entries = combine_equal_starts(together, self.base.include, self.base.end)
         validated = [policy_types[str(entry["type"])].model_validate(entry, context=context) for entry in entries]
         return self.base.model_copy(update={"policies": tuple(validated)}).on(evidence)
 

@@ -120,13 +120,18 @@ def migrate_from_format_3(content: Any) -> Any:
     def restate(scenario: Entry) -> Entry:
         policies = [_restate_policy(policy, scenario) for policy in scenario["policies"]]
         flashpoints = scenario.get("flashpoints") or {}
-        last_year = (scenario.get("horizon") or {}).get("end") or _USUAL_LAST_YEAR
         return {
-            "policies": combine_equal_starts(policies, scenario.get("include") or ["all"], last_year),
+            "policies": combine_equal_starts(policies, scenario.get("include") or ["all"], _read_last_year(scenario)),
             "flashpoints": {name: _restate_claims(name, entry, scenario) for name, entry in flashpoints.items()},
         }
 
     return _restate_scenarios(content, restate)
+
+
+def _read_last_year(scenario: Entry) -> int:
+    horizon = scenario.get("horizon")
+    end = horizon.get("end") if isinstance(horizon, dict) else horizon  # a file may give the last year alone
+    return end if isinstance(end, int) else _USUAL_LAST_YEAR
 
 
 def _restate_policy(policy: Entry, scenario: Entry) -> Entry:
