@@ -173,6 +173,7 @@ def test_range_of_a_threshold_has_its_ends():
         ("effort.Japan", "effort.mean.JPN"),
         ("alignment.Japan", "alignment.end.JPN"),
         ("trust.end@2030", "trust.end@2030"),
+        ("willing@2027", "willing.end@2027"),
     ],
 )
 def test_outcome_is_found(resolver, example, key):
