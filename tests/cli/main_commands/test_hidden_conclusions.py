@@ -84,6 +84,17 @@ def test_outside_the_pact_is_said_only_of_outsiders(policies: list[Any], is_outs
         assert "Australia" not in headline
 
 
+@pytest.mark.slow
+def test_an_occasional_member_is_not_said_to_be_outside_the_pact() -> None:
+    pact = {"id": "pact", "invited": ["AUS", "JPN", "KOR", "PHL"], "quorum": 3}
+    tariff = {"type": "tariff", "countries": ["KOR"], "rate": 30, "start": 2027}
+    study = sim.compare("status_quo", {"extends": "asian_nato", "policies": [pact, tariff]}, replicates=100, workers=1)
+    assert 0.1 < study.difference("member", of="Korea").value < 0.5
+    headline = read_headline(study).text
+    assert "South Korea" in headline
+    assert "outside the pact" not in headline
+
+
 # --- A pact whose chance does not change ---
 
 
