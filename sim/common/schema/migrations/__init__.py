@@ -48,6 +48,7 @@ RELEASED_EVIDENCE = (
     "0618d64f",  # 0.16.0
     "cb44a035",  # 0.17.0
     "759737d7",  # 0.18.0
+    "cbe2ebe7",  # 0.19.0
 )
 """How the fingerprint of each release's evidence begins. A sweep plan with another used the user's own."""
 
