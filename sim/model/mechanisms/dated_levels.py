@@ -16,7 +16,7 @@ from sim.model.mechanisms.parameter_changes import put_settings_in_force
 from sim.model.mechanisms.trade import compute_share_odds_factor
 from sim.model.mechanisms.trade_war import compute_output_factors
 from sim.model.mechanisms.trust import compute_conduct
-from sim.model.numerics import Floats, expit, logit
+from sim.model.numerics import Floats, expit, logit, positive_part
 
 if TYPE_CHECKING:
     from sim.model.batch import WorldBatch
@@ -106,15 +106,29 @@ def _meet_trust(batch: WorldBatch, level: _DueLevel) -> None:
 
 
 def _meet_effort(batch: WorldBatch, level: _DueLevel) -> None:
-    """The level answers this step's threat. Plans and demands can raise it later."""
+    """The level answers this step's threat, the demands in force and the plan so far."""
     state, row = batch.state, level.row
-    arming = batch.coefficients.arming
+    coef, projected = batch.coefficients, batch.inputs.projected
     effort = level.approach(state.effort[row])
+
+    # Undo the steps that lead from the base year's effort to the target, starting with the last.
+    pact_ask = batch.pact_effort * batch.is_member
+    wish = _remove_extra_effort(effort, pact_ask[row], coef.compliance)
+    demand = batch.levers.burden_target[batch.t] * batch.with_hub
+    heeded = np.broadcast_to(coef.compliance * state.demand_acceptance, state.effort.shape)
+    wish = _remove_extra_effort(wish, demand[row], heeded[row])
     _, threat, uncovered_share = find_spending_motives(batch)
-    response = desired_defence_effort(np.ones(1), threat, uncovered_share, arming)
-    level.rebase(effort / response[row])
+    response = desired_defence_effort(np.ones(1), threat, uncovered_share, coef.arming)
+    progress = coef.spending_plans * projected.plan_progress[batch.t, row]
+    level.rebase(_remove_extra_effort(wish / response[row], projected.spending_target[row], progress * coef.compliance))
+
     level.write("effort", effort)
-    state.wish = desired_defence_effort(*find_spending_motives(batch), elasticity=arming)
+    state.wish = desired_defence_effort(*find_spending_motives(batch), elasticity=coef.arming)
+
+
+def _remove_extra_effort(effort: Floats, asked: Floats, share: Floats) -> Floats:
+    """Return the effort that becomes `effort` once a `share` of its gap to `asked` is closed, or 0 if none does."""
+    return positive_part(effort - positive_part(asked - effort) * share / np.maximum(1 - share, 1e-9))
 
 
 def _meet_export_share(batch: WorldBatch, level: _DueLevel) -> None:
