@@ -37,9 +37,11 @@ _VARIED_TARIFF_TERM = re.compile(r"\.(rate|exempt\.\w+)\b")
 _TRENDING_PATH = re.compile(
     r".*\.(gdp|gdp_ppp|median_age|export_share_challenger|trade_dependence|hub_trust|trust_in_us|defence_effort)"
 )
-_BETWEEN_TESTS = re.compile(r"(\s*(?:[()]|!(?!=)|\b(?:and|or|not)\b)\s*)", re.IGNORECASE)
-_TEST_OF_ALLY = re.compile(r"(.*\bposture\b.*?) ?([=!])= ?[^=]*\bally\b.?", re.IGNORECASE)
-_TEST_OF_ROLE = re.compile(r"war\.(?!taiwan|korea$|.*sea$)[^<>=!]+", re.IGNORECASE)
+_KEYWORD = r"\b(?:and|or|not)\b"
+# A test runs up to a keyword or a closing bracket. It can have brackets of its own, as in `posture.Korea (South)`.
+_KEYWORD_OR_TEST = re.compile(rf"{_KEYWORD}|[^\s()!](?:(?!\s*(?:{_KEYWORD}|\)|$))(?:\([^()]*\)|[^(]))*", re.IGNORECASE)
+_TEST_OF_ALLY = re.compile(r"(.*\bposture\b.*?)\s*(==|!=|≠).*ally.*", re.IGNORECASE | re.DOTALL)
+_TEST_OF_ROLE = re.compile(r"war\.(?!taiwan|korea$|.*sea$)[^<>=!≤≥≠]+", re.IGNORECASE)
 _USUAL_LAST_YEAR = 2045
 _CLAIMANTS = {
     "taiwan_strait": ("TWN",),
@@ -138,8 +140,8 @@ def _restate_policy(policy: Entry, scenario: Entry) -> Entry:
     policy = dict(policy)
     has_pact = any(other.get("type") in ("formal_pact", "minilateral") for other in scenario["policies"])
     for keyword in filter(policy.get, ("when", "while")):
-        tests = _BETWEEN_TESTS.split(str(policy[keyword]))
-        policy[keyword] = "".join(_restate_test(test, has_pact=has_pact) for test in tests)
+        condition = str(policy[keyword])
+        policy[keyword] = _KEYWORD_OR_TEST.sub(lambda test: _restate_test(test[0], has_pact=has_pact), condition)
         if policy.get("type") in LEVEL_TYPES and _has_rival(policy, scenario):
             policy["combines"] = True
 
@@ -166,7 +168,7 @@ def _restate_test(text: str, *, has_pact: bool) -> str:
         return f"{text} >= 1"
     if not (has_pact and (test := _TEST_OF_ALLY.fullmatch(text))):
         return text
-    return f"({text} and {test[1]} != pact)" if test[2] == "=" else f"({text} or {test[1]} == pact)"
+    return f"({text} and {test[1]} != pact)" if test[2] == "==" else f"({text} or {test[1]} == pact)"
 
 
 def _restate_claims(name: str, flashpoint: Any, scenario: Entry) -> Any:

@@ -7,9 +7,10 @@ import { countryNames, data } from "./data.js";
 const STRENGTH_TYPES = ["coercion", "inducement", "assertiveness"];
 const LEVEL_TYPES = [...STRENGTH_TYPES, "embargo", "export_controls", "base_veto", "burden_demand"];
 const TRENDING_PATH = /\.(gdp|gdp_ppp|median_age|export_share_challenger|hub_trust|defence_effort)$/;
-const BETWEEN_TESTS = /(\s*(?:[()]|!(?!=)|\b(?:and|or|not)\b)\s*)/i;
-const TEST_OF_ALLY = /^(.*\bposture\b.*?) ?([=!])= ?[^=]*\bally\b.?$/i;
-const TEST_OF_ROLE = /^war\.(?!taiwan|korea$|.*sea$)[^<>=!]+$/i;
+// A test runs up to a keyword or a closing bracket. It can have brackets of its own, as in `posture.Korea (South)`.
+const KEYWORD_OR_TEST = /\b(?:and|or|not)\b|[^\s()!](?:(?!\s*(?:\b(?:and|or|not)\b|\)|$))(?:\([^()]*\)|[^(]))*/gi;
+const TEST_OF_ALLY = /^(.*\bposture\b.*?)\s*(==|!=|≠).*ally/is;
+const TEST_OF_ROLE = /^war\.(?!taiwan|korea$|.*sea$)[^<>=!≤≥≠]+$/i;
 /** @type {Record<string, string[]>} */
 const CLAIMANTS = {
   taiwan_strait: ["TWN"],
@@ -103,7 +104,7 @@ function combineEqualStarts(policies, everyone) {
 function restateTest(text) {
   const [, name, sign] = TEST_OF_ALLY.exec(text) ?? [];
   if (!name) return text.replace(TEST_OF_ROLE, "$& >= 1");
-  return sign === "=" ? `(${text} and ${name} != pact)` : `(${text} or ${name} == pact)`;
+  return sign === "==" ? `(${text} and ${name} != pact)` : `(${text} or ${name} == pact)`;
 }
 
 /**
@@ -116,7 +117,7 @@ function upgradeFromFormat4(scenario, policies) {
   const everyone = scenario.include ?? Object.keys(countryNames());
   for (const policy of policies) {
     for (const keyword of ["when", "while"].filter((name) => policy[name])) {
-      policy[keyword] = policy[keyword].split(BETWEEN_TESTS).map(restateTest).join("");
+      policy[keyword] = policy[keyword].replace(KEYWORD_OR_TEST, restateTest);
       if (LEVEL_TYPES.includes(policy.type) && hasRival(policy, policies)) policy.combines = true;
     }
     if (policy.type === "set_parameter" && TRENDING_PATH.test(policy.parameter)) policy.base_year = true;
