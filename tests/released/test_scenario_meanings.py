@@ -212,3 +212,26 @@ def test_old_download_is_not_refused(tmp_path):
     path.write_text(stamp + "extends: status_quo\npolicies: [{type: tariff, start: 2027, rate: 0.5}]\n", "utf-8")
     assert load_scenario(path).policies[0].rate == 0.5
     assert load_scenario({"extends": str(path)}).policies[0].rate == 0.5
+
+
+def write_download_of_format_3(folder, content):
+    path = folder / "mine.yaml"
+    path.write_text(f"# pactsim 0.18.0, inputs 759737d7. Data as of 2026.\n# Format 3\n{content}\n", "utf-8")
+    return path
+
+
+def test_download_leaves_the_members_of_an_inherited_pact_out_of_the_allies(tmp_path):
+    content = "extends: asian_nato\npolicies: [{type: tariff, start: 2027, change: 20, when: posture != ally}]"
+    scenario = load_scenario(write_download_of_format_3(tmp_path, content))
+    assert scenario.policies[-1].when == "(posture != ally or posture == pact)"
+
+
+@pytest.mark.parametrize("selection", ["drop: [PHL]", "include: [AUS, JPN, KOR, TWN]"])
+def test_pact_of_a_download_still_needs_an_invitee_that_is_not_simulated(tmp_path, selection):
+    pact = "{type: formal_pact, id: pact, start: 2027, invited: [AUS, JPN, PHL]}"
+    path = write_download_of_format_3(tmp_path, f"extends: status_quo\n{selection}\npolicies: [{pact}]")
+    scenario = load_scenario(path)
+    assert "PHL" not in scenario.include
+    assert scenario.find_policy("pact").needed == 3
+    assert load_scenario(scenario, ["Japan.trust_in_us=0.2"]).find_policy("pact").needed == 3
+    assert load_scenario(path, ["drop=[PHL]"]).find_policy("pact").needed == 2  # typed today

@@ -68,7 +68,17 @@ def open_written_file(tree: YamlNode, text: str) -> YamlNode:
         content = _restate_scenarios(content, _drop_ends_of_events)
     if content != tree.data:
         tree = yaml_node_from_data(content, tree.value_location)
+    if version < 4:
+        tree = _mark_selection_as_stored(tree)
     return replace_in_tree(tree, is_resolved=True) if is_resolved_file(text) else tree
+
+
+def _mark_selection_as_stored(tree: YamlNode) -> YamlNode:
+    """Mark a file's choice of countries as resolved, so that its pact keeps the invitations that its quorum counts."""
+    for key in ("include", "drop"):
+        if selection := tree.child(key):
+            tree = tree.with_child(key, replace_in_tree(selection, is_resolved=True))
+    return tree
 
 
 def _restate_scenarios(content: Any, restate: Callable[[Entry], Entry]) -> Any:
@@ -139,6 +149,7 @@ def _read_last_year(scenario: Entry) -> int:
 def _restate_policy(policy: Entry, scenario: Entry) -> Entry:
     policy = dict(policy)
     has_pact = any(other.get("type") in ("formal_pact", "minilateral") for other in scenario["policies"])
+    has_pact |= scenario.get("extends") not in (None, "status_quo")  # it may inherit one
     for keyword in filter(policy.get, ("when", "while")):
         condition = str(policy[keyword])
         policy[keyword] = _KEYWORD_OR_TEST.sub(lambda test: _restate_test(test[0], has_pact=has_pact), condition)
