@@ -30,3 +30,10 @@ def test_numbers_are_columns() -> None:
     assert list(table) == [0, 12.5, 25]
     assert table.loc["Gain, % of GDP a year", 25] < table.loc["Gain, % of GDP a year", 12.5]
     assert study.difference("trust", 25).b == "25"
+
+
+def test_loaded_scenarios_keep_their_names() -> None:
+    study = sim.compare({"Now": sim.load_scenario("status_quo"), "With pact": sim.load_scenario("asian_nato")}, **SMALL)
+    assert study.scenarios == ("status_quo", "asian_nato")
+    assert study.difference("trust", "asian_nato").b == study.difference("trust", "With pact").b == "With pact"
+    assert list(study.options("Japan")) == ["Now", "With pact"]
