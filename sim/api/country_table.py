@@ -11,6 +11,7 @@ from sim.common.utils.keywords import check_keywords
 from sim.evidence.loader import load_evidence
 from sim.scenario.loader import ScenarioSource, load_scenario
 lazy from sim.scenario.country_table.writer import build_country_table
+lazy from sim.scenario.country_table.written import WRITTEN_COLUMN
 
 
 @check_keywords
@@ -50,4 +51,6 @@ def countries(
     table = pd.DataFrame({column.name: column.cells for column in columns}).set_index("country")
     table.attrs["units"] = {column.name: column.unit for column in columns if column.unit}
     table.attrs["meanings"] = {column.name: column.meaning for column in columns if column.meaning}
+    if WRITTEN_COLUMN in table:  # unlike the column, `attrs` survives a selection of columns
+        table.attrs[WRITTEN_COLUMN] = table[WRITTEN_COLUMN].dropna().to_dict()
     return table

@@ -58,6 +58,24 @@ def test_typed_default_counts_in_a_data_frame():
     assert list_values(WARY, countries=table) == {"JPN": {"hub_trust": 0.48}}
 
 
+def test_typed_default_counts_beside_a_code_and_a_name(folder):
+    Path("t.csv").write_text("country,name,trust_in_us\nJPN,Japan,0.48\n", encoding="utf-8")
+    assert list_values("wary.yaml", countries="t.csv") == {"JPN": {"hub_trust": 0.48}}
+
+
+def test_data_frame_that_pandas_saved_changes_nothing(folder):
+    sim.countries().to_csv("t.csv")
+    assert list_values("wary.yaml", countries="t.csv") == {"JPN": {"hub_trust": 0.2}}
+
+
+@pytest.mark.parametrize("reset_index", [False, True])
+def test_value_of_a_scenario_can_be_edited_to_the_default_in_a_part_of_a_data_frame(reset_index):
+    table = sim.countries(WARY)[["trust_in_us"]]
+    assert list_values(WARY, countries=table) == {"JPN": {"hub_trust": 0.2}}
+    table.loc["JPN", "trust_in_us"] = 0.48
+    assert list_values(WARY, countries=table.reset_index() if reset_index else table) == {"JPN": {"hub_trust": 0.48}}
+
+
 def test_typed_default_counts_on_the_page():
     text = "extends: status_quo\ncountry_table: [[country, trust_in_us], [Japan, 0.48]]\n"
     assert answer_explorer_request({"scenario": text, "worlds": 2})["file"]["countries"] == {"JPN": {"hub_trust": 0.48}}

@@ -223,7 +223,8 @@ def test_only_six_digits_count(age: str, changes: dict[str, float]) -> None:
 def test_range_in_single_precision_keeps_its_central_value() -> None:
     fiji = FIJI | {"hub_trust": {"low": 0.2, "value": 0.3, "high": 0.6}}
     scenario = {"extends": "status_quo", "countries": {"FJI": fiji}}
-    assert not load("country,name,trust_in_us_low,trust_in_us_high\nFJI,Fiji,0.2,0.60000002\n", scenario).overrides
+    header = "country,name,trust_in_us_low (0-1),trust_in_us_high (0-1)"
+    assert not load(f"{header}\nFJI,Fiji,0.2,0.60000002\n", scenario).overrides
 
 
 def test_dataframe_round_trip() -> None:

@@ -27,10 +27,21 @@ STARTER_COLUMNS = ("hub_trust", "export_share_challenger", "working_age_change",
 
 
 def looks_exported(table: InputTable, headers_with_units: Collection[str]) -> bool:
-    """Return whether a table has two marks of an export: codes under `country`, `name`, or a header with its unit."""
+    """Return whether a table is an export or a part of one.
+
+    An export has codes under `country`, the column `name` and units in its header, and may have lost one of these.
+    People type codes and names too, so a table without units needs the column `written` or the main parameters.
+    """
     has_codes = any(re.fullmatch("[A-Z]{3}", table.get_cell(row, "country")) for row in table.rows)
-    has_units = any(header in table.header for header in headers_with_units)
-    return sum((has_codes, "name" in table.header, has_units)) >= 2
+    has_names = "name" in table.header
+    if any(header in table.header for header in headers_with_units):
+        return has_codes or has_names
+    return has_codes and has_names and (WRITTEN_COLUMN in table.header or has_starter_columns(table))
+
+
+def has_starter_columns(table: InputTable) -> bool:
+    """Return whether a table has the parameters of a starter file. One of them may have been deleted."""
+    return sum(to_display_parameter_name(name) not in table.header for name in STARTER_COLUMNS) <= 1
 
 
 def get_released_values(code: str, edition: int | None) -> Mapping[str, CountryValue]:

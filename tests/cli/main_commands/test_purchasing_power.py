@@ -54,7 +54,8 @@ def test_listed_value_is_the_simulated_one(owner, keys, sets):
 
 @pytest.mark.slow
 def test_unchanged_cell_of_a_table_is_scaled_and_named(run_cli):
-    Path("weak_yen.csv").write_text("country,name,gdp,gdp_ppp\nJPN,Japan,3000,5715\n", encoding="utf-8")
+    header = "country,name,gdp (billion USD),gdp_ppp (billion PPP $)"
+    Path("weak_yen.csv").write_text(f"{header}\nJPN,Japan,3000,5715\n", encoding="utf-8")
     command = "compare status_quo --countries weak_yen.csv --until 2027 --runs 2 --no-figures"
     assert REMARK in " ".join(run_cli(*command.split()).out.split())
     numbers = sim.open_study("latest").table("numbers").query("path == 'countries.JPN.gdp_ppp'")
