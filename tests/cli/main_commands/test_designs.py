@@ -141,6 +141,16 @@ def test_long_terms_give_way_to_the_table(six):
     assert len(lay_out_page([replace(table, simulated=[*table.simulated] * 3).build_page()])) <= 29
 
 
+def test_thirteen_designs_are_shown_and_saved(run_cli, tmp_path):
+    terms = {f"d{number}": (f"Design {number}", f"duty: {number / 20}") for number in range(1, 14)}
+    write_designs(tmp_path / "designs", terms)
+    result = run_cli("compare", "designs", *QUICK)
+    assert result.code == 0
+    (summary,) = tmp_path.glob("results/*/summary.md")
+    for page in (result.out, summary.read_text(encoding="utf-8"), run_cli("brief", "latest").out):
+        assert all(f"{title} " in page for title, _ in terms.values())
+
+
 def test_options_name_every_scenario_and_state_the_pact_once(six, run_cli):
     opening = run_cli("results", str(six.path), "--country", "US").out.partition("\n\n")[0]
     assert all(title in opening for title in ("Status quo", *(title for title, _ in TERMS.values())))

@@ -164,7 +164,8 @@ class DesignTable:
         """Return the terminal's screen. What was simulated shrinks to a paragraph, or its first sentence, to fit."""
         notes = [" ".join(self.notes), *self.caveats, MEANS_NOTE]
         table = replace(self.tabulate(for_terminal=True), note="\n".join(notes))
-        for simulated in ("\n".join(self.simulated), " ".join(self.simulated), f"{self.simulated[0]}\n{_SEE_DETAILS}"):
+        shortest = "\n".join([*self.simulated[:1], _SEE_DETAILS])
+        for simulated in ("\n".join(self.simulated), " ".join(self.simulated), shortest):
             page = Section(self.heading, [simulated, "\n".join(self.findings), table])
             if len(lay_out_page([page])) <= _MAX_HEIGHT + len(self.designs):
                 break
