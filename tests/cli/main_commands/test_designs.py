@@ -21,7 +21,7 @@ from sim.output.shared.terminal_page import lay_out_page
 from sim.output.terminal import render_study_for_terminal
 from sim.pipeline.stages import designs as stage
 from sim.studies.explanation import pact_terms
-from tests.support.figure_values import read_values
+from tests.support.figure_values import read_values, read_words
 
 pytestmark = pytest.mark.slow
 
@@ -149,6 +149,20 @@ def test_thirteen_designs_are_shown_and_saved(run_cli, tmp_path):
     (summary,) = tmp_path.glob("results/*/summary.md")
     for page in (result.out, summary.read_text(encoding="utf-8"), run_cli("brief", "latest").out):
         assert all(f"{title} " in page for title, _ in terms.values())
+
+
+@pytest.fixture(scope="module")
+def with_other_coefficient(files, tmp_path_factory):
+    folder = tmp_path_factory.mktemp("coefficient")
+    (calm,) = write_designs(folder, {"calm": ("Calm", "duty: consult")}, "parameters: {provocation: 0.1}\n")
+    return sim.compare("status_quo", files["two"], calm, sets={"tariff": 20}, results=folder / "results", **TINY)
+
+
+def test_the_figure_names_the_other_changes_of_a_design(with_other_coefficient):
+    changes = read_words(with_other_coefficient.figure("designs")).partition("Changed: ")[2]
+    assert "provoked: 0.8 → 0.1 (only in Calm)" in changes
+    assert "tariff" in changes
+    assert "quorum" not in changes
 
 
 def test_options_name_every_scenario_and_state_the_pact_once(six, run_cli):

@@ -30,7 +30,7 @@ def plot_designs(answer: StudyAnswer) -> dict[str, Figure]:
 
     results = answer.results
     subtitle = [f"{table.heading}. Blue is better, and orange worse."]
-    subtitle += answer.context.state_changes(results.scenarios[0])
+    subtitle += answer.context.state_changes()
     chart = Chart(results, table.headline.removesuffix("."), subtitle, names_scenarios=False)
     figure = draw_bar_table(chart, panels, ["Means, not a forecast.", *table.caveats])
     figure.has_changes = figure.has_caveats = True
