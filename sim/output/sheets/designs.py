@@ -14,6 +14,7 @@ def add_designs_sheet(sheets: list[Sheet], table: DesignTable) -> list[Sheet]:
     """Put the table of designs after the sheet "About", and its sentences at the top of that."""
     about, *others = sheets
     sentences = [[line] for line in (*table.findings, *table.notes)]
+    sentences += [[caveat] for caveat in table.caveats if [caveat] not in about.rows]
     return [Sheet(about.name, about.title, about.headings, [*sentences, *about.rows]), _build_sheet(table), *others]
 
 

@@ -165,6 +165,13 @@ def test_the_figure_names_the_other_changes_of_a_design(with_other_coefficient):
     assert "quorum" not in changes
 
 
+def test_the_export_has_the_caveat_on_the_gain(with_other_coefficient, run_cli, tmp_path):
+    run_cli("export", str(with_other_coefficient.path), "--table", "main", "-o", "sheets")
+    about = next(tmp_path.glob("sheets/*about.csv")).read_text(encoding="utf-8-sig")
+    assert about.count("The scenarios differ in coefficients") == 1
+    assert about.count("Only 4 runs") == 1
+
+
 def test_options_name_every_scenario_and_state_the_pact_once(six, run_cli):
     opening = run_cli("results", str(six.path), "--country", "US").out.partition("\n\n")[0]
     assert all(title in opening for title in ("Status quo", *(title for title, _ in TERMS.values())))
