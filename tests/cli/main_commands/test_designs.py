@@ -253,6 +253,16 @@ def test_a_lead_within_the_noise_names_no_leader(six):
     assert [row["leads"] for row in rows] == [False, False]
 
 
+@pytest.mark.parametrize(("runs", "leads"), [(29, False), (30, True)])
+def test_a_leader_needs_thirty_runs(six, runs, leads):
+    ids = np.arange(runs)
+    designs = stage.PactDesigns(stage.PactReruns(None, ids, {}))
+    samples = {"two": stage._Sample(None, 100.0 + ids), "veto": stage._Sample(None, np.zeros(runs))}
+    selected = get_table(six).measures["clashes"].selected
+    rows = designs._tabulate_column(six.store, "clashes", selected, samples, ids)
+    assert [row["leads"] for row in rows] == [leads, False]
+
+
 def test_the_assumption_that_reverses_a_lead_is_named(six):
     from sim.studies.analysis.uncertainty.assumptions import make_draw_reader
 
