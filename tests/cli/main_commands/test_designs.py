@@ -172,6 +172,15 @@ def test_the_export_has_the_caveat_on_the_gain(with_other_coefficient, run_cli, 
     assert about.count("Only 4 runs") == 1
 
 
+def test_a_summary_that_follows_a_country_keeps_the_figure(files, run_cli, tmp_path):
+    words = ["compare", "status_quo", str(files["two"]), str(files["consult"]), "--runs=4", "--until=2029"]
+    run_cli(*words)
+    run_cli(*words, "--country", "Japan")
+    (summary,) = (path.read_text(encoding="utf-8") for path in tmp_path.glob("results/*/summary.md"))
+    assert "(figures/options.png)" in summary
+    assert "(figures/designs.png)" in summary
+
+
 def test_options_name_every_scenario_and_state_the_pact_once(six, run_cli):
     opening = run_cli("results", str(six.path), "--country", "US").out.partition("\n\n")[0]
     assert all(title in opening for title in ("Status quo", *(title for title, _ in TERMS.values())))
