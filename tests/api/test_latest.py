@@ -70,6 +70,12 @@ def test_latest_is_refused_after_a_temporary_study() -> None:
     assert sim.open_study(saved).name == saved
 
 
+def test_brief_of_latest_takes_a_sweep_of_designs() -> None:
+    save("us_retreat")
+    sim.sweep("asian_nato", vary={"pact.duty": ["consult", "full"]}, results="results", **SMALL)
+    assert sim.brief("latest").question == "Which pact?"
+
+
 def test_latest_is_accepted_once_a_later_study_is_saved() -> None:
     save("us_retreat")
     study = sim.compare("status_quo", "tariffs_rise", **SMALL)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -10,15 +11,17 @@ from sim.api.reporter import LoggingProgressReporter
 from sim.api.temporary_studies import refuse_outdated_latest
 from sim.common.parsing.files import to_absolute_path
 from sim.common.storage.output_files import check_output_file
-from sim.common.storage.studies import StoredStudy, find_study_folder, open_study
+from sim.common.storage.studies import StoredStudy, open_study
 from sim.common.utils.keywords import check_keywords
 from sim.pipeline.options import DEFAULT_RESULTS_DIR
 lazy from sim.evidence.loader import load_evidence
-lazy from sim.extras.reports.brief import build_brief_from_study
+lazy from sim.extras.reports.brief import build_brief_from_study, has_brief
 lazy from sim.extras.web.explorer.publish import write_explorer_page
+lazy from sim.pipeline.saved.latest import find_named_study
 
 if TYPE_CHECKING:
     from sim.api.studies import Study
+    from sim.common.schema.manifest import Manifest
     from sim.extras.reports.brief import ComparisonBrief
 
 
@@ -42,7 +45,7 @@ def brief(study: Study | str | Path, path: str | Path | None = None) -> Comparis
         'South Korea has nuclear weapons in 55% of runs, instead of 10%.'
     """
     file = None if path is None else check_output_file(to_absolute_path(path), "the brief", "brief.html")
-    page = build_brief_from_study(_get_stored_study(study))
+    page = build_brief_from_study(_get_stored_study(study, has_brief))
     if file is not None:
         page.save(file)
     return page
@@ -83,7 +86,7 @@ def explore(
         >>> page.read_text(encoding="utf-8").startswith("<!DOCTYPE html>")
         True
     """
-    stored_study = _get_stored_study(study)
+    stored_study = _get_stored_study(study, lambda manifest: manifest.kind == "compare")
     output = to_absolute_path(path)
     reporter = LoggingProgressReporter(progress)
     with reporter.progress_bar(1, "reading the study") as bar:
@@ -94,9 +97,9 @@ def explore(
     return files[0]
 
 
-def _get_stored_study(study: Study | str | Path) -> StoredStudy:
-    """Return the stored form of a study that is given as an object, a path or a name."""
+def _get_stored_study(study: Study | str | Path, is_suitable: Callable[[Manifest], bool]) -> StoredStudy:
+    """Return the stored form of a study that is given as an object, a path or a name. `latest` must be suitable."""
     if isinstance(study, str | Path):
         refuse_outdated_latest(study, DEFAULT_RESULTS_DIR)
-        return open_study(find_study_folder(study, DEFAULT_RESULTS_DIR, "compare"))
+        return open_study(find_named_study(str(study), DEFAULT_RESULTS_DIR, is_suitable))
     return study.store
