@@ -301,8 +301,10 @@ export function buildSeatScenario(base, country, choices) {
   const { policies } = draft;
 
   offerPact(draft, country);
+  // On an only embargo, `combines` would draw a warning.
+  const overlap = policies.some(({ type }) => type === "embargo") ? { combines: true } : {};
   policies.push(
-    { type: "embargo", start: 2030, end: 2034, countries: [country], share: 0.25 },
+    { type: "embargo", start: 2030, end: 2034, countries: [country], share: 0.25, ...overlap },
     { type: "commitment", start: 2033, change: -0.5 },
     { type: "troop_change", start: 2033, change: -0.5 },
   );
