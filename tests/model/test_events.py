@@ -8,6 +8,7 @@ from typing import Any
 import numpy as np
 import pandas as pd
 import pytest
+from yearly_tables import build_yearly_tables
 
 from sim import Country
 from sim.common.schema.events import EVENT_CAUSES, EVENT_KINDS, GAIN_COLUMNS
@@ -18,7 +19,6 @@ from sim.studies.simulation.batches import simulate_world_batch
 from sim.studies.simulation.factory import ModelFactory
 from sim.studies.simulation.output import concat_batches
 from sim.studies.simulation.runner import run_worlds
-from sim.studies.simulation.tables import build_yearly_tables
 
 WORLDS = np.arange(40)
 

@@ -6,6 +6,7 @@ from pathlib import Path
 
 import numpy as np
 import pytest
+from yearly_tables import build_yearly_tables
 
 from sim.common.storage.tables import write_study_tables
 from sim.scenario.loader import load_scenario
@@ -22,7 +23,7 @@ def test_files_do_not_depend_on_the_size_of_chunks(
     factory = ModelFactory(scenarios[0].evidence, scenarios)
     batch, _ = simulate_world_batch(factory, np.arange(5), events=True)
     monkeypatch.setattr("sim.common.storage.tables.ROWS_PER_CHUNK", 70)
-    whole = write_study_tables(tmp_path / "whole", tables.build_yearly_tables(factory, batch), table_format)
+    whole = write_study_tables(tmp_path / "whole", build_yearly_tables(factory, batch), table_format)
 
     monkeypatch.setattr(tables, "ROWS_PER_CHUNK", 100)  # two worlds of the table `countries`
     chunked = tables.prepare_yearly_tables(factory, batch)
