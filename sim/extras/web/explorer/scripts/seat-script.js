@@ -301,8 +301,11 @@ export function buildSeatScenario(base, country, choices) {
   const { policies } = draft;
 
   offerPact(draft, country);
-  // On an only embargo, `combines` would draw a warning.
-  const overlap = policies.some(({ type }) => type === "embargo") ? { combines: true } : {};
+  // It replaces an embargo with an earlier date, and acts together with one that has a condition or the same date.
+  const embargoes = policies.filter(({ type }) => type === "embargo");
+  const overlap = embargoes.some((other) => other.when || other.while || other.start === 2030)
+    ? { combines: true }
+    : {};
   policies.push(
     { type: "embargo", start: 2030, end: 2034, countries: [country], share: 0.25, ...overlap },
     { type: "commitment", start: 2033, change: -0.5 },
