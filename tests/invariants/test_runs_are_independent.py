@@ -48,6 +48,8 @@ NUMERIC = [
 def test_sweep_point_does_not_depend_on_extreme_points_beside_it(setting, tmp_path):
     base = setting.added_to({**EVENTFUL, "policies": [EASY_PACT]})
     values = [value for value in setting.values if try_load_scenario(base, setting.text(value))]
+    if setting.name == "change" and -1 <= min(values) < 0:  # a bare share is ambiguous beside larger numbers
+        values = [f"{value:.0%}" for value in values]
     swept = measure_sweep_outcomes(tmp_path, base, {setting.path: values}, RUNS)
     middle = (len(values) - 1) // 2
     np.testing.assert_array_equal(
