@@ -48,7 +48,7 @@ DIFFERENCES_OF_SCOPE = [{}, {}, {"horizon": {"end": 2029}}, {"drop": ["IND"]}, {
 class Case(NamedTuple):
     scenarios: list[dict[str, Any]]
     path: str
-    values: list[float]
+    values: list[float | str]
 
 
 def generate_policy_case(generator: random.Random, example: dict[str, Any], field: str) -> Case:
@@ -63,8 +63,8 @@ def generate_policy_case(generator: random.Random, example: dict[str, Any], fiel
             policy["id"] = f"policy_{index}"
         scenarios.append({"policies": [policy] if has_policy else []})
     written = str(example[field])
-    value = float(written.removesuffix("%")) / (100 if written.endswith("%") else 1)
-    values = [2028, 2030] if field == "start" else [value / 2, value]
+    value, unit = float(written.removesuffix("%")), "%" if written.endswith("%") else ""
+    values = [2028, 2030] if field == "start" else [f"{value / 2}{unit}", written]
     path = generator.choice([f"{example['type']}.{field}", f"policies.{example['type']}.{field}", field])
     return Case(scenarios, path, values)
 
