@@ -14,6 +14,7 @@ from sim.errors import SourceLocation
 from sim.pipeline.answer import Answer, AnswerBasis
 from sim.pipeline.stages.designs import PactDesigns, has_designs
 from sim.pipeline.stages.pact_reruns import PactReruns
+from sim.scenario.comparison.held_values import add_holds
 from sim.scenario.loader import override_resolved_scenario
 from sim.studies.analysis.main_outcomes import choose_stored_outcomes
 from sim.studies.analysis.outcome_resolvers import build_scenario_outcome_resolver
@@ -90,7 +91,7 @@ def run_ranking_job(session: QuestionSession, job: SweepJob, cluster: DaskSweepE
         ids = np.arange(manifest.replicates)
         votes, offers = _tabulate_votes(session, scenarios, ids)
         tables = {**tables, **votes}
-        if has_designs(scenarios):
+        if has_designs(scenarios) and _share_baseline(scenarios):
             factory = make_rerun_factory(ModelFactory(session.evidence.for_scenarios(*scenarios), scenarios))
             designs = PactDesigns(PactReruns(factory, ids[:MAX_PACT_WORLDS], offers))
             designs.limit_reruns(session)
@@ -111,6 +112,13 @@ def run_ranking_job(session: QuestionSession, job: SweepJob, cluster: DaskSweepE
         manifest=manifest,
         results_dir=job.store.folder.parent,
     )
+
+
+def _share_baseline(scenarios: Sequence[Scenario]) -> bool:
+    """Return whether all rows have one baseline. Otherwise their chances of a pact differ by what is held fixed."""
+    baseline, *rows = scenarios
+    first, *others = (add_holds(baseline, row.held).held for row in rows)
+    return all(holds == first for holds in others)
 
 
 def _tabulate_votes(
