@@ -166,6 +166,15 @@ def test_an_alliance_without_the_hub_forms_beside_a_policy_that_reacts() -> None
     assert_same_tables(Run(simulate(load_short_scenario(*exit_and_alliance, never), [0]), 0), Run(dated, 0))
 
 
+@pytest.mark.parametrize("steps_per_year", [3, 12])
+@pytest.mark.parametrize("condition", [{"when": "trust < 60%"}, {"while": "crisis"}])
+def test_rounding_does_not_refuse_a_condition_beside_a_dated_policy(steps_per_year: int, condition: dict) -> None:
+    dated = {"type": "embargo", "share": 0.2, "countries": ["AUS"], "start": 2027}
+    reacting = {"type": "embargo", "share": 0.3, **condition}
+    scenario = load_scenario(BASE | {"step": 1 / steps_per_year, "policies": [dated, reacting]})
+    assert len(scenario.policies) == 2
+
+
 def test_the_later_of_two_rates_holds() -> None:
     general = {"type": "tariff", "rate": 20, "start": 2027}
     reacting = load_short_scenario({"type": "tariff", "rate": 50, "when": "year >= 2028", "duration": 2}, general)
