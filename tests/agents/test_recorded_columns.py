@@ -83,7 +83,7 @@ def test_own_data_collector_reads_columns_by_name(tables: dict[str, pd.DataFrame
 
 
 @pytest.mark.slow
-@pytest.mark.sample(2)
+@pytest.mark.release
 @pytest.mark.parametrize("convert", [lambda value: 1.0 * value, float], ids=["all runs at once", "run by run"])
 def test_rule_reads_the_last_completed_step(tables: dict[str, pd.DataFrame], convert: Callable[[Any], Any]) -> None:
     on_agent = [name for name in list_attributes("countries") if name not in CURRENT_VALUES]

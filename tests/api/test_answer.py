@@ -20,6 +20,7 @@ ROOT = Path(__file__).parents[2]
 
 
 @pytest.mark.slow
+@pytest.mark.release
 def test_answer_matches_a_comparison_of_the_same_worlds() -> None:
     found = json.loads(json.dumps(sim.answer({"scenario": "asian_nato", "worlds": 60})))
     study = sim.compare("status_quo", "asian_nato", replicates=60)
@@ -37,6 +38,7 @@ def test_answer_matches_a_comparison_of_the_same_worlds() -> None:
 
 
 @pytest.mark.slow
+@pytest.mark.release
 def test_reasons_match_an_explanation() -> None:
     found = sim.answer({"scenario": "us_retreat", "worlds": 60})
     study = sim.explain("us_retreat", "JPN", 2045, runs=60)
@@ -52,6 +54,7 @@ def test_reasons_match_an_explanation() -> None:
 
 
 @pytest.mark.slow
+@pytest.mark.release
 def test_one_world_can_be_asked_about_alone() -> None:
     every, alone = (sim.answer({"scenario": "asian_nato", **one}) for one in ({"worlds": 30}, {"world": 30}))
     assert alone["worlds"] == 1

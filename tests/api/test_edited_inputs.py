@@ -111,6 +111,7 @@ def test_answer_does_not_reuse_the_baseline_of_an_earlier_plugin(plugin: Path) -
 
 
 @pytest.mark.end_to_end
+@pytest.mark.release
 def test_workers_never_use_other_evidence_than_the_main_process(seeds: Path, caplog: pytest.LogCaptureFixture) -> None:
     scenario = sim.load_scenario("status_quo", evidence=seeds)
     factory = ModelFactory(scenario.evidence, (scenario,))

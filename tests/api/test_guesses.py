@@ -12,6 +12,7 @@ VARY = {"tariff": [0, 20]}
 
 
 @pytest.mark.slow
+@pytest.mark.sample(4)
 @pytest.mark.parametrize(
     ("make", "lead"),
     [

@@ -201,6 +201,7 @@ PARAMETERS = {  # doses, the direction of alignment, and the countries for which
 }
 
 
+@pytest.mark.release
 def test_parameters_have_monotonic_effects():
     for name, (doses, direction, codes) in PARAMETERS.items():
         alignment = scan_parameter({f"countries.{code}.{name}": doses for code in TWELVE}, runs=60, end=2036)

@@ -13,8 +13,8 @@ SEEDS = range(6)
 """Each has its own sizes of the policies, and its own runs."""
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize("seed", [0, *(pytest.param(seed, marks=pytest.mark.release) for seed in SEEDS[1:])])
+@pytest.mark.release
+@pytest.mark.parametrize("seed", SEEDS)
 def test_every_reversed_effect_has_a_reason(seed):
     refused, reversals = set(), []
     for first, second in combinations(POLICIES, 2):

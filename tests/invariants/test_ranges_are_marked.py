@@ -140,6 +140,7 @@ def copy_released(folder):
 
 
 @pytest.mark.slow
+@pytest.mark.release
 @pytest.mark.parametrize(
     ("make_copy", "edition"),
     [

@@ -135,7 +135,7 @@ def assert_runs_equal_their_dates(case: Case, **options: Any) -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.sample(13)
+@pytest.mark.sample(39)
 @pytest.mark.parametrize(("seed", "step"), CASES, ids=CASE_IDS)
 def test_each_run_equals_its_dates_written_out_in_any_batch(
     seed: int, step: Fraction, monkeypatch: pytest.MonkeyPatch
@@ -145,7 +145,7 @@ def test_each_run_equals_its_dates_written_out_in_any_batch(
 
 
 @pytest.mark.slow
-@pytest.mark.sample(3)
+@pytest.mark.release
 @pytest.mark.parametrize(("seed", "step"), CASES[:3], ids=str)
 def test_the_same_holds_under_a_custom_rule(seed: int, step: Fraction) -> None:
     assert_runs_equal_their_dates(draw_case(seed, step), agent=Resentful)

@@ -71,6 +71,7 @@ def test_run_does_not_depend_on_its_batch(seed):
 
 
 @pytest.mark.slow
+@pytest.mark.sample(2)
 @pytest.mark.parametrize("step", [1, pytest.param(0.5, marks=pytest.mark.slow)])
 def test_sanctions_and_learning_do_not_depend_on_the_batch(step):
     scenario = try_load_scenario({**ALL_MECHANISMS, "step": step})

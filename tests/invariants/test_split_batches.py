@@ -28,7 +28,7 @@ def test_idle_player_changes_no_digit(position, n_worlds):
 
 
 @pytest.mark.slow
-@pytest.mark.sample(3)
+@pytest.mark.sample(6)
 @pytest.mark.parametrize(
     ("baseline", "scenario", "options", "table"),
     [

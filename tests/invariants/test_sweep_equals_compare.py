@@ -135,7 +135,7 @@ def _work_in_own_folder(tmp_path, monkeypatch):
 
 
 @pytest.mark.slow
-@pytest.mark.sample(16)
+@pytest.mark.sample(48)
 @pytest.mark.parametrize("case", generate_cases(), ids=lambda case: case.path)
 def test_point_equals_the_comparison_or_both_are_refused(case):
     files = write_scenarios(case)
@@ -172,7 +172,7 @@ def list_single_scenario_cases() -> list[Case]:
 
 
 @pytest.mark.slow
-@pytest.mark.sample(16)
+@pytest.mark.sample(48)
 @pytest.mark.parametrize("case", list_single_scenario_cases(), ids=lambda case: case.path)
 def test_effect_equals_that_of_the_comparison_and_of_its_explanation(case):
     (file,) = write_scenarios(case)
@@ -245,6 +245,7 @@ def test_sweep_gives_the_kinds_of_note_that_its_comparisons_give(case):
 
 
 @pytest.mark.slow
+@pytest.mark.release
 def test_built_in_base_of_a_sweep_file_takes_the_last_year_and_no_policy():
     write_scenarios(Case([{"policies": TARIFFS[1]}], "", []))
     content = {"base": ["status_quo", "a.yaml"], "levers": {"tariff": [10, 40]}}
@@ -268,6 +269,7 @@ def run_sweep_command(capsys, *words):
 
 
 @pytest.mark.slow
+@pytest.mark.release
 def test_sweep_names_the_policies_of_a_scenario_and_says_if_it_varies_them(capsys):
     policies = [*TARIFFS[1], {"type": "dialogue", "start": 2028, "strength": 0.2}]
     write_scenarios(Case([{"policies": policies}], "", []))

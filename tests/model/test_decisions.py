@@ -252,6 +252,7 @@ def test_decided_choices_get_no_utility_reason() -> None:
 
 
 @pytest.mark.slow
+@pytest.mark.release
 def test_explanation_mentions_a_decision_in_force() -> None:
     overrides = {
         "policies.tokyo": {"type": "decision", "start": 2030, "end": 2032, "country": "JPN", "posture": "hedge"}

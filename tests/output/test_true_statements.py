@@ -35,6 +35,7 @@ def tweak() -> sim.Comparison:
     return sim.compare("asian_nato", sets=["Japan.trust_in_us=0.47"], quick=True, **SMALL)
 
 
+@pytest.mark.release
 def test_forces_are_not_stated_if_demographics_and_something_else_differ():
     older = ["B:Japan.working_age_change=-30"]
     armed = {
@@ -46,6 +47,7 @@ def test_forces_are_not_stated_if_demographics_and_something_else_differ():
     assert "forces are" not in read(sim.compare("status_quo", armed, sets=older, **SMALL))
 
 
+@pytest.mark.release
 def test_further_invitee_shows_both_quorums_everywhere():
     study = sim.compare("asian_nato", sets=["pact.invited+=KOR"], quick=True, **SMALL)
     for text in (read(study), read_figure(study, "paths"), read(sim.explain(study, outcome="pact", workers=1))):
@@ -90,6 +92,7 @@ def test_tie_of_postures_does_not_depend_on_the_order_of_a_table(tweak):
     assert find_usual_posture(tweak.material, {"network": 0.5, "hedge": 0.5}) == ("hedge", 0.5)
 
 
+@pytest.mark.release
 def test_point_of_a_sweep_has_the_total_tariff_and_only_its_own_changes():
     sector = {
         "name": "sector",
@@ -106,6 +109,7 @@ def test_point_of_a_sweep_has_the_total_tariff_and_only_its_own_changes():
         assert "median age" not in text
 
 
+@pytest.mark.release
 def test_shift_of_postures_in_one_run_is_not_stated():
     policy = {"type": "tariff", "countries": ["China"], "change": 25, "start": 2032}
     scenario = {"extends": "status_quo", "policies": [policy]}

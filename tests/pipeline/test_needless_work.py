@@ -28,6 +28,7 @@ def test_translated_country_names_are_not_loaded(command, tmp_path, monkeypatch)
 
 
 @pytest.mark.slow
+@pytest.mark.release
 @pytest.mark.usefixtures("with_other_terms", "without_summaries")
 def test_equal_variants_of_two_pacts_are_simulated_once(monkeypatch):
     alone = sim.run("asian_nato", sets={"pact.quorum": 2}, **SIZE).table("pact_changes")

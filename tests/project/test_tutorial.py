@@ -35,6 +35,7 @@ def test_the_shown_lines_are_those_of_a_new_file_after_the_two_edits(tmp_path: P
 
 
 @pytest.mark.slow
+@pytest.mark.release
 def test_less_trade_with_china_undoes_less_than_half_of_the_move(tmp_path: Path) -> None:
     path = tmp_path / "mine.yaml"
     path.write_text(read_tutorial_file("mine.yaml"), encoding="utf-8")

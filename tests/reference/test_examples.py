@@ -11,6 +11,7 @@ from .examples.us_chooses_tariffs import Mercantilist
 
 
 @pytest.mark.slow
+@pytest.mark.release
 def test_script_runs():
     command = [sys.executable, "-m", "tests.reference.examples.us_chooses_tariffs"]
     assert "'JPN': " in subprocess.check_output(command, cwd=Path(__file__).parents[2], text=True)

@@ -61,6 +61,7 @@ def _write(folder: Path, data: dict[str, Any]) -> Path:
 
 
 @pytest.mark.slow
+@pytest.mark.release
 @given(data=SCENARIOS)
 @SLOW_START
 def test_resolved_scenario_round_trips(tmp_path_factory: pytest.TempPathFactory, data: dict[str, Any]) -> None:

@@ -69,6 +69,7 @@ def test_the_page_takes_the_draws_of_an_opened_file() -> None:
 
 
 @pytest.mark.slow
+@pytest.mark.release
 def test_a_ranking_of_all_scenarios_skips_a_file_with_other_draws(write, evidence) -> None:
     write("scenarios/mine.yaml", "extends: asian_nato\ndraws: central\n")
     scenarios, skipped = select_scenarios(QuestionSession(LoggingProgressReporter(False)), [], include_all=True)

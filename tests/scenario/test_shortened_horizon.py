@@ -62,6 +62,7 @@ def test_sweep_does_not_vary_another_policy_instead(path, message):
 
 
 @pytest.mark.slow
+@pytest.mark.release
 def test_built_in_scenarios_keep_their_first_years(factory):
     n_shortened = 0
     for name in sim.scenarios().index:

@@ -121,6 +121,7 @@ def on_a_terminal(*words: str, cwd: Path, **extra: str) -> tuple[int, str]:
     return process.wait(), shown.decode()
 
 
+@pytest.mark.release
 def test_errors_are_red_on_a_terminal_only(tmp_path: Path) -> None:
     text = "nowhere: no scenario has this name"
     assert on_a_terminal("check", "nowhere", cwd=tmp_path) == (2, f"\x1b[31m{text}\x1b[0m\r\n")
@@ -128,6 +129,7 @@ def test_errors_are_red_on_a_terminal_only(tmp_path: Path) -> None:
     assert on_a_terminal("check", "nowhere", cwd=tmp_path, TERM="dumb") == (2, f"{text}\r\n")
 
 
+@pytest.mark.release
 def test_progress_is_shown_on_a_terminal(tmp_path: Path) -> None:
     words = ("run", "status_quo", "--replicates", "5000", "--workers", "1", "--keep", "3", "--no-figures")
     words += ("--set", "horizon.end=2028")

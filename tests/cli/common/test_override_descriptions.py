@@ -83,6 +83,7 @@ def test_summary_and_manifest_have_the_rate_paid(run_cli, tmp_path) -> None:
 
 
 @pytest.mark.slow
+@pytest.mark.release
 def test_run_and_sweep_report_the_mode_and_the_replaced_range(run_cli, tmp_path) -> None:
     (tmp_path / "mine.yaml").write_text("extends: asian_nato\ncountries: {Japan: {trust_in_us: 0.4}}\n", "utf-8")
     for command in (("run", "mine.yaml"), ("sweep", "asian_nato", "--vary", "Japan.trust_in_us=0.2,0.5")):

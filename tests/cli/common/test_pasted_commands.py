@@ -204,6 +204,7 @@ def test_commands_on_a_screen_of_inputs_run(run, screen, count):
 
 
 @pytest.mark.slow
+@pytest.mark.sample(3)
 @pytest.mark.parametrize(
     ("mistake", "pattern", "kind", "scenarios"),
     [
@@ -241,6 +242,7 @@ def test_option_makes_two_scenarios_comparable(run, first, second, pattern, sett
 
 
 @pytest.mark.slow
+@pytest.mark.sample(3)
 @pytest.mark.parametrize(
     ("line", "pattern"),
     [
@@ -295,6 +297,7 @@ def test_command_runs_with_a_copy_of_the_evidence(run):
 
 
 @pytest.mark.slow
+@pytest.mark.release
 def test_option_loads_the_file_that_a_study_used(run):
     outcome = 'sim.Outcome("worry.end", "Worry", "share", "countries", "trust", "end", "mean")'
     write("my outcomes.py", "import sim", f"worry = {outcome}")
@@ -331,6 +334,7 @@ def test_option_shows_a_single_year(run, compared):
 
 
 @pytest.mark.slow
+@pytest.mark.release
 def test_option_explains_one_flashpoint(run):
     command = f"explain asian_nato Japan --against status_quo {QUICK}"
     option = find(r"for one flashpoint, use (--outcome \S+)", run(f"{command} --outcome crises").err)
@@ -345,6 +349,7 @@ def test_quantity_in_the_codebook_is_in_its_table(compared):
 
 
 @pytest.mark.slow
+@pytest.mark.sample(3)
 @pytest.mark.parametrize(
     ("command", "code", "pattern"),
     [
@@ -394,6 +399,7 @@ def test_commands_check_a_copy_and_a_plugin(run):
 
 
 @pytest.mark.slow
+@pytest.mark.release
 def test_sweep_on_the_page_of_a_policy_runs_from_zero_to_its_example(run):
     n_sweeps = 0
     for kind in BUILTIN_TYPES:
@@ -407,6 +413,7 @@ def test_sweep_on_the_page_of_a_policy_runs_from_zero_to_its_example(run):
 
 
 @pytest.mark.slow
+@pytest.mark.release
 def test_intervention_gives_its_share_of_runs(run):
     command = f"explain asian_nato Japan --runs 20 --until 2028 {SERIAL}"
     rows = re.findall(r"(\d+%)\n +(--set .*)", run(command).out)
@@ -416,6 +423,7 @@ def test_intervention_gives_its_share_of_runs(run):
 
 
 @pytest.mark.slow
+@pytest.mark.release
 def test_options_make_a_sweep_measure_an_outcome(run):
     command = f"sweep status_quo --vary tariff=0,50 {QUICK}"
     run(command)
@@ -451,6 +459,7 @@ def test_commands_under_the_list_of_scenarios_take_a_name(run):
 
 
 @pytest.mark.slow
+@pytest.mark.release
 def test_commands_lead_from_a_sweep_to_a_claim_and_its_experiment(run):
     study = open_study(run("sweep tariff_and_commitment --runs 1 --until 2027 --workers 1 --no-figures --json"))
     claim = find(r"Related claims: .*? \(`(.*?)`\)", render_sweep_summary(load_stored_study_results(study.store), []))
@@ -460,6 +469,7 @@ def test_commands_lead_from_a_sweep_to_a_claim_and_its_experiment(run):
 
 
 @pytest.mark.slow
+@pytest.mark.release
 def test_command_reverses_a_comparison(run):
     command = re.search(r"Reverse: (.*)", run(f"compare asian_nato status_quo {QUICK} --details").out)[1]
     assert list(read_manifest(run(f"{command} {QUICK} --json"))["scenarios"]) == ["status_quo", "asian_nato"]
@@ -476,6 +486,7 @@ def test_command_varies_a_study_before_it_is_explained(run, inputs, command):
 
 
 @pytest.mark.slow
+@pytest.mark.release
 def test_option_explains_the_effect_of_the_varied_values(run):
     study = open_study(run(f"sweep status_quo --vary tariff=0,50 {QUICK} --json"))
     command = f"explain {study.path.name} Japan --scenario status_quo {SERIAL}"
@@ -560,6 +571,7 @@ def interrupt(run, command):
 
 
 @pytest.mark.slow
+@pytest.mark.release
 def test_commands_repeat_the_experiment_of_a_claim(run, inputs):
     command = f"claims C011 --why --runs 20 --seed 3 {SERIAL} {EVIDENCE}"
     screen = run(command).out

@@ -36,6 +36,7 @@ def count_builds() -> Iterator[Counter[str]]:
         monitoring.free_tool_id(tool)
 
 
+@pytest.mark.release
 def test_comparison_builds_its_answer_for_the_preview_and_for_the_saved_study(run_cli: RunCli, tmp_path: Path) -> None:
     size = ["--runs", "4", "--until", "2028", "--workers", "1"]
     with count_builds() as calls:
@@ -44,6 +45,7 @@ def test_comparison_builds_its_answer_for_the_preview_and_for_the_saved_study(ru
     assert calls == {"build_summary": 2, "build_context": 2, "list_changes": 2}
 
 
+@pytest.mark.release
 def test_summary_is_kept_only_if_it_does_not_read_the_added_table() -> None:
     study = sim.compare("status_quo", "asian_nato", replicates=4, until=2028, quick=False)
     results = study.material

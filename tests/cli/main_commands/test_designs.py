@@ -61,6 +61,7 @@ def six(files, tmp_path_factory):
     return sim.compare("status_quo", *files.values(), results=tmp_path_factory.mktemp("results"), **SIZE)
 
 
+@pytest.mark.sample(3)
 @pytest.mark.parametrize("name", ["two", "consult", "taiwan"])
 def test_a_row_agrees_with_separate_comparisons(six, files, name):
     row = six.designs().loc[name]
@@ -141,6 +142,7 @@ def test_long_terms_give_way_to_the_table(six):
     assert len(lay_out_page([replace(table, simulated=[*table.simulated] * 3).build_page()])) <= 29
 
 
+@pytest.mark.release
 def test_thirteen_designs_are_shown_and_saved(run_cli, tmp_path):
     terms = {f"d{number}": (f"Design {number}", f"duty: {number / 20}") for number in range(1, 14)}
     write_designs(tmp_path / "designs", terms)
@@ -172,6 +174,7 @@ def test_the_export_has_the_caveat_on_the_gain(with_other_coefficient, run_cli, 
     assert about.count("Only 4 runs") == 1
 
 
+@pytest.mark.release
 def test_a_summary_that_follows_a_country_keeps_the_figure(files, run_cli, tmp_path):
     words = ["compare", "status_quo", str(files["two"]), str(files["consult"]), "--runs=4", "--until=2029"]
     run_cli(*words)
@@ -298,6 +301,7 @@ def test_each_design_costs_at_most_one_rerun(files, monkeypatch):
     assert len(reruns) == 2  # the quorum does not matter if all join, and the baseline has the runs without a pact
 
 
+@pytest.mark.release
 def test_unusual_pacts(tmp_path):
     terms = {
         "alone": ("Without the US", "led: false"),
@@ -336,6 +340,7 @@ def test_no_column_of_conquest_without_taiwan(files):
     assert "conquest" not in designs
 
 
+@pytest.mark.sample(3)
 @pytest.mark.parametrize("route", ["folder", "list", "sweep"])
 def test_many_designs_leave_the_reruns_to_the_details(route, run_cli, tmp_path, monkeypatch):
     monkeypatch.setattr(stage, "MAX_RERUN_DESIGNS", 2)

@@ -34,6 +34,7 @@ def test_the_screen_names_both_files(run_cli: RunCli, heading: str) -> None:
 
 
 @pytest.mark.slow
+@pytest.mark.release
 def test_summaries_briefs_and_sweeps_name_both_files(run_cli: RunCli) -> None:
     write_twins("title: Tariff")
     run_cli("compare", "status_quo", "low.yaml", "high.yaml", *QUICK)

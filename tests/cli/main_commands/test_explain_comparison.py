@@ -45,6 +45,7 @@ def read_screen(result):
     return result.out.partition("Saved:")[0]
 
 
+@pytest.mark.release
 def test_the_hint_and_against_give_the_same_screen(run_cli, tmp_path):
     tweak = ("--set", "Japan.trust_in_us=0.1", "--set", "Japan.tariff=40")
     hint = read_hint(run_cli("compare", "status_quo", *tweak, "--results", "my results", *QUICK))
@@ -79,6 +80,7 @@ def test_the_hint_follows_the_headline_on_a_fading_effect_or_a_conquest(run_cli,
     assert read_hint(run_cli("compare", "status_quo", "mine.yaml", "--runs", "40", "--no-figures"))[2:] == expected
 
 
+@pytest.mark.sample(4)
 @pytest.mark.parametrize(
     ("command", "expected"),
     [
@@ -258,6 +260,7 @@ def test_latest_may_be_a_threshold(run_cli):
     assert "status_quo_varied" in explanation["path"]
 
 
+@pytest.mark.release
 def test_latest_does_not_pass_over_an_unfinished_sweep(run_cli, tmp_path):
     run_cli("compare", "status_quo", "tariffs_rise", *QUICK)
     run_cli("explain", "latest", "Japan", "--no-figures")

@@ -50,6 +50,7 @@ def write_plugin(points=30, level=0):
     Path("levy.py").write_text(PLUGIN.format(points=points, level=level), encoding="utf-8")
 
 
+@pytest.mark.sample(3)
 @pytest.mark.parametrize(
     ("kind", "edit", "question"),
     [
@@ -82,6 +83,7 @@ def test_study_with_other_results_is_refused_until_it_is_repeated(run_cli, kind,
     assert explain(save(*shlex.split(command), "--no-figures")).code == 0
 
 
+@pytest.mark.release
 def test_sweep_with_another_level_is_refused(run_cli, tmp_path):
     """A disarmed India changes the number of nuclear states, but not the effect of a tariff on it."""
     file = shutil.copytree(find_evidence_folder(), tmp_path / "mine") / "countries" / "IND.yaml"

@@ -85,6 +85,7 @@ def test_outside_the_pact_is_said_only_of_outsiders(policies: list[Any], is_outs
 
 
 @pytest.mark.slow
+@pytest.mark.release
 def test_an_occasional_member_is_not_said_to_be_outside_the_pact() -> None:
     pact = {"id": "pact", "invited": ["AUS", "JPN", "KOR", "PHL"], "quorum": 3}
     tariff = {"type": "tariff", "countries": ["KOR"], "rate": 30, "start": 2027}
@@ -178,6 +179,7 @@ def test_run_and_sweep_of_a_demand_name_spending() -> None:
 
 
 @pytest.mark.slow
+@pytest.mark.release
 def test_count_of_countries_with_the_us_says_whom_it_leaves_out(run_cli, tmp_path) -> None:
     study = sim.compare("status_quo", WITHOUT_US, results=tmp_path, **QUICK)
     assert read_headline(study).text.startswith(f"Countries with the US in 2031 ({NOT_COUNTED}): ")
@@ -202,6 +204,7 @@ def test_sweep_and_search_say_how_members_without_the_us_count(run_cli, command:
 
 
 @pytest.mark.slow
+@pytest.mark.sample(2)
 @pytest.mark.parametrize(("others", "is_alone"), [([], True), ([{"type": "tariff", "change": 40}], False)])
 def test_if_all_join_is_said_only_of_the_pact_alone(others: list[Any], is_alone: bool) -> None:
     scenario = {"extends": "asian_nato", "policies": [IMPOSED, *others]}

@@ -50,6 +50,7 @@ def test_footer_names_the_lead_figure(run_cli: RunCli, compared: CommandStudy, t
 
 
 @pytest.mark.slow
+@pytest.mark.release
 def test_suggested_commands_work_as_printed(run_cli: RunCli) -> None:
     first = run_cli("compare", "status_quo", "hub_exit", "--set", "KOR.dispute*=0.5", "--until", "2030", *QUICK)
     footer = read_footer(first.out)
@@ -74,6 +75,7 @@ def test_long_study_name_is_printed_in_full(run_cli: RunCli) -> None:
 
 
 @pytest.mark.end_to_end
+@pytest.mark.release
 def test_arrows_and_minus_signs_survive_an_ascii_terminal(run_cli_subprocess: RunCli, compared: CommandStudy) -> None:
     result = run_cli_subprocess("results", str(compared.folder), "--details", PYTHONIOENCODING="ascii", PYTHONUTF8="0")
     assert "Status quo -> Asian NATO" in result.out

@@ -38,6 +38,7 @@ def read_figures(folder):
     return {path.name: path.read_bytes() for path in Path(folder).glob("*.png")}
 
 
+@pytest.mark.sample(2)
 @pytest.mark.parametrize("command", release_except(SKIPPED, COMPARISON, TWEAK))
 def test_details_complete_a_study_as_if_they_had_been_asked_for_at_once(run_cli, command):
     full_screen = run_cli(*command.split(), *SMALL, "--details", "--results=full").out
@@ -73,6 +74,7 @@ LATER_COMMANDS = {
 }
 
 
+@pytest.mark.sample(2)
 @pytest.mark.parametrize("command", release_except(LATER_COMMANDS, *list(LATER_COMMANDS)[:2]))
 def test_later_command_adds_what_it_needs_and_gives_the_output_of_a_full_study(run_cli, command):
     outputs = []
@@ -91,6 +93,7 @@ def test_later_command_adds_what_it_needs_and_gives_the_output_of_a_full_study(r
     assert set(sim.open_study("latest").manifest.skipped_tables) == (DETAILS | EFFECTS) - LATER_COMMANDS[command]
 
 
+@pytest.mark.release
 def test_python_reads_a_default_study_as_a_full_one(run_cli):
     run_cli(*TWEAK.split(), *TINY)
     study = sim.open_study("latest")
@@ -101,6 +104,7 @@ def test_python_reads_a_default_study_as_a_full_one(run_cli):
     pd.testing.assert_frame_equal(study.table("pact_changes"), full.table("pact_changes"))
 
 
+@pytest.mark.release
 def test_repeat_with_details_completes_the_same_study(run_cli):
     run_cli(*COMPARISON.split(), *TINY)
     assert "The last two columns" in run_cli(*COMPARISON.split(), *TINY, "--details").out
@@ -112,6 +116,7 @@ def test_repeat_with_details_completes_the_same_study(run_cli):
     assert "leaves out" not in (sim.open_study("latest").path / "summary.md").read_text("utf-8")
 
 
+@pytest.mark.release
 def test_completion_keeps_the_latest_study_and_an_edited_summary(run_cli):
     run_cli(*COMPARISON.split(), *TINY)
     first = sim.open_study("latest")
@@ -125,6 +130,7 @@ def test_completion_keeps_the_latest_study_and_an_edited_summary(run_cli):
     assert (first.path / "summary.md").read_text("utf-8") == "My notes"
 
 
+@pytest.mark.sample(4)
 @pytest.mark.parametrize(
     ("change", "reason"),
     [
@@ -159,6 +165,7 @@ def test_study_with_own_evidence_is_full_at_once(run_cli):
     assert set(sim.open_study("latest").manifest.tables) >= DETAILS
 
 
+@pytest.mark.release
 def test_study_in_a_read_only_folder_gives_its_details(run_cli, monkeypatch):
     def refuse(*_):
         raise RunFailed("tables could not be written")

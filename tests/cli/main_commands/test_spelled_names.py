@@ -21,6 +21,7 @@ def write(name, text):
 
 
 @pytest.mark.slow
+@pytest.mark.sample(3)
 @pytest.mark.parametrize(
     "command",
     [

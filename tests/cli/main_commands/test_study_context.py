@@ -40,6 +40,7 @@ def read_saved_views(home, kind, figure_name):
 
 
 @pytest.mark.slow
+@pytest.mark.sample(3)
 @pytest.mark.parametrize(
     ("kind", "arguments", "figure"),
     [

@@ -15,6 +15,7 @@ def read_hints(output):
     return {label: text.strip() for label, _, text in (line.partition(":") for line in lines)}
 
 
+@pytest.mark.release
 def test_every_route_opens_with_the_subject(run_cli):
     output = run_cli("compare", "status_quo", "aukus_delivered", *SMALL).out
     sentence = next(line for line in output.splitlines() if line.startswith("Australia's forces are "))

@@ -41,6 +41,7 @@ def test_timeline_weighs_flashpoints_as_the_table_does():
     assert np.mean(panel.lines[0].get_ydata()) == pytest.approx(100 * level)
 
 
+@pytest.mark.release
 def test_region_without_defenders_has_no_value(run_cli):
     Path("mine.yaml").write_text("extends: status_quo\ninclude: [IND, NZL, THA]", encoding="utf-8")
     for command in ("run mine.yaml", "compare mine.yaml --set tariff=30", "sweep mine.yaml --vary tariff=0,30"):
@@ -85,6 +86,7 @@ def test_searches_refuse_it(run_cli, command):
     assert_refused(run_cli(command[0], "mine.yaml", *command[1:], "--runs", "20"))
 
 
+@pytest.mark.release
 def test_readers_of_a_sweep_have_no_value(run_cli):
     Path("mine.yaml").write_text(ALLIES, encoding="utf-8")
     run_cli("sweep", "mine.yaml", "--vary", "tariff=0:40:5", "--outcome", STRAIT, *SMALL, "--workers", "1")

@@ -83,6 +83,7 @@ def list_missing_numbers(screen: str, workbook: openpyxl.Workbook) -> list[str]:
 
 
 @pytest.mark.slow
+@pytest.mark.sample(4)
 @pytest.mark.parametrize(
     "command",
     [

@@ -26,6 +26,7 @@ def own_evidence(tmp_path: Path) -> Path:
     return folder
 
 
+@pytest.mark.release
 def test_latest_never_means_an_earlier_study(run_cli: RunCli, tmp_path: Path) -> None:
     run_cli("compare", "status_quo", "us_retreat", *QUICK)
     run_cli("explain", "latest", "Japan", "--no-figures")

@@ -74,6 +74,7 @@ def test_formula_that_modifies_a_column_leaves_the_study_unchanged(home: Path, r
 
 
 @pytest.mark.end_to_end
+@pytest.mark.release
 def test_sweep_measures_a_custom_outcome(home: Path, run_cli_subprocess: RunCli, run_cli: RunCli) -> None:
     refused = run_cli("check", "sweep.yaml")
     assert (refused.code, "strain.mean" in refused.err) == (2, True)

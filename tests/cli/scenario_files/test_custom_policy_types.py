@@ -64,6 +64,7 @@ def test_a_type_cannot_redefine_a_timing_field(own: Path, run_cli: RunCli, line:
 
 
 @pytest.mark.end_to_end
+@pytest.mark.release
 def test_a_study_records_the_file_and_is_repeated_with_it(
     own: Path, run_cli_subprocess: RunCli, run_cli: RunCli
 ) -> None:

@@ -307,6 +307,7 @@ def test_title_leads_to_its_scenario(words: tuple[str, ...], advice: str, run_cl
 
 
 @pytest.mark.slow
+@pytest.mark.release
 def test_report_with_a_japanese_title_has_no_warnings(run_cli: Any, recwarn: pytest.WarningsRecorder) -> None:
     file = write("title: 日本の関税\nextends: status_quo\nuntil: 2028\npolicies: [{type: tariff, rate: 30%}]\n")
     assert run_cli("compare", "status_quo", file, "--runs=2", "--no-figures", "--workers=1").code == 0

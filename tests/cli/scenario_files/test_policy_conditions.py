@@ -48,6 +48,7 @@ def test_an_analysis_that_needs_dates_says_so(run_cli, tmp_path, command):
 
 
 @pytest.mark.slow
+@pytest.mark.release
 def test_explain_says_in_how_many_runs_the_pact_is_on_offer(run_cli):
     result = run_cli("explain", "pact_after_crisis", "Japan", "--year", "2027", "--runs", "4", "--no-figures")
     assert (result.code, "willing to sign" in result.out) == (0, False)  # the base year has no crisis

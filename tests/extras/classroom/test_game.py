@@ -143,6 +143,7 @@ def test_no_lead_when_playing_like_the_model(initial_state: ClassroomGameState) 
 
 
 @pytest.mark.slow
+@pytest.mark.release
 def test_debrief_separates_luck_from_judgement(initial_state: ClassroomGameState) -> None:
     state = initial_state.play_round(SIGNED).play_round(LATER)
     result = build_game_debrief_data(state)

@@ -90,7 +90,7 @@ def test_brief_gives_the_year_of_its_data(brief: ComparisonBrief) -> None:
     assert "Data as of 2026." in brief.html()
 
 
-@pytest.mark.sample(5)
+@pytest.mark.release
 @pytest.mark.parametrize(
     ("scenarios", "overrides"),
     [

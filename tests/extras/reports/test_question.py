@@ -11,6 +11,7 @@ QUESTION = "What if the United States sets its tariffs on the region at 25%"
 
 
 @pytest.mark.slow
+@pytest.mark.sample(4)
 @pytest.mark.parametrize(
     ("scenario", "sets", "question", "subject"),
     [

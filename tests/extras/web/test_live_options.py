@@ -43,6 +43,7 @@ def to_english(phrase: Any) -> Any:
 
 
 @pytest.mark.slow
+@pytest.mark.sample(3)
 @pytest.mark.parametrize(
     ("code", "added"), [("KOR", [ALL_JOIN, OTHERS_JOIN]), ("TWN", [ALL_JOIN]), ("USA", [ALL_JOIN])]
 )

@@ -40,7 +40,7 @@ def omit_changes(lines):
     return [line for line in lines if not line.startswith("Changed:")]
 
 
-@pytest.mark.sample(4)
+@pytest.mark.release
 @pytest.mark.parametrize(
     ("baseline", "scenario", "subject", "arguments"),
     [
@@ -112,6 +112,7 @@ def test_split_reports_progress_and_releases_its_models_when_abandoned(ask, monk
 
 
 @pytest.mark.slow
+@pytest.mark.sample(3)
 @pytest.mark.parametrize(
     ("name", "subject", "outcome"),
     [

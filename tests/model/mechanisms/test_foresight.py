@@ -32,6 +32,7 @@ def test_outsider_foresees_by_joining_what_a_member_foresees_by_staying(factory,
 
 
 @pytest.mark.slow
+@pytest.mark.release
 def test_provocation_is_a_cost_and_deterrence_a_gain():
     assert (read_votes("pact_with_foresight", deterrence=0)["foreseen_crises"] < 0).all()
     assert (read_votes("pact_with_foresight", provocation=0)["foreseen_crises"] > 0).all()
@@ -40,6 +41,7 @@ def test_provocation_is_a_cost_and_deterrence_a_gain():
 
 
 @pytest.mark.slow
+@pytest.mark.release
 def test_screen_and_explanations_name_the_foreseen_crises():
     sets = {"parameters.provocation": 2, "parameters.america_first_consent": 1, "all.ratification_rate": 5}
     study = sim.compare("asian_nato", "pact_with_foresight", sets=sets, quick=True, **SMALL | {"replicates": 100})
@@ -50,6 +52,7 @@ def test_screen_and_explanations_name_the_foreseen_crises():
 
 
 @pytest.mark.slow
+@pytest.mark.release
 def test_swept_coefficient_is_known_like_one_that_is_set():
     sweep = sim.sweep("pact_with_foresight", vary={"parameters.provocation": [0, 2]}, **SMALL | {"until": 2035})
     study = sim.run("pact_with_foresight", sets={"parameters.provocation": 0}, quick=True, **SMALL | {"until": 2035})

@@ -141,6 +141,7 @@ def test_table_follows_from_the_yearly_crises(study: sim.Comparison) -> None:
 
 
 @pytest.mark.slow
+@pytest.mark.release
 def test_table_covers_runs_that_are_not_kept_in_any_batches(study: sim.Comparison, monkeypatch: Any) -> None:
     monkeypatch.setattr(runner, "MAX_BATCH_SIZE", 13)
     again = sim.compare(define(NEVER, name="before"), define(AFTER_CRISIS, IN_2029), replicates=40, keep=5, **SHORT)
@@ -171,6 +172,7 @@ def test_ranking_has_the_table_of_a_comparison(study: sim.Comparison, tmp_path: 
 
 
 @pytest.mark.slow
+@pytest.mark.release
 def test_resumed_sweep_counts_the_units_that_had_finished(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     def sweep() -> sim.Sweep:
         return sim.sweep(

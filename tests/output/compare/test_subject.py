@@ -41,6 +41,7 @@ def test_subject_leads_the_headline_and_the_title() -> None:
 
 
 @pytest.mark.slow
+@pytest.mark.sample(3)
 @pytest.mark.parametrize(
     ("flashpoint", "severity", "opening"),
     [
@@ -66,6 +67,7 @@ def test_pact_of_the_baseline_leads_with_its_chance_too() -> None:
 
 
 @pytest.mark.slow
+@pytest.mark.sample(3)
 @pytest.mark.parametrize(
     ("subject", "column", "year", "codes"),
     [
@@ -89,6 +91,7 @@ def test_outcome_that_no_table_stores_is_measured(subject: str, column: str, yea
 
 
 @pytest.mark.slow
+@pytest.mark.release
 def test_subject_without_an_effect_says_so_and_changes_no_run() -> None:
     plain = {"name": "mine", "extends": "hub_exit"}
     study, other = (sim.compare("status_quo", one, **SMALL) for one in (plain | {"subject": "crises@2028"}, plain))
@@ -147,6 +150,7 @@ def test_imposed_pact_leads_with_defenders_and_crises() -> None:
 
 
 @pytest.mark.slow
+@pytest.mark.release
 def test_quorum_below_the_invited_adds_how_often_all_join() -> None:
     study = sim.compare("status_quo", "pact_with_taiwan", **SMALL)
     members = read_year(study, 2034).query("scenario == 'pact_with_taiwan'").groupby("replicate")["member"].sum()
@@ -158,6 +162,7 @@ def test_quorum_below_the_invited_adds_how_often_all_join() -> None:
 
 
 @pytest.mark.slow
+@pytest.mark.release
 def test_summary_of_a_long_list_does_not_read_its_yearly_tables() -> None:
     names = ["status_quo", "us_retreat", "tariffs_rise", "china_presses", "hub_exit", "pact_with_taiwan"]
     study = sim.compare(*names, replicates=2, until=2036, workers=1, quick=True)

@@ -138,6 +138,7 @@ def test_only_a_clear_laggard_is_named_alone(study, signs: dict[str, float], hub
     assert read_heading(draw(study, pact_votes=votes), WILLINGNESS) == heading
 
 
+@pytest.mark.release
 def test_large_pact_blames_no_dispensable_country_and_names_no_members_move() -> None:
     study = sim.compare("status_quo", "pact_of_seven", replicates=40, until=2035, workers=1)
     figure = study.figure("overview")
@@ -226,6 +227,7 @@ def test_panel_is_left_out_without_its_table(study) -> None:
     assert [list_texts(axes)[0] for axes in bare.axes] == headings[:1]
 
 
+@pytest.mark.release
 def test_run_of_a_pact_with_few_runs_states_no_finding() -> None:
     with compute_other_terms():
         figure = sim.run("asian_nato", replicates=4, until=2028, workers=1).figure("overview")

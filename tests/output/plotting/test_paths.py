@@ -121,6 +121,7 @@ def test_only_crowded_labels_move_and_all_stay_within_the_limits() -> None:
 
 
 @pytest.mark.slow
+@pytest.mark.release
 def test_subtitle_says_what_grey_lines_were_compared_with() -> None:
     short = {**SIZE, "until": 2028, "quick": True}
     # A run has no baseline, so only the panel in which all join shows effects.

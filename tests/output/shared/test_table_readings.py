@@ -18,6 +18,7 @@ pytestmark = pytest.mark.slow
 RUNS = 40
 
 
+@pytest.mark.release
 def test_chance_of_a_pact_has_one_interval_in_all_tables() -> None:
     results = sim.compare("status_quo", "asian_nato", "hub_exit", replicates=RUNS, workers=1).material
     chance = results.comparison_rows("pact_in_force.ten_years", "asian_nato")["all"]["level_b"]

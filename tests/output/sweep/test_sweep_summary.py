@@ -173,6 +173,7 @@ def test_summary_shows_the_picture_if_it_was_drawn(one_way: sim.Sweep) -> None:
 
 
 @pytest.mark.slow
+@pytest.mark.release
 def test_chance_of_a_pact_is_measured_after_its_latest_offer() -> None:
     vary = {"pact.start": [2027, 2036], "pact.quorum": [2, 3]}
     sweep = sim.sweep("asian_nato", vary=vary, replicates=RUNS, sets={"horizon.end": 2037}, workers=1)

@@ -44,6 +44,7 @@ def test_table_says_which_scenario_is_not_varied(sweep):
     assert "“Tariffs rise” is not varied" not in text
 
 
+@pytest.mark.release
 def test_value_that_does_not_reach_a_scenario_is_not_given_with_its_result():
     sweep = sim.sweep("asian_nato", "tariffs_rise", vary={"pact.start": [2027, 2028], "tariff": [0, 50]}, **SMALL)
     text = " ".join(str(sweep).split())

@@ -92,6 +92,7 @@ def test_posture_is_compared_only_where_it_is_available(small, tmp_path, marked)
 
 
 @pytest.mark.slow
+@pytest.mark.release
 @settings(max_examples=25, deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture])
 @given(st.integers(0, 10_000))
 def test_scaling_a_term_by_its_flip_factor_ties_the_postures(small, tmp_path, seed) -> None:

@@ -112,6 +112,7 @@ def test_study_without_its_parameter_table_keeps_what_it_stored(compared: sim.Co
 
 
 @pytest.mark.slow
+@pytest.mark.release
 def test_draws_from_custom_evidence_cover_unsaved_worlds(evidence: Evidence, tmp_path: Path) -> None:
     """The default evidence has a different range, so the values cannot come from it."""
     seeds = shutil.copytree(evidence.root, tmp_path / "seeds")

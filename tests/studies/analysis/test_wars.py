@@ -73,6 +73,7 @@ def study() -> sim.Comparison:
 
 
 @pytest.mark.slow
+@pytest.mark.release
 def test_summary_matches_the_wars_table(study: sim.Comparison) -> None:
     wars = study.table("wars").set_index(["scenario", "who"])
     (war,) = build_wars(study.material, "taiwan_attacked_member")
@@ -100,6 +101,7 @@ def test_war_table_shows_published_cost_estimates(study: sim.Comparison) -> None
 
 
 @pytest.mark.slow
+@pytest.mark.release
 def test_explanation_reports_how_often_the_country_is_conquered() -> None:
     explanation = sim.explain("taiwan_attacked", "TWN", 2032, runs=60)
     fallen = explanation.table("countries").query("country == 'TWN' and year == 2032")["fallen"].mean()

@@ -42,6 +42,7 @@ def test_terms_of_the_us_gain_are_those_of_the_yearly_tables():
     assert sum(causes.values()) == pytest.approx(measure_effect(study, "hub_utility"), abs=1e-5)
 
 
+@pytest.mark.sample(3)
 @pytest.mark.parametrize(
     ("change", "cause", "innocent"),
     [

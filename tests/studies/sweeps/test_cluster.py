@@ -125,6 +125,7 @@ def test_interrupt_completes_only_running_units(
     assert len(list(parts)) < 7
 
 
+@pytest.mark.release
 def test_incompatible_worker_is_rejected(
     sweep: PreparedSweep, evidence: Evidence, cluster: DaskSweepExecutor, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -230,6 +231,7 @@ def test_late_workers_are_used_and_lost_scheduler_keeps_finished_units(
     assert 3 <= len(store.find_finished_units()) < 8
 
 
+@pytest.mark.release
 @pytest.mark.skipif(os.name != "posix", reason="Windows cannot suspend a process with a signal")
 @pytest.mark.parametrize("request_name", ["gather", pytest.param("nthreads", marks=pytest.mark.release)])
 def test_frozen_scheduler_stops_the_sweep_and_keeps_finished_units(

@@ -19,6 +19,7 @@ from sim.output.plotting.style import use_figure_style
 
 
 @pytest.mark.slow
+@pytest.mark.release
 def test_figure_groups_and_counts_claims_by_verdict(tmp_path: Path) -> None:
     ids = ["C011", "C014", "C087", "C121", "C130", "T01"]
     results = load_and_analyse_study(sim.ask("claims", ids, replicates=4).to_folder(tmp_path, figures=False))
