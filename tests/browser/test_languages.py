@@ -64,7 +64,6 @@ def find_english_texts(page: Any, language: str) -> list[str]:
     return [text for text in texts if not set(re.findall(r"[A-Za-z]+", text)) <= allowed]
 
 
-@pytest.mark.smoke
 def test_every_message_of_every_scenario_has_a_translation(url: str, page: OpenPage) -> None:
     explorer = load_explorer(page(locale="ja-JP"), url)
     messages = list(iterate_scenario_messages())
@@ -72,6 +71,7 @@ def test_every_message_of_every_scenario_has_a_translation(url: str, page: OpenP
     assert evaluate(explorer, FIND_UNTRANSLATED, messages) == []
 
 
+@pytest.mark.smoke
 @pytest.mark.parametrize(("locale", "play"), [("ja-JP", "再生"), ("ko-KR", "재생"), ("zh-CN", "播放")])
 def test_page_follows_the_browser_language(url: str, page: OpenPage, locale: str, play: str) -> None:
     explorer = load_explorer(page(locale=locale), url)
