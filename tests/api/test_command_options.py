@@ -79,6 +79,7 @@ def test_change_to_the_scenario_is_refused_where_it_would_be_ignored(command, op
 
 
 @pytest.mark.slow
+@pytest.mark.release
 def test_advice_takes_the_options_as_they_are_typed(tmp_path):
     objectives = {"goal": "higher deterrence", "cost": "lower trade_loss", "levers": "us"}
     size = {"evaluations": 3, "runs": 2, "verify": 2, "front": 1, "until": 2028}

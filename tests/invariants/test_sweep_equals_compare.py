@@ -285,6 +285,7 @@ def test_sweep_names_the_policies_of_a_scenario_and_says_if_it_varies_them(capsy
 
 
 @pytest.mark.slow
+@pytest.mark.release
 def test_note_on_a_replaced_value_blames_set_only_if_it_was_used(capsys):
     write_scenarios(Case([{"country_table": [["country", "trust_in_us"], ["Japan", 0.3]]}], "", []))
     vary = ("--vary", "Japan.trust_in_us=0.2,0.4", "--runs", "1")
@@ -295,6 +296,7 @@ def test_note_on_a_replaced_value_blames_set_only_if_it_was_used(capsys):
 
 
 @pytest.mark.slow
+@pytest.mark.release
 def test_sweep_in_which_only_the_economic_loss_responds_points_to_it(capsys):
     words = ("supplies_cut", "--vary", "Japan.import_dependence=2,10", "--runs", "10")
     assert "add --outcome economic_loss" in run_sweep_command(capsys, *words)[0]

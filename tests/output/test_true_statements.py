@@ -123,6 +123,7 @@ def test_shift_of_postures_in_one_run_is_not_stated():
 
 
 @pytest.mark.slow
+@pytest.mark.release
 def test_further_invitee_lowers_the_chance_of_a_pact_that_needs_all():
     study = sim.compare("asian_nato", sets=["pact.invited+=KOR"], replicates=200, until=2035, quick=True, workers=1)
     after, before = re.search(r"forms by 2035 in (\d+)% of runs, \D+(\d+)%", " ".join(read(study).split())).groups()

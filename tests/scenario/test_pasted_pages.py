@@ -77,6 +77,7 @@ def test_line_makes_a_file_comparable_on_the_page(baseline, mistake, n_steps, n_
 
 
 @pytest.mark.slow
+@pytest.mark.release
 def test_command_tests_the_claim_of_a_game(capsys):
     state = create_initial_game_state(load_game_deck(), 7).play_round({})
     scenarios = [state.build_scenario(state.policies, pact=pact) for pact in (True, False)]

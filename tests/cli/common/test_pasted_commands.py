@@ -438,6 +438,7 @@ def test_options_make_a_sweep_measure_an_outcome(run):
 
 
 @pytest.mark.slow
+@pytest.mark.release
 def test_option_gives_a_ranking_its_yearly_tables(run):
     Path("ideas").mkdir()
     for change in (10, 20):
@@ -610,6 +611,7 @@ def test_command_keeps_the_run_that_a_story_needs(run, inputs):
 
 
 @pytest.mark.slow
+@pytest.mark.release
 def test_command_follows_a_run_of_a_swept_scenario(run):
     study = open_study(run(f"sweep hub_exit --vary tariff=0,50 {QUICK} --json"))
     command = find(r"to follow one, use: (.*)", run(f"story {study.path.name}", code=2).err)
@@ -618,6 +620,7 @@ def test_command_follows_a_run_of_a_swept_scenario(run):
 
 
 @pytest.mark.slow
+@pytest.mark.release
 def test_command_widens_a_sweep_of_the_same_inputs(run, inputs):
     note = run(f"sweep status_quo --vary Korea.trade_dependence {QUICK} {inputs}").err
     result = run(f"{re.search(r'for larger changes, run: (.*)', note)[1]} {SERIAL} --json")
@@ -691,6 +694,7 @@ def test_command_in_a_saved_sweep_repeats_it(run):
 
 
 @pytest.mark.slow
+@pytest.mark.release
 def test_command_in_a_summary_completes_its_study(run, monkeypatch):
     monkeypatch.setattr("sim.pipeline.stages.save.write_summary_markdown", write_summary_markdown)
     run(f"compare asian_nato --set Japan.trust_in_us=0.3 {QUICK}")
@@ -732,6 +736,7 @@ def test_threshold_in_per_cent_is_read_as_such(run):
 
 
 @pytest.mark.slow
+@pytest.mark.release
 def test_options_for_a_killed_worker_start_no_process(run, monkeypatch):
     monkeypatch.delattr(multiprocessing.process.BaseProcess, "start")
     option, keyword = re.search(r"use (--.*), or (.*) in Python", WORKER_KILLED_MESSAGE).groups()

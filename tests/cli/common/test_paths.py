@@ -27,6 +27,7 @@ def user_home(tmp_path: Path, tmp_path_factory: pytest.TempPathFactory, monkeypa
     return folder
 
 
+@pytest.mark.release
 def test_tilde_is_the_home_folder_in_commands(run_cli: RunCli, user_home: Path, tmp_path: Path) -> None:
     commands = [
         "check ~/mine.yaml",

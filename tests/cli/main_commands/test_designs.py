@@ -94,6 +94,7 @@ def test_rows_are_sorted_by_the_chance(six):
     assert chances == sorted(chances, reverse=True)
 
 
+@pytest.mark.release
 def test_rows_follow_the_ranked_outcome(files):
     study = sim.compare("status_quo", files["two"], files["taiwan"], files["consult"], rank="effort", **SIZE)
     designs = study.designs()
@@ -117,6 +118,7 @@ def test_a_sweep_has_the_rows_of_files(six):
     assert found["least_willing"].tolist() == expected["least_willing"].tolist()
 
 
+@pytest.mark.release
 def test_a_baseline_with_a_pact_is_a_design_too(six, files):
     found = sim.compare(files["plain"], files["two"], files["consult"], **SIZE).designs()
     assert len(found) == 3
@@ -323,6 +325,7 @@ def test_unusual_pacts(tmp_path):
     assert designs.loc["later", "least_willing"] == ""
 
 
+@pytest.mark.release
 def test_other_policies_are_no_effect_of_the_pact(files, tmp_path):
     tariff = "  - {type: tariff, start: 2027, rate: 50}\n"
     (taxed,) = write_designs(tmp_path, {"taxed": ("With tariffs", "quorum: 2")}, tariff)

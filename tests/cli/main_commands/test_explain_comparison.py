@@ -223,6 +223,7 @@ def test_a_chance_is_split_unless_a_custom_policy_would_run_again(run_cli, tmp_p
     assert ("only by change" in " ".join(result.err.split())) != is_split
 
 
+@pytest.mark.release
 def test_a_year_outranks_the_chance_of_the_pact(run_cli):
     run_cli("compare", "asian_nato", "--set", "pact.quorum=2", *QUICK, "--runs", "100")
     assert read_screen(run_cli("explain", "latest", "--no-figures")).startswith("The pact's chance by 2029")
@@ -279,6 +280,7 @@ def test_setting_the_runs_of_a_saved_study_gets_a_note(run_cli):
         assert "--set replicates=3 has no effect" in run_cli(*command, "--set", "replicates=3", "--no-figures").err
 
 
+@pytest.mark.release
 def test_set_changes_a_saved_comparison_as_it_changes_a_new_one(run_cli):
     compare = ("compare", "status_quo", "us_retreat", "tariffs_rise", *QUICK)
     sets = ("--set", "C:Japan.trust_in_us=0.1", "--set", "provocation=0.3")

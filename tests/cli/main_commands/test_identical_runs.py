@@ -82,6 +82,7 @@ def test_imposed_pact_is_not_blamed_on_the_runs_or_the_model_alone() -> None:
 
 
 @pytest.mark.slow
+@pytest.mark.release
 def test_tied_sweep_measures_its_effects_at_the_value_that_differs(run_cli: RunCli) -> None:
     # The tariff starts after the ten years in which the pact's chance is measured, and 25 is the baseline's value.
     tariff = "{id: duty, type: tariff, change: 25, start: 2037}"

@@ -159,6 +159,7 @@ def test_study_that_cannot_be_repeated_shows_what_is_stored(run_cli, change, rea
     assert (study.path / "manifest.json").read_text("utf-8") == text
 
 
+@pytest.mark.release
 def test_study_with_own_evidence_is_full_at_once(run_cli):
     assert run_cli("evidence", "--copy", "mine").code == 0
     run_cli(*COMPARISON.split(), *TINY, "--evidence=mine")

@@ -118,6 +118,7 @@ def test_last_year_reaches_both_sides_of_a_change(run_cli: Any) -> None:
 
 
 @pytest.mark.slow
+@pytest.mark.release
 def test_sweep_varies_guessed_paths() -> None:
     def tabulate(trust: str, until: str, pact: str, invited: str) -> Any:
         base = {"name": "My pact", "extends": "status_quo", "policies": [{"type": pact, invited: ["JPN", "AUS"]}]}

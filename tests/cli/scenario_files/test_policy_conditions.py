@@ -9,6 +9,7 @@ ALWAYS = "policies.t={type: tariff, change: 20, when: year >= 2029, duration: 2}
 
 
 @pytest.mark.slow
+@pytest.mark.release
 def test_vary_reaches_the_duration_and_the_condition(run_cli, tmp_path):
     varied = ("--vary", "t.duration=1,3", "--vary", "t.when=year >= 2029,year >= 2099")
     options = ("--outcome", "tariff_loss", "--runs", "3", "--no-figures")
@@ -36,6 +37,7 @@ def test_a_changed_tariff_is_described_with_its_duration(run_cli, tmp_path):
 
 
 @pytest.mark.slow
+@pytest.mark.release
 def test_a_sweep_does_not_call_a_pact_with_a_condition_impossible(run_cli):
     result = run_cli("sweep", "pact_after_crisis", "--vary", "pact.quorum=2,3", "--runs", "2", "--no-figures")
     assert (result.code, "can never" in result.err + result.out) == (0, False)

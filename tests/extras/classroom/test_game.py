@@ -171,6 +171,7 @@ def test_no_claim_is_tested_without_a_pact(initial_state: ClassroomGameState) ->
 
 
 @pytest.mark.slow
+@pytest.mark.release
 def test_claim_is_judged_only_if_the_game_has_its_cause(initial_state: ClassroomGameState) -> None:
     state = initial_state.play_round(dict.fromkeys(initial_state.deck.countries, "sign"))
     for _ in range(3):

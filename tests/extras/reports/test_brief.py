@@ -154,6 +154,7 @@ def test_documents_give_one_measure_of_conquest(before_after: sim.Comparison) ->
     assert rows == [["Expected conquest by 2045, %", *row[1:4]]]
 
 
+@pytest.mark.release
 def test_brief_outlines_a_long_scenario_and_the_report_describes_it(tmp_path: Path) -> None:
     tariffs = "".join(f"- {{type: tariff, start: {year}, rate: {year - 2007}}}\n" for year in range(2027, 2041))
     (tmp_path / "long.yaml").write_text(f"extends: status_quo\npolicies:\n{tariffs}", encoding="utf-8")

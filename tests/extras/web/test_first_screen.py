@@ -34,6 +34,7 @@ def test_dashboard_has_the_summary_of_a_stored_study(scenario: str) -> None:
 
 
 @pytest.mark.slow
+@pytest.mark.release
 def test_offered_pact_keeps_both_bases_beside_another_policy() -> None:
     def compare(tariff: int, **pact: Any) -> dict[str, Any]:
         policies = [{"type": "tariff", "start": 2027, "change": tariff}]

@@ -109,6 +109,7 @@ def test_study_without_the_table_has_no_section_or_chart(pact: sim.Comparison) -
     assert build_brief(StudyAnswer(results)).answer
 
 
+@pytest.mark.release
 def test_run_uses_the_runs_that_are_not_kept() -> None:
     full, partial = (
         sim.run("asian_nato", replicates=40, keep=keep, sets=["horizon.end=2032"], workers=1).table("assumptions")

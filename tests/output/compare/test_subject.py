@@ -58,6 +58,7 @@ def test_deserted_country_leads_instead_of_an_onlooker(flashpoint: str, severity
 
 
 @pytest.mark.slow
+@pytest.mark.release
 def test_pact_of_the_baseline_leads_with_its_chance_too() -> None:
     study = sim.compare("asian_nato", "status_quo", until=2035, replicates=100, workers=1, quick=True)
     chance = study.table("countries").query("scenario == 'asian_nato'").groupby("replicate")["member"].max().mean()

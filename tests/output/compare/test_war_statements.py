@@ -43,6 +43,7 @@ def test_imposed_war_is_reported_with_its_cost(results):
     assert summary.find_row("economic_loss.sum").changes["all"].difference > 1
 
 
+@pytest.mark.release
 def test_crises_that_a_conquest_ends_are_no_finding():
     conquest = {"type": "conquest", "start": 2028, "countries": ["TWN"]}
     study = sim.compare(

@@ -26,6 +26,7 @@ def test_figure_with_notes_of_its_own_has_the_context_once(others, name) -> None
     assert [caption.count(text) for text in ("60%", "winners probably gain more")] == [1, 1]
 
 
+@pytest.mark.release
 def test_sweep_of_one_country_says_that_its_gdp_is_a_total() -> None:
     sweep = sim.sweep("status_quo", vary={"Vietnam.tariff": [0, 50]}, replicates=30, until=2028, workers=1)
     assert "total of all years, in % of a year's GDP" in read_caption(sweep.figure("response"))

@@ -91,6 +91,7 @@ def test_old_and_new_values_are_listed_once(evidence, first, second, sets, expec
 
 
 @pytest.mark.slow
+@pytest.mark.release
 def test_sweep_does_not_list_a_value_that_it_replaces():
     mine = {"name": "mine", "extends": "status_quo", "countries": {"JPN": {"trust_in_us": 0.45, "median_age": 60}}}
     sweep = sim.sweep("status_quo", mine, vary={"JPN.trust_in_us": [0.1, 0.2]}, replicates=2, until=2027, workers=1)

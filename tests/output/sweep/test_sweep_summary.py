@@ -185,6 +185,7 @@ def test_chance_of_a_pact_is_measured_after_its_latest_offer() -> None:
 
 
 @pytest.mark.slow
+@pytest.mark.release
 def test_a_late_offer_counts_if_only_its_position_names_the_pact():
     ties = {"type": "minilateral", "start": 2027, "members": ["AUS", "JPN"], "depth": 0.5}
     scenario = {"extends": "status_quo", "policies": [ties, {**ties, "members": ["JPN", "PHL"], "duty": True}]}
@@ -354,6 +355,7 @@ def test_sweep_that_adds_a_policy_does_not_deny_it() -> None:
 
 
 @pytest.mark.slow
+@pytest.mark.release
 def test_labels_do_not_wrap_to_make_room_for_the_differences_between_scenarios() -> None:
     vary = {"Japan.tariff": [35, 50]}
     screen = lay_out(sim.sweep("status_quo", "asian_nato", vary=vary, replicates=4, sets=SHORT, workers=1).material)
@@ -362,6 +364,7 @@ def test_labels_do_not_wrap_to_make_room_for_the_differences_between_scenarios()
 
 
 @pytest.mark.slow
+@pytest.mark.release
 def test_pact_that_is_open_to_all_gets_one_sentence_on_membership() -> None:
     pact = {"type": "formal_pact", "start": 2027, "invited": ["AUS", "JPN"], "open_to": ["all"]}
     scenario = {"extends": "status_quo", "policies": [pact]}

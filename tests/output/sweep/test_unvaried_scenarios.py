@@ -28,6 +28,7 @@ def test_unvaried_scenario_has_no_curve(sweep):
     assert {sum(line.get_marker() == "o" for line in axes.lines) for axes in figure.axes} == {1}
 
 
+@pytest.mark.release
 def test_chance_is_that_of_the_scenario_with_the_pact():
     sweep = sim.sweep("asian_nato", "status_quo", vary={"ASEAN.median_age": [30, 50]}, **SMALL)
     assert "pact's chance by 2029 in “Asian NATO”" in " ".join(str(sweep).split())

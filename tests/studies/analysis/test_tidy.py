@@ -160,6 +160,7 @@ def test_custom_countries_have_their_own_ranges() -> None:
 
 
 @pytest.mark.slow
+@pytest.mark.release
 def test_row_has_settings_draws_and_outcomes(tmp_path: Path) -> None:
     study = sim.compare(
         "status_quo", "tariffs_rise", replicates=4,

@@ -59,6 +59,7 @@ def test_consent_is_split_by_what_the_us_weighs(change, cause, innocent):
     assert not {innocent, "other"} & set(causes)
 
 
+@pytest.mark.release
 def test_consent_to_an_offer_that_only_one_scenario_has():
     _, explanation = explain("US", {"id": "pact", "start": 2029}, outcome=CONSENT)
     assert set(read_causes(explanation, CONSENT)) == {"offer"}
@@ -89,6 +90,7 @@ def test_one_scenario_is_explained_against_the_status_quo(capsys, tmp_path, monk
     assert "America First" in out
 
 
+@pytest.mark.release
 def test_us_is_named_if_it_is_the_least_willing():
     consults = {"extends": "asian_nato", "policies": [{"id": "pact", "duty": "consult"}]}
     study = sim.compare("status_quo", consults, **SMALL)

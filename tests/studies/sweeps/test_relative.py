@@ -88,6 +88,7 @@ def test_earlier_value_is_kept_in_the_records_and_in_the_saved_file(evidence: Ev
 
 
 @pytest.mark.slow
+@pytest.mark.release
 def test_python_and_a_resumed_sweep_give_the_same_labelled_study(evidence: Evidence, tmp_path: Path) -> None:
     vary = {"Korea.trade_dependence-": [0, 10], "heed*": "1:2:1"}
     whole = sim.sweep("asian_nato", vary=vary, sets=[SHORT], replicates=RUNS, workers=1)

@@ -93,6 +93,7 @@ def test_signing_probabilities_match_clear_historical_cases(evidence: Evidence) 
 
 
 @pytest.mark.slow
+@pytest.mark.release
 def test_unanimity_never_forms_more_pacts_than_a_majority(evidence: Evidence) -> None:
     findings = list(simulate_nato_formation_rates(evidence, 20, 3))
     share = {finding.measure: finding.model for finding in findings}
