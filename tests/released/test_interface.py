@@ -15,7 +15,7 @@ import sim
 
 pytestmark = pytest.mark.usefixtures("with_other_terms")
 
-LATEST = Path(__file__).parent / "72df4b8"
+LATEST = Path(__file__).parent / "8eb804d"
 CHANGELOG = Path(__file__).parents[2] / "CHANGELOG.md"
 EXAMPLES = dict(re.findall(r"(?ms)^## (\S+)\n(.*?)(?=^## |\Z)", (LATEST / "examples.md").read_text(encoding="utf-8")))
 """The examples of each page. A block with a title is a file, and STUDY stands for the latest study."""

@@ -40,7 +40,7 @@ KILLED = list_folders("unfinished.json")
 COMPARISONS = [name for name in STUDIES if "/compare-" in name]
 
 OLDEST = "format_1/compare-status_quo-asian_nato-4d3df16f"
-NEWEST = "1a5aed3/compare-status_quo-demand-9b45b680"
+NEWEST = "8eb804d/compare-status_quo-levels-e8f1eeeb"
 OLDEST_EXPLANATION = "format_1/explain-asian_nato-status_quo-JPN-cbee3da7"
 OLDEST_SWEEP = "format_1/sweep-tariff_and_commitment-995c6eb5"
 KILLED_SWEEP = "1a5aed3/sweep-half-976addc2"
