@@ -26,8 +26,6 @@ for _representer in (SafeRepresenter, Representer):
 TAXED_POWER = "CHN"
 """The challenger for which the evidence has a tariff of the hub, so that a tariff can name it."""
 
-_OUTCOMES_OF_SIDES = ("hub_countries", "hub_side", "unaligned_countries", "unaligned", "side")
-
 
 def get_builtin_type(policy: Settings) -> str | None:
     """Return the type of a built-in policy, or None for a custom one."""
@@ -47,10 +45,14 @@ def has_hubless_pact(scenario: Settings) -> bool:
     return any(policy.get("led") is False for policy in policies) or (has_alliance and not has_formal_pact)
 
 
-def miscounts_allies(outcome: str, scenarios: Iterable[Settings], varied: Iterable[str]) -> bool:
-    """Return whether an outcome counts allies of the hub as lost, because they join a pact without it."""
-    is_hubless = any(path.endswith(".led") for path in varied) or any(map(has_hubless_pact, scenarios))
-    return is_hubless and outcome.partition(".")[0] in _OUTCOMES_OF_SIDES
+def may_add_presence(scenario: Settings) -> bool:
+    """Return whether a scenario can add to the hub's troops, guarantees or institutions in some country."""
+    changes = [policy["change"] for policy in list_builtin_policies(scenario, "troop_change", "security_guarantee")]
+    names = [policy["parameter"] for policy in list_builtin_policies(scenario, "set_parameter")]
+    for entry in (scenario.get("countries") or {}).values():
+        names += [*entry, *(entry.get("what_if") or ())]
+    has_ties = bool(list_builtin_policies(scenario, "institution", "minilateral"))
+    return has_ties or max(changes, default=0) > 0 or any(name.endswith(("hub_troops", "guarantee")) for name in names)
 
 
 def is_conditional(policy: Settings) -> bool:
