@@ -18,6 +18,7 @@ from sim.scenario.schedule import apply_policies_to_neutral_levers, build_time_g
 EXIT = "{type: hub_exit, start: 2028}"
 CONQUEST = "{type: conquest, start: 2028, countries: [TWN]}"
 PACT = "type: formal_pact, start: 2030, invited: [AUS, JPN, PHL]"
+IMPOSED_AT_ONCE = "{type: formal_pact, start: 2027, invited: [AUS, JPN, PHL], led: false, in_force: true}"
 
 
 def load(text: str, *sets: str):
@@ -124,8 +125,9 @@ def test_gradual_trade_dependence_reaches_its_share_in_a_typical_run() -> None:
 @pytest.mark.parametrize(
     ("text", "setting", "is_idle"),
     [
-        (policies(f"{{{PACT}, led: false}}"), "member_trust=0.3", True),
-        (policies(f"{{{PACT}, led: false}}", "{type: hub_exit, start: 2028, share: 0.5}"), "member_trust=0.3", False),
+        (policies(IMPOSED_AT_ONCE), "member_trust=0.3", True),
+        (policies(f"{{{PACT}, led: false}}"), "member_trust=0.3", False),  # an ally may leave its alliance first
+        (policies(IMPOSED_AT_ONCE, "{type: hub_exit, start: 2028, share: 0.5}"), "member_trust=0.3", False),
         (policies("{type: formal_pact, invited: [IND, JPN], led: false}"), "member_trust=0.3", False),
         (policies(), "member_firmness=1", True),
         (policies(), "member_firmness=0.5", False),

@@ -343,7 +343,7 @@ def test_last_year_of_a_step_keeps_two_tariffs_apart():
 
 
 def test_switch_gives_a_coefficient_its_effect():
-    entry = "parameters: {member_trust: 0.9, %s: %s}"
+    entry = "policies: [{id: pact, start: 2027, in_force: true}]\nparameters: {member_trust: 0.9, %s: %s}"
     setting = find_advice(r"to change that, set (\w+) to (\d)", entry % ("mutual_defence", 0))
     assert list_notes(load(entry % setting)) == []
 

@@ -12,7 +12,6 @@ from sim.model.mechanisms.stance import compute_stance
 from sim.model.recorder import FLASHPOINT_COLUMNS
 
 EXIT = {"type": "hub_exit", "start": 2028}
-ALLIANCE_WITHOUT_US = {"type": "minilateral", "start": 2029, "members": ["JPN", "KOR"], "depth": 0.3, "duty": True}
 TREATIES_END = {"type": "treaty_offer", "start": 2028, "countries": ["JPN", "KOR"], "ended": True}
 ONLY_PROVOCATION = {"deterrence": 0, "appetite": 0}
 
@@ -57,9 +56,10 @@ def test_pact_provokes_china_but_not_north_korea():
 
 
 def test_pact_without_the_us_provokes_only_as_a_pact():
-    model = run_model(EXIT, ALLIANCE_WITHOUT_US, end=2040, parameters={"pact_anger": 0}, calm=False, worlds=10)
+    pact = {"type": "formal_pact", "start": 2034, "invited": ["JPN", "KOR"], "led": False, "in_force": True}
+    model = run_model(EXIT, pact, end=2040, parameters={"pact_anger": 0}, calm=False, worlds=10)
     japan = get_row(model, "JPN")
-    assert model.is_member[japan].any()
+    assert model.is_member[japan].all()
     assert compute_stance(model)[japan, model.is_member[japan]].max() == pytest.approx(0.8)
 
 
