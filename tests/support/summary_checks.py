@@ -116,8 +116,8 @@ def find_expected_posture(study: sim.Study, last_step: pd.DataFrame) -> tuple[li
     postures = last_step["posture"].astype(str).where(last_step["fallen"] == 0, "conquered")
     counts = postures.value_counts()
     is_membership_likeliest = counts.get("pact", 0) > counts.drop("pact", errors="ignore").to_numpy().max(initial=0)
-    has_treaty = study.manifest.facts.countries[last_step["country"].iloc[0]].treaty == "in_force"
-    if not is_membership_likeliest and (has_treaty or not study.manifest.has_hubless_pact(study.scenarios[-1])):
+    was_ally = study.manifest.facts.countries[last_step["country"].iloc[0]].posture == "ally"
+    if not is_membership_likeliest and (was_ally or not study.manifest.has_hubless_pact(study.scenarios[-1])):
         counts = postures.replace("pact", "ally").value_counts()
     return list(counts.index[counts == counts.max()]), counts.max() / len(postures)
 
@@ -182,9 +182,6 @@ def check_screen_region(study: sim.Study, text: str, without: str = "") -> None:
     _, header, text = text.partition(f"The region by {study.material.last_year}")
     assert header
     for start, outcome, factor in SCREEN_ROWS:
-        if outcome == "hub_countries.end" and any(map(study.manifest.has_hubless_pact, study.scenarios)):
-            assert "Countries with the US" not in text  # the count omits members that keep their treaties
-            continue
         check_regional_row(study, read_screen_row(text, f"{start}.*?"), outcome, "all", factor)
         text = text.partition(start)[2]  # two labels start alike
     outcome, label = "expected_conquests.sum", "Expected conquest of {}, %"
@@ -212,8 +209,6 @@ def check_regional_table(study: sim.Study) -> None:
     expected = REGIONAL_ROWS
     if sum(has_pact(study, name) for name in study.scenarios) < 2:
         expected = [row for row in expected if row[1] != "members.end"]
-    if any(map(study.manifest.has_hubless_pact, study.scenarios)):
-        expected = [row for row in expected if row[1] != "hub_countries.end"]
     rows = [
         list(map(normalise, row))
         for row in table.rows

@@ -11,8 +11,9 @@ from numpy.typing import NDArray
 
 from sim.common.schema.labels import build_power_name_placeholders
 from sim.common.schema.metadata import StudyReferenceData
-from sim.common.schema.outcomes import ALL, PACT_ONLY_PARAMETERS
+from sim.common.schema.outcomes import ALL
 from sim.common.schema.outcomes.builtin import PACT_EVER
+from sim.common.schema.stored_policies import may_add_presence
 from sim.common.utils.formatting import (
     COEFFICIENT_LABELS,
     format_count,
@@ -176,7 +177,7 @@ BELIEF_QUESTIONS: Mapping[str, DisputedParameterWording] = translatable(
             "Would a pact provoke {challenger}?", ("Barely", "Somewhat", "Greatly"), _describe_pact_provocation
         ),
         "law.pact_price": DisputedParameterWording(
-            "Would {challenger} punish a pact in trade?", ("Barely", "Somewhat", "Severely"), _describe_pact_cost
+            "Would {challenger} retaliate in trade?", ("Barely", "Somewhat", "Severely"), _describe_pact_cost
         ),
         "law.resolve": DisputedParameterWording(
             "Would {hub} fight for a friend?", ("Barely", "Perhaps", "Surely"), _describe_resolve
@@ -197,14 +198,16 @@ def get_disputed_parameter_question(parameter: str) -> DisputedParameterWording:
 def list_disputed_parameters(
     worlds: StoredWorldTrajectories, replicates: Ints, results: StudyResults
 ) -> list[DisputedParameterDraws]:
-    """List the disputed parameters that vary between worlds. Those about pacts are listed only if there is a pact."""
+    """List the disputed parameters that vary between worlds. Those that the scenarios never use are left out."""
     any_pact = any(scenario_involves_pact(results, scenario) for scenario in results.scenarios)
+    any_presence = any(map(may_add_presence, results.manifest.scenarios.values()))
+    is_used = {"law.pact_anger": any_pact, "law.pact_price": any_pact or any_presence}
     beliefs = []
     draws = read_disputed_draws(worlds, replicates)
     for parameter in sorted(draws, key=list(BELIEF_QUESTIONS).index):
         values = draws[parameter]
         tercile = assign_terciles(values)
-        if (tercile < 0).all() or (parameter in PACT_ONLY_PARAMETERS and not any_pact):
+        if (tercile < 0).all() or not is_used.get(parameter, True):
             continue
         question = get_disputed_parameter_question(parameter)
         means = [float(values[tercile == step].mean()) for step in range(BELIEF_STEPS) if (tercile == step).any()]

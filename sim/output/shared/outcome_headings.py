@@ -8,12 +8,10 @@ from typing import TYPE_CHECKING
 
 from sim.common.schema.manifest import find_measured_years
 from sim.common.schema.outcomes import ALL, FIRST_YEARS, YEAR_SEPARATOR, Outcome, define_for_scope, strip_suffix
-from sim.common.schema.outcomes.builtin import HUB_COUNTRIES
 from sim.common.schema.outcomes.labels import label_unit_of_country
 from sim.common.schema.outcomes.on_request import find_power_role
 from sim.common.utils.formatting import MINUS
-from sim.common.utils.messages import Message, capitalize_first
-from sim.output.shared.phrases import get_great_power_names
+from sim.common.utils.messages import capitalize_first
 from sim.scenario.names.country_resolvers import build_study_resolver
 
 if TYPE_CHECKING:
@@ -76,20 +74,10 @@ def name_outcome(results: StudyResults, selected: ScopedOutcome) -> str:
 
 def name_unit(results: StudyResults, selected: ScopedOutcome) -> str:
     """Return an outcome's unit without its years."""
-    if qualifier := qualify_count_of_allies(results, selected):
-        return qualifier
     outcome = _remove_year(results, selected)
     outcome = replace(outcome, unit=outcome.undated_unit)
     unit = outcome.unit if selected.scope == ALL else label_unit_of_country(outcome)
     return unit.replace(" -1 ", f" {MINUS}1 ")
-
-
-def qualify_count_of_allies(results: StudyResults, selected: ScopedOutcome) -> str:
-    """Return whom the number of countries with the hub leaves out. Empty if nobody, and for any other outcome."""
-    name = results.get_builtin_name(selected.outcome.name)
-    if selected.scope != ALL or name != HUB_COUNTRIES.name or not results.manifest.miscounts_allies(name):
-        return ""
-    return Message("not counting members of a pact without {hub}", **get_great_power_names(results))
 
 
 def _remove_year(results: StudyResults, selected: ScopedOutcome) -> Outcome:

@@ -112,19 +112,13 @@ class RunStory:
     def _count_sides(self) -> str:
         """Count the countries on each power's side at the end. A move would seem to be the scenario's effect."""
         history = self.run.history
-        sides = {posture.name: posture.side for posture in self.manifest.facts.postures if posture.name != CONQUERED}
-        postures = list(history.postures.iloc[-1])
-        qualifier = ""
-        if "pact" in postures and self.manifest.has_hubless_pact(history.scenario):
-            sides["pact"] = 0
-            qualifier = ", not counting members of a pact without {hub}"
-        final = [sides.get(posture, 0) for posture in postures]
+        final = history.final_sides
         with_hub = format_count(sum(side > 0 for side in final), "country sides", "countries side")
         with_challenger = sum(side < 0 for side in final)
         text = (
             f"in {int(history.postures.index[-1])}, {with_hub} with {{hub}} and {with_challenger} with {{challenger}}"
         )
-        return fill_power_name_placeholders(text + qualifier, self.manifest.facts)
+        return fill_power_name_placeholders(text, self.manifest.facts)
 
     @property
     def subject(self) -> str:

@@ -21,7 +21,7 @@ from sim.studies.analysis.results import StudyResults
 
 def list_baseline_effects(results: StudyResults, selected: Sequence[ScopedOutcome] = ()) -> list[dict[str, Any]]:
     """Return a record for each cell, and for each outcome that the screen or a selection can show."""
-    reader, summary = SweepRowReader(results), build_sweep_summary(results, for_export=True)
+    reader, summary = SweepRowReader(results), build_sweep_summary(results)
     rows = [*summary.countries, *summary.outcomes]
     rows += [reader.read(SweptOutcome.from_scoped(outcome), "") for outcome in selected]
     subjects = [*selected, summary.focus.selected] if summary.focus else selected

@@ -18,8 +18,6 @@ LONG: dict[str, Any] = {**QUICK, "until": 2045}
 NO_TROOPS_IN_JAPAN = {"type": "troop_change", "change": "-100%", "countries": ["JPN"]}
 TARIFF_ON_JAPAN = {"type": "tariff", "change": 100, "countries": ["JPN"]}
 IMPOSED = {"id": "pact", "in_force": True}
-WITHOUT_US = {"extends": "asian_nato", "subject": "hub_countries", "policies": [{**IMPOSED, "led": False}]}
-NOT_COUNTED = "not counting members of a pact without the US"
 
 
 def read_headline(study: Any) -> Headline:
@@ -176,31 +174,6 @@ def test_run_and_sweep_of_a_demand_name_spending() -> None:
 
 
 # --- What a number covers ---
-
-
-@pytest.mark.slow
-@pytest.mark.release
-def test_count_of_countries_with_the_us_says_whom_it_leaves_out(run_cli, tmp_path) -> None:
-    study = sim.compare("status_quo", WITHOUT_US, results=tmp_path, **QUICK)
-    assert read_headline(study).text.startswith(f"Countries with the US in 2031 ({NOT_COUNTED}): ")
-    assert NOT_COUNTED in unwrap(sim.explain(study)).partition("paired runs")[0]
-    assert NOT_COUNTED in unwrap(run_cli("results", str(study.path), "--outcome", "hub_countries").out)
-    assert NOT_COUNTED not in unwrap(sim.compare("status_quo", {**WITHOUT_US, "policies": [IMPOSED]}, **QUICK))
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize(
-    "command",
-    [
-        ("sweep", "--outcome", "hub_countries", "--until", "2028"),
-        ("sweep", "--outcome", "unaligned_countries", "--until", "2028"),
-        ("tipping", "--until", "MEAN(hub_countries) > 5", "--points", "3", "--set", "horizon.end=2028"),
-    ],
-)
-def test_sweep_and_search_say_how_members_without_the_us_count(run_cli, command: tuple[str, ...]) -> None:
-    pact = ("asian_nato", "--set", "pact.led=false", "--set", "pact.in_force=true")
-    result = run_cli(*command, *pact, "--vary", "Japan.trust_in_us=0.2:0.8", "--runs", "2", "--no-figures")
-    assert "Members of a pact without the US count as on neither side" in unwrap(result.out + result.err)
 
 
 @pytest.mark.slow

@@ -36,44 +36,18 @@ def test_smaller_workforce_shows_in_gdp(run_cli: RunCli) -> None:
     assert 100 * float(after) / float(before) == pytest.approx(100 * (0.56 / 0.797) ** (19 / 15), abs=3)
 
 
-@pytest.mark.parametrize(
-    "commands",
-    [
-        [("compare", "status_quo", "mine.yaml", "--details"), ("explain", "latest")],
-        [("sweep", "mine.yaml", "--vary", "pact.led=true,false")],
-        [("sweep", "mine.yaml", "--set", "pact.led=true", "--vary", "pact.led=true,false")],
-    ],
-)
-def test_allies_among_themselves_are_not_counted_as_lost(run_cli: RunCli, commands: list[tuple[str, ...]]) -> None:
-    write_scenario("id: pact, type: formal_pact, start: 2027, invited: [JPN, PHL], led: false, in_force: true")
-    for command in commands:
-        result = run_cli(*command, *(() if command[0] == "explain" else (*OPTIONS, "--until", "2028")))
-        assert "Crises" in result.out
-        assert not re.search(r"(Countries|Capability)\s+with\s+(the US|neither)|With the US", result.out)
+def test_allies_among_themselves_are_not_counted_as_lost(run_cli: RunCli) -> None:
+    mine = write_scenario("type: formal_pact, start: 2027, invited: [JPN, PHL], led: false, in_force: true")
+    options = ("status_quo", mine, *OPTIONS, "--until", "2027")
+    rows = json.loads(run_cli("compare", *options, "--json").out)["comparison"]
+    (count,) = (row for row in rows if (row["outcome"], row["scope"]) == ("hub_countries.end", "all"))
+    assert count["difference"] == pytest.approx(0, abs=0.1)
+    assert "Countries with the US" in run_cli("compare", *options).out
 
 
-@pytest.mark.parametrize(
-    "command",
-    [
-        ("compare", "status_quo", "mine.yaml"),
-        ("sweep", "mine.yaml", "--vary", "tariff=0,30"),
-        ("sweep", "asian_nato", "--vary", "pact.led=true,false"),
-    ],
-)
-def test_exports_keep_the_count_that_screens_leave_out(run_cli: RunCli, command: tuple[str, ...]) -> None:
-    write_scenario("id: pact, type: formal_pact, start: 2027, invited: [JPN, PHL], led: false, in_force: true")
-    data = json.loads(run_cli(*command, *OPTIONS, "--until", "2028", "--json").out)
-    rows = data["comparison" if command[0] == "compare" else "baseline_effects"]
-    assert "hub_countries.end" in {row["outcome"] for row in rows}
-
-    run_cli("export", "--table", "main", "-o", "sheets")
-    texts = [file.read_text(encoding="utf-8-sig") for file in Path("sheets").glob("*.csv")]
-    assert any(re.search(r'(^|,)"?Countries with the US', text, re.MULTILINE) for text in texts)
-
-
-def test_answer_keeps_the_count_and_says_whom_it_leaves_out() -> None:
+def test_page_shows_the_count_beside_a_pact_without_the_us() -> None:
     pact = {"type": "formal_pact", "start": 2027, "invited": ["JPN", "PHL"], "led": False}
     answer = sim.answer({"scenario": {"extends": "status_quo", "horizon": 2028, "policies": [pact]}, "worlds": 2})
     labels = answer["overview"]["labels"]
-    assert any("Countries with the US" in label and "not counting members" in label for label in labels)
+    assert any(label.startswith("Countries with the US") and "not counting" not in label for label in labels)
     assert len(answer["say"]["cells"]) == len(labels)

@@ -39,7 +39,7 @@ pactsim balance --scenario status_quo --year 2030 --no-figures --json:
     actors:
       rows: 14
       columns: [actor, name, order, strength, side, camp]
-      content: 07626f0d
+      content: a72c1af3
     pairs:
       rows: 42
       columns: [first, second, kind, value, against]

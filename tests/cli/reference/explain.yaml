@@ -65,19 +65,19 @@ pactsim explain asian_nato JPN --year 2030 --until 2031 --against status_quo --r
     choice_gaps:
       rows: 70
       columns: [scenario, year, country, leading, other, term, mean, low, high, flip, worlds]
-      content: d5c9f0ee
+      content: ccf0c2c7
     choice_postures:
       rows: 9
       columns: [scenario, year, country, posture, available, best, chosen, mean, low, high, margin]
-      content: e19bd0ff
+      content: 3b5e7a57
     choice_terms:
       rows: 90
       columns: [scenario, year, country, posture, term, mean, low, high]
-      content: cdb16b04
+      content: ba4795e8
     choices:
       rows: 36
       columns: [scenario, replicate, year, country, posture, utility, probability, held, refused]
-      content: 5c158bc1
+      content: 3dd9fd1a
     countries:
       rows: 576
       columns: [scenario, replicate, year, country, posture, willing, signed, member, side, trust, effort, capability,
@@ -85,8 +85,8 @@ pactsim explain asian_nato JPN --year 2030 --until 2031 --against status_quo --r
         fallen, attack_risk, conquest_risk, war, war_loss, alignment, cooperation, reputation, reliability, sanction,
         export_share, median_age, accepts_ties, utility, utility_security, utility_yielding, utility_trade, utility_market,
         utility_demands, utility_home, utility_unexplained, utility_spending, utility_wars, economic_loss, blockade,
-        expected_conquests, demand_loss]
-      content: 1b32e298
+        expected_conquests, demand_loss, refused_offers]
+      content: d0f10f90
     draws:
       rows: 1612
       columns: [replicate, parameter, value]
@@ -94,21 +94,21 @@ pactsim explain asian_nato JPN --year 2030 --until 2031 --against status_quo --r
     drift:
       rows: 112
       columns: [scenario, replicate, year, country, cause, value]
-      content: c99f603d
+      content: 4dd2c196
     drift_causes:
       rows: 30
       columns: [scenario, year, country, cause, mean, low, high]
-      content: 700a7fb2
+      content: d0a18bd3
     drift_indicators:
       rows: 4
       columns: [scenario, year, country, alignment, side, cooperation, trust, reputation, export_share, sanction,
         median_age]
-      content: 8557aa5c
+      content: dc5e2a45
     effect_parts:
       rows: 19
       columns: [outcome, scope, split, position, part, label, level_a, difference, ci_low, ci_high, worlds, phrase,
         note]
-      content: a688af9a
+      content: 20f95a13
     failures:
       rows: 0
       columns: [scenario, replicate, error, traceback]
@@ -117,7 +117,7 @@ pactsim explain asian_nato JPN --year 2030 --until 2031 --against status_quo --r
       rows: 192
       columns: [scenario, replicate, year, flashpoint, deterrence, provocation, hazard, severity, expected_wars,
         defended]
-      content: bd3f8cb5
+      content: ab08a670
     flips:
       rows: 30
       columns: [scenario, knob, meaning, unit, now, posture, needed, rival, country, year, offered, towards, level_a,
@@ -130,7 +130,7 @@ pactsim explain asian_nato JPN --year 2030 --until 2031 --against status_quo --r
     numbers:
       rows: 808
       columns: [scenario, path, low, value, high, first, set_for, set_to, unit, meaning]
-      content: 029021a6
+      content: d759fc09
     politics:
       rows: 0
       columns: [scenario, country, part, meaning, value, worlds, year, median]
@@ -138,7 +138,7 @@ pactsim explain asian_nato JPN --year 2030 --until 2031 --against status_quo --r
     terms:
       rows: 324
       columns: [scenario, replicate, year, country, posture, available, term, value]
-      content: 20aaa7c5
+      content: '62303305'
     theatre:
       rows: 48
       columns: [scenario, replicate, year, administration, pact_offered, pact_in_force, signatories, members, hub_side_share,
@@ -146,7 +146,7 @@ pactsim explain asian_nato JPN --year 2030 --until 2031 --against status_quo --r
         assertiveness, mean_tie, hub_fights, hub_blocks, tie_strength, hub_wars, allied_forces, usable_bases, hub_gdp,
         challenger_gdp, hub_willing, hub_utility, hub_utility_security, hub_utility_promises, hub_utility_wars,
         hub_utility_forces, hub_utility_tariffs, tariff_revenue]
-      content: '81634139'
+      content: '10296823'
 pactsim explain asian_nato all --until 2028 --runs 2 --no-figures --json:
   exit: 0
   json:
@@ -184,19 +184,19 @@ pactsim explain asian_nato all --until 2028 --runs 2 --no-figures --json:
     choice_gaps:
       rows: 320
       columns: [scenario, year, country, leading, other, term, mean, low, high, flip, worlds]
-      content: 855292a8
+      content: '83066937'
     choice_postures:
       rows: 44
       columns: [scenario, year, country, posture, available, best, chosen, mean, low, high, margin]
-      content: 448a782f
+      content: a73eca03
     choice_terms:
       rows: 440
       columns: [scenario, year, country, posture, term, mean, low, high]
-      content: cb71fbb5
+      content: 3cfcc417
     choices:
       rows: 88
       columns: [scenario, replicate, year, country, posture, utility, probability, held, refused]
-      content: 7941ac99
+      content: ba3c4c07
     countries:
       rows: 72
       columns: [scenario, replicate, year, country, posture, willing, signed, member, side, trust, effort, capability,
@@ -204,8 +204,8 @@ pactsim explain asian_nato all --until 2028 --runs 2 --no-figures --json:
         fallen, attack_risk, conquest_risk, war, war_loss, alignment, cooperation, reputation, reliability, sanction,
         export_share, median_age, accepts_ties, utility, utility_security, utility_yielding, utility_trade, utility_market,
         utility_demands, utility_home, utility_unexplained, utility_spending, utility_wars, economic_loss, blockade,
-        expected_conquests, demand_loss]
-      content: da425327
+        expected_conquests, demand_loss, refused_offers]
+      content: 89829d23
     draws:
       rows: 806
       columns: [replicate, parameter, value]
@@ -213,16 +213,16 @@ pactsim explain asian_nato all --until 2028 --runs 2 --no-figures --json:
     drift:
       rows: 336
       columns: [scenario, replicate, year, country, cause, value]
-      content: 49c8ea5b
+      content: e88b5b31
     drift_causes:
       rows: 180
       columns: [scenario, year, country, cause, mean, low, high]
-      content: 7e1fe632
+      content: b53846f8
     drift_indicators:
       rows: 24
       columns: [scenario, year, country, alignment, side, cooperation, trust, reputation, export_share, sanction,
         median_age]
-      content: 73fe58b0
+      content: 9e7b7c6f
     failures:
       rows: 0
       columns: [scenario, replicate, error, traceback]
@@ -231,7 +231,7 @@ pactsim explain asian_nato all --until 2028 --runs 2 --no-figures --json:
       rows: 24
       columns: [scenario, replicate, year, flashpoint, deterrence, provocation, hazard, severity, expected_wars,
         defended]
-      content: '15662247'
+      content: 07ef0f86
     flips:
       rows: 152
       columns: [scenario, knob, meaning, unit, now, posture, needed, rival, country, year, offered, towards, level_a,
@@ -244,7 +244,7 @@ pactsim explain asian_nato all --until 2028 --runs 2 --no-figures --json:
     numbers:
       rows: 404
       columns: [scenario, path, low, value, high, first, set_for, set_to, unit, meaning]
-      content: 093e5a76
+      content: a2a93ec6
     politics:
       rows: 4
       columns: [scenario, country, part, meaning, value, worlds, year, median]
@@ -252,7 +252,7 @@ pactsim explain asian_nato all --until 2028 --runs 2 --no-figures --json:
     terms:
       rows: 792
       columns: [scenario, replicate, year, country, posture, available, term, value]
-      content: b3ad4ff1
+      content: bd201fb7
     theatre:
       rows: 6
       columns: [scenario, replicate, year, administration, pact_offered, pact_in_force, signatories, members, hub_side_share,
@@ -260,7 +260,7 @@ pactsim explain asian_nato all --until 2028 --runs 2 --no-figures --json:
         assertiveness, mean_tie, hub_fights, hub_blocks, tie_strength, hub_wars, allied_forces, usable_bases, hub_gdp,
         challenger_gdp, hub_willing, hub_utility, hub_utility_security, hub_utility_promises, hub_utility_wars,
         hub_utility_forces, hub_utility_tariffs, tariff_revenue]
-      content: ea928348
+      content: 569deabc
 pactsim explain asian_nato JPN --year 2030 --until 2031 --against status_quo --runs 4 --no-figures --results plain:
   exit: 0
   text:

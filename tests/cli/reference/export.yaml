@@ -18,9 +18,9 @@ pactsim export results/run-* --table countries --table levels --json:
   files: [run-us_retreat-*-csv/codebook.md]
   tables:
     codebook:
-      rows: 57
+      rows: 58
       columns: [table, variable, name, label, unit, definition, type, low, high, missing, key]
-      content: 6bc634fa
+      content: 2b4cad04
     countries:
       rows: 240
       columns: [scenario, replicate, year, country, posture, willing, signed, member, side, trust, effort, capability,
@@ -28,12 +28,12 @@ pactsim export results/run-* --table countries --table levels --json:
         fallen, attack_risk, conquest_risk, war, war_loss, alignment, cooperation, reputation, reliability, sanction,
         export_share, median_age, accepts_ties, utility, utility_security, utility_yielding, utility_trade, utility_market,
         utility_demands, utility_home, utility_unexplained, utility_spending, utility_wars, economic_loss, blockade,
-        expected_conquests, demand_loss]
-      content: 410da965
+        expected_conquests, demand_loss, refused_offers]
+      content: b00671e6
     levels:
       rows: 728
       columns: [scenario, outcome, kind, scope, mean, low, high, worlds]
-      content: 92c8cc77
+      content: 1b0df086
 pactsim export results/run-* --format stata --table levels -o stata --json:
   exit: 0
   json: as in a call above

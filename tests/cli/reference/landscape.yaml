@@ -36,19 +36,19 @@ pactsim landscape --scenario asian_nato --year 2030 --no-figures --json:
     actors:
       rows: 14
       columns: [actor, name, order, strength, side, camp]
-      content: f867a89a
+      content: 0383db6d
     landscape:
       rows: 8192
       columns: [configuration, camps, energy, minimum, ends, frustration.*]
-      content: 8001b280
+      content: aa85e5f2
     minima:
       rows: 1
       columns: [minimum, energy, basin, camp_1, camp_2, agreement]
-      content: 71eb6135
+      content: f6a49626
     pairs:
       rows: 91
       columns: [first, second, kind, value, against]
-      content: 8fbeea01
+      content: fa5c857c
 pactsim landscape actors.csv propensities.csv --neutral 3 --no-figures:
   exit: 0
   text:

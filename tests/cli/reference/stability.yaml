@@ -34,11 +34,11 @@ pactsim stability --scenario asian_nato --year 2030 --no-figures --json:
     actors:
       rows: 14
       columns: [actor, name, order, strength, side, camp]
-      content: '66448793'
+      content: 5fb36fe1
     attacks:
       rows: 182
       columns: [target, leader, coalition, ratio, allied, succeeds]
-      content: 5fa93df5
+      content: 914c0fb6
     changes:
       rows: 7
       columns: [change, first, second, victims, gainers]

@@ -27,11 +27,11 @@ pactsim validate --replicates 2 --workers 1 --no-figures --json:
     by_year:
       rows: 40
       columns: [test, forecaster, ahead, measure, value]
-      content: 24ef26e9
+      content: 1bb6734f
     development_checks:
       rows: 136
       columns: [number, measure, model, least, most, verdict, note, alignment, alignment_verdict]
-      content: 725603e7
+      content: a9ab04b4
     rivals:
       rows: 43
       columns: [number, rival, value]
@@ -40,7 +40,7 @@ pactsim validate --replicates 2 --workers 1 --no-figures --json:
       rows: 78
       columns: [number, test, measure, unit, model, seen, least, most, rival, rival_value, lead, lead_low, lead_high,
         verdict, note, targets]
-      content: 37896cfb
+      content: 4d081335
 pactsim validate --replicates 1:
   exit: 2
   names: [--replicates, --runs]

@@ -10,11 +10,14 @@ import small_study as small
 from figure_values import read_values
 
 import sim
+from sim.common.schema.migrations.manifests import upgrade_manifest
 from sim.output.compare.answer.build import build_summary
 from sim.output.compare.answer.standings import merge_members_with_allies
+from sim.output.compare.answer.subjects import list_split_postures
 from sim.output.compare.answer.votes import list_votes
 from sim.output.plotting.figures.comparisons.postures import read_final_postures
 from sim.output.plotting.figures.comparisons.votes import plot_pact_signing_utility
+from sim.studies.analysis.caveats import list_study_caveats
 from sim.studies.analysis.results import StudyResults
 
 WITH_US = {"type": "formal_pact", "start": 2027, "invited": ["JPN", "PHL"], "led": True}
@@ -82,13 +85,33 @@ def test_answer_gives_no_share_for_the_us() -> None:
     ],
 )
 def test_members_count_as_allies_if_they_keep_a_treaty(policies, share) -> None:
-    treaties = {"JPN": "in_force", "IND": "none"}
-    countries = {code: small.make_country_metadata(code, treaty=treaty) for code, treaty in treaties.items()}
+    statuses = {"JPN": ("ally", "in_force"), "IND": ("network", "none"), "THA": ("hedge", "in_force")}
+    countries = {
+        code: small.make_country_metadata(code, posture, treaty=treaty) for code, (posture, treaty) in statuses.items()
+    }
     manifest = small.make_manifest(facts=small.make_metadata(countries=countries))
     results = StudyResults(manifest.model_copy(update={"scenarios": {"calm": {"policies": policies}}}), {})
     shares = {"ally": 0.6, "pact": 0.3, "network": 0.1}
     assert merge_members_with_allies(results, "calm", "JPN", shares)["ally"] == share
     assert merge_members_with_allies(results, "calm", "IND", shares)["ally"] == 0.6
+    assert merge_members_with_allies(results, "calm", "THA", shares)["ally"] == 0.6
+
+
+@pytest.mark.parametrize(
+    ("law", "pact", "is_stated"), [(17, WITHOUT_US, True), (17, WITH_US, False), (18, ALLIANCE, False)]
+)
+def test_study_of_an_earlier_model_says_how_it_counted_members(law, pact, is_stated) -> None:
+    stored = small.make_manifest(law=law).model_copy(update={"scenarios": {"calm": {"policies": [pact]}}})
+    caveats = list_study_caveats(upgrade_manifest(stored), [])
+    assert any("on neither side" in caveat for caveat in caveats) == is_stated
+
+
+def test_runs_of_members_alone_do_not_split() -> None:
+    """After an exit, a member's alignment can be below 0, although the posture `pact` is on the US side."""
+    postures = [{"name": "hedge", "side": 0}, {"name": "pact", "side": 1}]
+    results = StudyResults(small.make_manifest(facts=small.make_metadata("JPN", postures=postures)), {})
+    assert not list_split_postures(results, {"pact": 1.0}, alignment=-0.06)
+    assert "40%" in list_split_postures(results, {"pact": 0.6, "hedge": 0.4}, alignment=-0.06)
 
 
 @pytest.mark.slow

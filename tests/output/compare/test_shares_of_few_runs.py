@@ -33,12 +33,11 @@ def test_result_if_the_us_fights_needs_20_such_runs(attacked, runs, is_shown):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(
-    ("led", "on_us_side", "qualifier"), [(True, 3, ""), (False, 1, ", not counting members of a pact without the US")]
-)
-def test_title_of_a_story_counts_the_sides(led, on_us_side, qualifier):
-    pact = {"type": "formal_pact", "start": 2027, "invited": ["JPN", "PHL"], "in_force": True, "led": led}
-    scenario = {"name": "three_allies", "include": ["AUS", "JPN", "PHL"], "policies": [pact]}
+@pytest.mark.parametrize(("led", "on_us_side"), [(True, 3), (False, 2)])
+def test_title_of_a_story_counts_the_sides(led, on_us_side):
+    """Indonesia hedges, and Japan stays an ally in a pact without the US."""
+    pact = {"type": "formal_pact", "start": 2027, "invited": ["IDN", "JPN"], "in_force": True, "led": led}
+    scenario = {"name": "three", "include": ["AUS", "IDN", "JPN"], "policies": [pact]}
     title = sim.run(scenario, replicates=1, until=2028, workers=1).story().title
     assert title.startswith(f"One possible future: the pact forms in 2027; in 2028, {on_us_side} countr")
-    assert title.endswith(f" with the US and 0 with China{qualifier}")
+    assert title.endswith(" with the US and 0 with China")

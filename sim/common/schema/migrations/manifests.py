@@ -14,15 +14,21 @@ _FIRST_MODEL_WITH_KNOWN_DRAWS = 10
 _FIRST_MODEL_WITH_COMPLETE_GAINS = 17
 """From this version of the model, a country's utility has the cost of wars and of defeat."""
 
+_FIRST_MODEL_WITH_OWN_SIDES = 18
+"""From this version of the model, a member of a pact without the hub keeps its own side."""
+
 
 def upgrade_manifest(manifest: Manifest) -> Manifest:
     """Return a stored manifest with today's names, and with the facts that follow from the version of its model."""
     manifest = rename_in_manifest(manifest)
     law = manifest.options.get("model_version", manifest.law)  # an explanation could use the rules of an earlier model
+    is_hubless = any(map(manifest.has_hubless_pact, manifest.scenarios))
+    is_hubless |= any(path.endswith(".led") for path in manifest.options.get("dimensions", ()))
     known = {
         "counts_conquered": manifest.law <= _LAST_MODEL_COUNTING_CONQUERED,
         "has_known_draws": law >= _FIRST_MODEL_WITH_KNOWN_DRAWS,
         "has_complete_gains": law >= _FIRST_MODEL_WITH_COMPLETE_GAINS,
+        "lacks_sides_of_members": is_hubless and law < _FIRST_MODEL_WITH_OWN_SIDES,
     }
     modes = {  # they once named the folder of the user's evidence
         mode: [OWN_EVIDENCE if path.startswith("the evidence in ") else path for path in paths]

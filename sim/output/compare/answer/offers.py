@@ -44,12 +44,15 @@ def describe_refusal(results: StudyResults, scenario: str) -> str:
         for code in invited:
             share = measure(results, scenario, code)
             if share is not None and share + postures[code][CONQUERED] < 0.5:
-                refused[format_country_name(results, code)] = share
+                refused[code] = share
         if refused and len(refused) >= len(invited) / 2:
             text = format_percent(max(refused.values()))
-            if text != format_percent(min(refused.values())):
+            is_sum = measure is _measure_partnership and any(
+                len(_list_ties(results, scenario, code)) > 1 for code in refused
+            )
+            if is_sum or text != format_percent(min(refused.values())):
                 text = Message("at most {share}", share=text)
-            countries = join_list(list(refused))
+            countries = join_list([format_country_name(results, code) for code in refused])
             return Message(_REFUSALS[policy["type"]], countries=countries, share=text, year=results.last_year)
     return ""
 
@@ -62,20 +65,22 @@ def _measure_treaty(results: StudyResults, scenario: str, code: str) -> float | 
 
 
 def _measure_partnership(results: StudyResults, scenario: str, code: str) -> float | None:
-    """Return the share of runs in which a country accepts in the last year. None if its memberships cannot tell."""
+    """Return the share of runs in which a country accepts in the last year, summed over its offers.
 
-    def list_ties(name: str) -> list[Settings]:
-        policies = _list_policies(results, name, "minilateral", "institution")
-        return [policy for policy in policies if policy["type"] == "institution" or code in policy["members"]]
-
-    offers = list_ties(scenario)
+    It is None if its memberships cannot tell.
+    """
     row = results.effect_rows(MINILATERALS.name, scenario, "country").get(code)
-    if row is None or list_ties(results.scenarios[0]):
+    if row is None or _list_ties(results, results.scenarios[0], code):
         return None
-    for policy in offers:
+    for policy in _list_ties(results, scenario, code):
         if policy["type"] == "institution" or policy["depth"] <= 0 or policy.get("end") or is_conditional(policy):
             return None
-    return max(0.0, float(row["difference"]) / len(offers))  # a country accepts all of its offers or none
+    return max(0.0, float(row["difference"]))
+
+
+def _list_ties(results: StudyResults, scenario: str, code: str) -> list[Settings]:
+    policies = _list_policies(results, scenario, "minilateral", "institution")
+    return [policy for policy in policies if policy["type"] == "institution" or code in policy["members"]]
 
 
 def _list_policies(results: StudyResults, scenario: str, *types: str) -> list[Settings]:

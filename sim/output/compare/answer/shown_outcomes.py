@@ -11,7 +11,7 @@ from sim.common.schema.outcomes.resolver import ScopedOutcome
 from sim.common.utils.formatting import format_unit
 from sim.common.utils.messages import capitalize_first
 from sim.errors import SourceLocation
-from sim.output.shared.outcome_headings import find_outcome_years, name_outcome, qualify_count_of_allies
+from sim.output.shared.outcome_headings import find_outcome_years, name_outcome
 from sim.studies.analysis.results import StudyResults
 
 PREPOSITIONS = {"end": "in", "mean": "mean to"}
@@ -63,7 +63,7 @@ def show_outcome(results: StudyResults, selected: ScopedOutcome) -> ShownOutcome
     outcome = selected.outcome
     wording = outcome.wording
     name = name_outcome(results, selected)
-    unit = qualify_count_of_allies(results, selected) or _name_undated_unit(results, selected)
+    unit = _name_undated_unit(results, selected)
     preposition = PREPOSITIONS.get(outcome.when, "by")
 
     if selected.kind != "country" and wording.short_label:

@@ -133,6 +133,8 @@ def list_split_postures(results: StudyResults, shares: Mapping[str, float], alig
         return ""
     held = [name for name in sorted(shares, key=lambda name: -shares[name]) if shares[name] > 0]
     rivals = [name for name in held if name != usual and sides[name] * sides[usual] <= 0]
+    if not rivals:  # the members of a pact without the hub can be on either side
+        return ""
     named = [usual, *rivals[:1], *(name for name in rivals[1:] if shares[name] >= _MIN_NAMED_SHARE)]
     return join_list([_name_share(results, name, shares[name]) for name in named])
 

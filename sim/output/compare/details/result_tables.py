@@ -144,7 +144,6 @@ def group_headline_differences(results: StudyResults, scenario: str) -> dict[str
     """Return a scenario's differences in the headline outcomes and the user's own outcomes, by group."""
     differences: dict[str, list[OutcomeDifference]] = {}
     builtin = {group: names_of(outcomes) for group, outcomes in OUTCOME_GROUPS.items()}
-    builtin["Sides"] = tuple(name for name in builtin["Sides"] if not results.manifest.miscounts_allies(name))
     for group, names in {**builtin, "Your own": results.custom_outcomes}.items():
         differences[group] = []
         for name in names:

@@ -69,8 +69,7 @@ def build_conclusions_frame(results: StudyResults, scenario: str) -> pd.DataFram
 
 def _is_shown(results: StudyResults, row: Row) -> bool:
     outcome = row["outcome"]
-    is_hidden = outcome == COUNTED_WARS.name or results.manifest.miscounts_allies(outcome)
-    return not is_hidden and results.has_meaning(outcome, row["scenario"], row["scope"])
+    return outcome != COUNTED_WARS.name and results.has_meaning(outcome, row["scenario"], row["scope"])
 
 
 def _state_conclusion(results: StudyResults, row: Row) -> str:

@@ -19,8 +19,9 @@ _PACT = "pact"
 def build_side_changes_table(worlds: StoredWorldTrajectories) -> pd.DataFrame:
     """Return how often each country ever holds a posture closer to either power than its first, and from when.
 
-    A conquest is no move. Joining a pact counts as becoming an ally if the hub leads it, and otherwise as no move.
+    A conquest is no move. Joining a pact with the hub counts as becoming an ally.
     """
+    manifest = worlds.study.manifest
     panel = worlds.panel("countries")
     sides = panel.to_array("side")
     is_member = panel.to_array("member") > 0
@@ -29,14 +30,13 @@ def build_side_changes_table(worlds: StoredWorldTrajectories) -> pd.DataFrame:
     rows = []
     for index, scenario in enumerate(panel.scenarios):
         present = panel.present[index]
-        side = np.where(is_member[index], ally_side, sides[index])[present]  # shape (worlds, years, countries)
+        joins_hub = is_member[index] & (not manifest.has_hubless_pact(scenario))
+        has_no_side = is_member[index] & ~joins_hub & manifest.facts.lacks_sides_of_members
+        side = np.where(joins_hub, ally_side, sides[index])[present]  # shape (worlds, years, countries)
         first_side = side[:, :1]
-        counts = is_free[index]
-        if worlds.study.manifest.has_hubless_pact(scenario):
-            counts = counts & ~is_member[index]
         # A policy can change a posture's side without anyone moving.
         has_moved = np.logical_or.accumulate(panel.to_array("changed")[index] > 0, axis=1)
-        counts = (counts & has_moved)[present]
+        counts = (is_free[index] & ~has_no_side & has_moved)[present]
         for towards, is_closer in (("hub", side > first_side), ("challenger", side < first_side)):
             moved = is_closer & counts
             ever, first_step = moved.any(axis=1), moved.argmax(axis=1)
