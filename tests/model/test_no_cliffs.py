@@ -44,8 +44,10 @@ OUTCOMES = {
 
 SCANS = {kind: case.scan for kind, case in POLICY_CASES.items() if isinstance(case.scan, Scan)}
 
-EXCEPTIONS: dict[str, dict[tuple[str, str], str]] = {}
-"""The known cliffs of each policy, by the end of the range and the outcome, with their reasons. There are none."""
+EXCEPTIONS: dict[str, dict[tuple[str, str], str]] = {
+    "hub_exit": {("high", "pact"): "unprotected members value each other's help, but a full exit ends the US's pact"},
+}
+"""The known cliffs of each policy, by the end of the range and the outcome, with their reasons."""
 
 POLICY_CLASSES = {get_policy_type_name(policy): policy for policy in BUILTIN_TYPES}
 

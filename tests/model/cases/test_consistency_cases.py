@@ -7,9 +7,8 @@ Other modules hold the remaining cases:
 
 - `mechanisms/test_pact.py`: a pact that asks for less than a treaty saves an ally nothing (4).
 - `mechanisms/test_hub_exit.py`: a member of a pact without the US loses its treaty as gradually as an ally (12).
-- `invariants/test_policy_relations.py`: a tiny offer of ties changes little (5). Its known faults are that a pact can
-  protect more without the US (the rest of 3), that all offers of ties share one answer (6), and that a threat ignores
-  conditional tariffs (9).
+- `invariants/test_policy_relations.py`: a tiny offer of ties changes little (5), a pact protects no more without the US
+  (the rest of 3), each offer of ties has its own answer (6), and a threat counts conditional tariffs (9).
 - `invariants/test_metamorphic.py`: its known limits are that invasions vanish below `conquest` (7), and that shorter
   steps bring more wars (8).
 """
@@ -52,7 +51,6 @@ def measure_japans_gain_from_signing(setting):
 
 
 @pytest.mark.release
-@missed("a member is valued as if it sided with the US, both in the US market and at home")
 @pytest.mark.parametrize(
     ("name", "low", "high"),
     [("export_share_hub", 10, 40), ("challenger_unfavourable", 30, 90)],
@@ -129,7 +127,6 @@ def test_10_war_costs_exports_to_china_only_if_there_are_some():
     assert measure_taiwans_lost_exports_in_war(countries={"TWN": {"export_share_challenger": 0}}) == pytest.approx(0)
 
 
-@missed("a war's loss is also charged on exports that are already blocked")
 def test_10_it_costs_none_under_a_total_embargo():
     assert measure_taiwans_lost_exports_in_war(policy("embargo", share=1, countries=["TWN"])) == pytest.approx(0)
 
@@ -138,9 +135,7 @@ def test_10_it_costs_none_under_a_total_embargo():
     "signature",
     [
         pytest.param([policy("formal_pact", 2028, invited=[*FOUNDERS, "SGP"], in_force=True)], id="pact"),
-        pytest.param(
-            sign_treaty("SGP", 2028), id="treaty", marks=missed("the year of a treaty records the objection to it")
-        ),
+        pytest.param(sign_treaty("SGP", 2028), id="treaty"),
     ],
 )
 def test_11_year_of_a_signature_records_no_objection_to_it(signature):

@@ -7,7 +7,7 @@ No relation needs an expected value. Each compares scenarios that share their ra
 - `directions.py`: more of a policy moves the results that `effects.py` declares in the declared direction.
 
 `options.py` reads the options from the policies' schemas, so a new type or field is tested without being listed.
-`drawing.py` draws the cases, `runner.py` checks them, and `known_faults.py` lists what is still wrong.
+`drawing.py` draws the cases, and `runner.py` checks them.
 
 The test of pairs shares this code. `pairs.py` finds the effects that change their sign beside another policy of
 `paired_policies.py`, and `known_reversals.py` gives the reason for each.

@@ -1,4 +1,4 @@
-"""Check the relations between runs on the cases of some seeds. Exits with 1 if it finds a new fault."""
+"""Check the relations between runs on the cases of some seeds. Exits with 1 if it finds a fault."""
 
 from __future__ import annotations
 
@@ -23,7 +23,6 @@ def parse_arguments() -> argparse.Namespace:
     parser.add_argument(
         "--type", nargs="+", choices=POLICY_TYPES, default=list(POLICY_TYPES), metavar="TYPE", help="policy types"
     )
-    parser.add_argument("--known", action="store_true", help="treat known faults as new ones")
     return parser.parse_args()
 
 
@@ -35,19 +34,15 @@ def main() -> int:
     options = [(kind, option) for kind in arguments.type for option in list_options(kind)]
 
     checks: Counter[str] = Counter()
-    excused: Counter[str] = Counter()
     failed_seeds = set()
     for seed, (kind, option) in product(seeds, options):
         for result in check_option(kind, option, seed):
             checks[result.relation.__name__] += 1
-            if result.known_fault and not arguments.known:
-                excused[result.known_fault.name] += 1
-            elif result.violation:
+            if result.violation:
                 failed_seeds.add(seed)
                 print(f"seed {seed}: {result.describe_violation()}", flush=True)
 
     print("Checks of each relation:", json.dumps(checks, sort_keys=True))
-    print("Violations of known cause:", json.dumps(excused, sort_keys=True))
     totals = f"{len(seeds) * len(options)} cases, {checks.total()} checks, {time.process_time():.0f} CPU s"
     print(f"{totals}; faults in {sorted(failed_seeds)}")
     return int(bool(failed_seeds))

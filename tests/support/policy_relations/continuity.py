@@ -11,7 +11,7 @@ from .options import POSTURES, list_values
 
 TINY = 1e-7
 
-TIE_COUNTS = ("countries.accepts_ties", "countries.minilaterals")
+TIE_COUNTS = ("countries.accepts_ties", "countries.minilaterals", "countries.refused_offers")
 """The columns that count a tie, however shallow it is."""
 
 

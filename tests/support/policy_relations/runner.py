@@ -11,7 +11,6 @@ from .cases import Case
 from .checks import Check, Relation, SameRuns, Violation
 from .drawing import draw_cases
 from .effects import require_declared_effects
-from .known_faults import FAULTS, KnownFault
 
 RELATIONS = (*continuity.RELATIONS, *equivalents.RELATIONS, *directions.RELATIONS)
 
@@ -23,19 +22,6 @@ class Result(NamedTuple):
     relation: Relation
     check: Check
     violation: Violation | None
-
-    @property
-    def known_fault(self) -> KnownFault | None:
-        """The known fault that explains the violation, if there is one."""
-        for fault in FAULTS:
-            if self.violation and self.relation in fault.relations and fault.explains(self.case, self.violation):
-                return fault
-        return None
-
-    @property
-    def is_new_fault(self) -> bool:
-        """Whether the check fails for no known reason."""
-        return self.violation is not None and self.known_fault is None
 
     def describe_violation(self) -> str:
         """Say what is wrong, and give each compared scenario as the text of a file."""
