@@ -162,7 +162,6 @@ QUICK = ("a1 Japan doubts", "a1 its odds", "a1 its crises", "b2 pact", "b3 troop
 IGNORES_WEAKNESS = "spending follows the cost of defence, and not weakness"
 MISSES = {
     "b8 guarantee for Korea": "its treaty leaves little to add",
-    "b10 Taiwan loses less": "onlookers read a partial cut as the host does",
     "c1 Korea shrinks": IGNORES_WEAKNESS,
     "c3 a graver threat": "spending responds too little to a threat",
     "c8 Taiwan shrinks": IGNORES_WEAKNESS,

@@ -82,7 +82,11 @@ def test_2_nor_do_they_peak_there():
     assert_no_rise(more, measure_crises_after_exit(0.99))
 
 
-*PARTIAL_EXITS, LAST_STEP = pairwise((0, 0.25, 0.5, 0.8, 0.99, 1))
+def list_larger_exits(*misses):
+    """Return pairs of a smaller and a larger exit. Those that start from one of the `misses` are marked."""
+    miss = missed("members help each other more as the US protects them less")
+    pairs = pairwise((0, 0.25, 0.5, 0.8, 0.99, 1))
+    return [pytest.param(smaller, larger, marks=miss if smaller in misses else ()) for smaller, larger in pairs]
 
 
 @cache
@@ -100,16 +104,13 @@ def find_runs_with_pact(share):
 
 
 @pytest.mark.release
-@pytest.mark.parametrize(
-    ("smaller", "larger"),
-    [*PARTIAL_EXITS, pytest.param(*LAST_STEP, marks=missed("members are slightly safer once the US has wholly left"))],
-)
+@pytest.mark.parametrize(("smaller", "larger"), list_larger_exits(0.8))
 def test_3_larger_withdrawal_protects_members_no_better(smaller, larger):
     assert_no_rise(measure_members_deterrence(smaller), measure_members_deterrence(larger))
 
 
 @pytest.mark.release
-@pytest.mark.parametrize(("smaller", "larger"), [*PARTIAL_EXITS, LAST_STEP])
+@pytest.mark.parametrize(("smaller", "larger"), list_larger_exits(0.5, 0.8))
 def test_3_it_makes_a_pact_with_the_us_no_likelier(smaller, larger):
     assert_no_rise(find_runs_with_pact(smaller), find_runs_with_pact(larger))
 

@@ -141,7 +141,6 @@ QUICK = (
 )
 MISSES = {
     "d9 a full duty": "a weak pact adds too little security to outweigh a political cost that is the same for any pact",
-    "h9 with a full duty": "a defence pact brings a treaty anyway, so a further duty promises little more",
 }
 
 

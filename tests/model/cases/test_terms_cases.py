@@ -116,6 +116,7 @@ QUICK = (
     "k5 inviting Taiwan",
 )
 MISSES = {
+    "d3 steps of duty": "the last step lowers the gain, by 0.3% of it",
     "k1 Article 5 protects less": "it brings all the planning and the promise of a full duty",
     "k4 Australia under command": "Australia, whose gain is small anyway, resists US command more",
 }

@@ -57,8 +57,8 @@ def measure_ratner() -> tuple[float, float]:
 
 def measure_rust() -> tuple[float, float]:
     crises, hazard = (OutcomeToMeasure(name, ("south_china_sea",)) for name in ("crises.sum", "hazard.mean"))
-    threshold = find_threshold("status_quo", "philippine_staging", hazard, "presence_anger", (0.3, 0.6, 0.9))
-    return -measure_rise("philippine_staging", crises), threshold
+    threshold = find_threshold("status_quo", "philippine_staging", hazard, "presence_anger", (0.1, 0.3, 0.5))
+    return measure_rise("philippine_staging", crises), threshold
 
 
 def measure_failed_test() -> tuple[float, float]:
@@ -89,7 +89,7 @@ PARTS = (
     ),
     Quote(
         CLAIMS,
-        "{:.0%} fewer crises there, if the sites are worth 20,000 troops | `presence_anger` above {:.1f}",
+        "{:.0%} more crises there, if the sites are worth 20,000 troops | `presence_anger` below {:.1f}",
         measure_rust,
     ),
     Quote(CLAIMS, "adds {:.1f} points of odds | `blow.size` below {:.1f}", measure_failed_test),
