@@ -47,7 +47,7 @@ def test_terms_of_the_us_gain_are_those_of_the_yearly_tables():
     ("change", "cause", "innocent"),
     [
         ({"id": "pact", "defends": ["TWN"]}, "added_promises", "hub_politics"),
-        ({"id": "pact", "duty": "consult"}, "added_security", "hub_politics"),
+        ({"id": "pact", "duty": "consult"}, "hub_politics", "offer"),
         ({"type": "administration", "start": 2027, "holder": "internationalist"}, "hub_politics", "added_promises"),
     ],
 )
