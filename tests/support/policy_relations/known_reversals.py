@@ -53,7 +53,7 @@ REASONS = {
         KnownReversal("assertiveness", "bargain", LOWERS, ALIGNMENT, ("TWN",)),
     ],
     "A safer country needs the US less. Once the US has left, it gives in to China or is conquered less often.": [
-        KnownReversal("slow China", "exit", RAISES, ALIGNMENT, ("PHL",)),
+        KnownReversal("slow China", "exit", RAISES, ALIGNMENT, ("PHL", "TWN")),
         KnownReversal("bargain", "exit", RAISES, ALIGNMENT, ("PHL", "TWN", "VNM")),
     ],
     "After an exit, a country that must hedge cannot give in to China.": [
