@@ -13,6 +13,7 @@ import numpy as np
 import pandas as pd
 import pytest
 import yaml
+from model_runs import run_model
 from policy_cases import PACT, POLICY_CASES
 from reacting_cases import (
     BACKGROUNDS,
@@ -135,7 +136,7 @@ def assert_runs_equal_their_dates(case: Case, **options: Any) -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.sample(39)
+@pytest.mark.generated(39)
 @pytest.mark.parametrize(("seed", "step"), CASES, ids=CASE_IDS)
 def test_each_run_equals_its_dates_written_out_in_any_batch(
     seed: int, step: Fraction, monkeypatch: pytest.MonkeyPatch
@@ -175,6 +176,7 @@ def test_rounding_does_not_refuse_a_condition_beside_a_dated_policy(steps_per_ye
     assert len(scenario.policies) == 2
 
 
+@pytest.mark.slow
 def test_the_later_of_two_rates_holds() -> None:
     general = {"type": "tariff", "rate": 20, "start": 2027}
     reacting = load_short_scenario({"type": "tariff", "rate": 50, "when": "year >= 2028", "duration": 2}, general)
@@ -242,3 +244,11 @@ def test_pact_model_a_ranking_and_two_workers_agree_with_a_comparison(tmp_path: 
     recorded = plain.table("countries").query(f"scenario == 'mixed' and replicate == {world}")
     for column in ("alignment", "tariff_loss", "coercion_loss", "member"):
         np.testing.assert_array_equal(agents[column], recorded[column], column)
+
+
+def test_results_do_not_depend_on_the_length_of_a_block(monkeypatch):
+    dated = {"type": "tariff", "change": 20, "start": 2029, "end": 2030}
+    reacting = {"type": "tariff", "change": 10, "countries": ["JPN"], "while": "year == 2027 or year == 2030"}
+    whole = run_model(dated, reacting, end=2033).record.countries
+    monkeypatch.setattr("sim.model.world_levers.BLOCK_LENGTH", 2)
+    np.testing.assert_array_equal(run_model(dated, reacting, end=2033).record.countries, whole)

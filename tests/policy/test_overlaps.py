@@ -109,6 +109,7 @@ def test_level_for_fewer_countries_holds_with_equal_starts(wider, is_reversed):
     assert [read_lever(scenario, "burden_target", code)[-1] for code in ("JPN", "AUS")] == [2, 3]
 
 
+@pytest.mark.slow
 def test_embargoes_after_crises_never_add_up(evidence):
     mild, harsh = level("embargo", 0.2, 2027, when="crisis"), level("embargo", 0.5, 2027, when="serious_crisis")
     (model,) = ModelFactory(evidence, (load(mild, harsh),)).build_models(range(60))
@@ -276,3 +277,9 @@ def test_steps_and_separate_policies_get_no_note(policies):
 def test_levers_states_the_rule(capsys, kind, rule):
     assert main(["levers", kind]) == 0
     assert rule in " ".join(capsys.readouterr().out.split())
+
+
+def test_levels_may_be_listed_out_of_order_beside_an_imposed_pact():
+    rates = [{"type": "tariff", "rate": rate, "start": start} for rate, start in ((40, 2030), (20, 2028))]
+    scenario = sim.load_scenario({"extends": "asian_nato", "policies": [{"id": "pact", "in_force": True}, *rates]})
+    assert {vars(policy)["rate"] for policy in scenario.policies if policy.type == "tariff"} == {20, 40}

@@ -82,6 +82,7 @@ def test_a_tie_between_rates_names_the_winner(upper, lower, ties):
         ("extends: both.yaml", True),
         ("extends: replaced.yaml", True),
         ("extends: both.yaml\npolicies: [{id: pact, when: war}]", False),
+        ("extends: both.yaml\npolicies: [{id: pact, remove: true}]", False),
         ("extends: [china_punishes_members, pact_after_crisis]", False),
     ],
 )
@@ -207,6 +208,7 @@ def test_an_ambiguous_condition_is_refused_with_both_spellings(condition, pact, 
     assert advice in str(error.value)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("announced", ["false", "true"])
 @pytest.mark.parametrize(("condition", "members_pay"), [("posture != ally", False), ("posture == ally", True)])
 def test_members_of_a_pact_with_the_us_are_allies(condition, members_pay, announced):
@@ -218,6 +220,7 @@ def test_members_of_a_pact_with_the_us_are_allies(condition, members_pay, announ
     assert (members["tariff_loss"] > 0).tolist() == [members_pay] * 6
 
 
+@pytest.mark.slow
 def test_builtin_scenarios_with_conditions_get_no_note():
     names = [
         entry.name for entry in list_scenarios() if "react" in entry.name or " when: " in entry.path.read_text("utf-8")

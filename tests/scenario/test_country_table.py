@@ -280,6 +280,7 @@ def test_amount_in_words_is_read_in_the_unit_of_its_parameter(header: str, cell:
         ("gdp (USD)", "4300", "convert the column"),
         pytest.param("gdp", "9" * 330, "must be a number", id="infinite"),
         ("gdp", "1e308 trillion", "must be a number"),
+        ("gdp_low", "1..2", "must be a number, not"),
     ],
 )
 def test_amount_in_another_unit_is_refused(header: str, cell: str, reason: str) -> None:

@@ -10,6 +10,7 @@ import pytest
 
 from sim.common.schema.outcomes import Array
 from sim.common.schema.tables import SIGN_ERROR_RATE
+from sim.studies.analysis.leading_results import choose_main_differences
 from sim.studies.analysis.results import Row
 from sim.studies.analysis.uncertainty import assumptions
 from sim.studies.analysis.uncertainty.reversals import assess_signs
@@ -139,3 +140,9 @@ def test_chunk_size_does_not_affect_the_verdicts(monkeypatch: pytest.MonkeyPatch
     expected = assess_many_seeds(lambda x, rng: 4 * x - 1 + rng.normal(size=len(x)), 300, 5)
     monkeypatch.setattr(assumptions, "MAX_CHUNK_DRAWS", 900)
     assert assess_many_seeds(lambda x, rng: 4 * x - 1 + rng.normal(size=len(x)), 300, 5) == expected
+
+
+def test_each_scenario_but_the_baseline_has_differences_to_assess(random_results):
+    chosen = choose_main_differences(random_results)
+    assert list(chosen) == list(random_results.scenarios[1:]) != []
+    assert all(chosen.values())

@@ -7,6 +7,7 @@ import re
 import numpy as np
 import pytest
 
+import sim
 from sim.common.parsing.country_resolver import CountryResolver
 from sim.common.schema.grammar.condition_names import ConditionResolver
 from sim.common.schema.grammar.conditions import Condition
@@ -89,3 +90,8 @@ def test_value_range_uses_the_unit_of_the_threshold(text: str, ends: tuple[float
     test = parse(text)
     assert format_value_range(test.value, np.array(ends)) == expected
     assert not test.evaluate(lambda _: np.array([np.nan])).any()
+
+
+def test_year_of_a_run_is_its_last():
+    study = sim.run("status_quo", replicates=1, until=2028, workers=1, quick=True)
+    assert study.story(where="year == 2028").run == 1

@@ -72,6 +72,7 @@ def test_value_from_a_table_is_not_listed_as_changed_if_it_is_varied(evidence: E
     assert any("countries.JPN.trust_in_us has no effect" in note for note in sweep.notes)
 
 
+@pytest.mark.slow
 def test_vary_leaves_out_and_names_a_country_that_set_names(evidence: Evidence, tmp_path: Path) -> None:
     sweep = prepare(evidence, "status_quo", ALL_TRUST, sets=("Japan.trust_in_us=0.3",))
     for version in (sweep, reload_saved_file(sweep, evidence, tmp_path)):
@@ -108,6 +109,7 @@ def test_range_survives_a_sweep_over_another_uncertainty(read, evidence: Evidenc
     assert list(arrays.override_ranges) == ["countries.JPN.hub_trust"]
 
 
+@pytest.mark.slow
 def test_tariff_axis_names_the_countries_that_pay(evidence: Evidence) -> None:
     everyone = prepare(evidence, ON_VIETNAM, "all.tariff=0,50")
     assert tariff(everyone, evidence, "JPN") == tariff(everyone, evidence, "VNM") == [0, 50]
@@ -121,6 +123,7 @@ def test_tariff_axis_names_the_countries_that_pay(evidence: Evidence) -> None:
     assert label(both, evidence) == "Vietnam, US tariff in “one”"
 
 
+@pytest.mark.slow
 def test_general_tariff_and_a_countrys_vary_together(evidence: Evidence) -> None:
     sweep = prepare(evidence, "status_quo", "Japan.tariff=1,2", "tariff=30,40")
     assert sorted(zip(tariff(sweep, evidence, "JPN"), tariff(sweep, evidence, "KOR"), strict=True)) == [
@@ -166,9 +169,19 @@ def test_lever_in_a_table_of_points_must_be_within_its_range(read, tmp_path: Pat
         read("levers: {Japan.trust_in_us: {}}\ndesign: {type: table, file: points.csv}\n")
 
 
+@pytest.mark.slow
 def test_tipping_varies_the_same_countries(caplog) -> None:
     sets = ["Japan.trust_in_us=0.2", "horizon=2028"]
     options = {"until": "MEAN(trust.mean.JPN) >= 0.5", "vary": ["allies.trust_in_us=0.1:0.9"], "points": 3}
     study = sim.ask("tipping", "status_quo", sets=sets, replicates=3, **options)
     assert "does not vary for Japan" in caplog.text
     assert not study.table("response")["holds"].any()
+
+
+def test_step_of_a_range_may_have_a_plus_sign(evidence):
+    assert len(prepare(evidence, "status_quo", "JPN.trust_in_us=0.2:0.6:+0.2").points) == 3
+
+
+def test_only_a_drawn_value_has_a_range_to_replace(evidence):
+    sweep = prepare(evidence, "status_quo", "JPN.trust_in_us=0.2,0.6", "tariff=0,20")
+    assert sweep.plan.replaced_ranges == ("countries.JPN.hub_trust",)
