@@ -140,6 +140,7 @@ class Cautious(sim.Country):
         return np.where(~self.holds("ally"), "hedge", super().choose())
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("rule", [sim.Country, Cautious])
 def test_rule_methods_can_be_called_between_steps(rule: type[sim.Country], caplog: pytest.LogCaptureFixture) -> None:
     model = make_model(country=rule)

@@ -115,6 +115,7 @@ class Broken(sim.Country):
         raise ZeroDivisionError("nobody knows")
 
 
+@pytest.mark.slow
 def test_failing_rule_is_reported_for_each_world(factory: MakeFactory) -> None:
     model_factory = factory("status_quo")
     batch, failures = simulate_world_batch(

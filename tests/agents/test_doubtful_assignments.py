@@ -55,6 +55,7 @@ def test_rule_that_computes_fractions_is_refused() -> None:
         sim.run("status_quo", country=Decoupling, replicates=3, until=2029, workers=1)
 
 
+@pytest.mark.slow
 def test_rule_may_scale_a_small_percentage_in_every_run() -> None:
     class Halving(sim.Country):
         def step(self) -> None:

@@ -121,6 +121,7 @@ class WithArrays(sim.Country):
         return np.where(~(self.previous != "ally") & ~(super().choose() == "hedge"), 2, self.declared)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("rule", [AllRuns, RunByRun, InSet, WithArrays])
 def test_names_work_in_every_form_of_rule(factory: Callable[..., ModelFactory], rule: type[sim.Country]) -> None:
     source = factory(sim.load_scenario({"extends": "status_quo", "horizon": {"end": 2029}}))

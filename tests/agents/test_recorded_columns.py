@@ -66,6 +66,7 @@ def test_attributes_equal_the_tables_from_the_base_year_on(tables: dict[str, pd.
     assert type(model.members) is int
 
 
+@pytest.mark.slow
 def test_own_data_collector_reads_columns_by_name(tables: dict[str, pd.DataFrame]) -> None:
     names = [name for name in list_attributes("countries") if name != "posture"]
     reporters = {name: name for name in ("country", *names)} | {"posture": lambda agent: agent.recorded["posture"]}

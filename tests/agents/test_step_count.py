@@ -51,6 +51,7 @@ def test_first_year_after_the_base_year_is_step_one(rule):
     assert table.query("country == 'JPN' and year == 2028")["trust"].to_list() == pytest.approx([0.2, 0.2])
 
 
+@pytest.mark.slow
 def test_steps_are_counted_when_an_analysis_runs_the_phases(factory):
     (model,) = replace(factory("status_quo"), agent=Seeing).build_models(range(2))
     for _ in range(3):

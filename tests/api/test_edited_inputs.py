@@ -101,6 +101,7 @@ def test_edited_scenario_parent_and_country_table_are_read(tmp_path: Path) -> No
     assert (resolved["seed"], resolved["replicates"], resolved["countries"]["JPN"]["hub_trust"]) == (44, 55, 0.66)
 
 
+@pytest.mark.slow
 def test_answer_does_not_reuse_the_baseline_of_an_earlier_plugin(plugin: Path) -> None:
     request = {"against": LEVY, "scenario": LEVY | {"name": "same"}, "worlds": 2, "explain": False}
     before = sim.answer(request)

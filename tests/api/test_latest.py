@@ -70,6 +70,7 @@ def test_latest_is_refused_after_a_temporary_study() -> None:
     assert sim.open_study(saved).name == saved
 
 
+@pytest.mark.release
 def test_brief_of_latest_takes_a_sweep_of_designs() -> None:
     save("us_retreat")
     sim.sweep("asian_nato", vary={"pact.duty": ["consult", "full"]}, results="results", **SMALL)

@@ -13,6 +13,7 @@ import pytest
 NOTEBOOK = Path(__file__).parents[2] / "scenarios" / "example.ipynb"
 
 
+@pytest.mark.release
 @pytest.mark.end_to_end
 def test_example_notebook_displays_tables_and_figures(tmp_path):
     notebook = tmp_path / NOTEBOOK.name

@@ -76,6 +76,7 @@ def test_custom_country_gets_the_default_unless_it_is_like_another(builtin: Evid
     assert warning in describe_input_warnings([scenario], builtin)
 
 
+@pytest.mark.slow
 def test_default_is_silent_if_the_parameter_says_so(tmp_path: Path) -> None:
     definition = "cyber: {unit: share, meaning: exposure, mechanism: threat, default: 0.2, warn_if_missing: false}\n"
     mine = load_evidence(copy_seeds(tmp_path / "mine", definition))

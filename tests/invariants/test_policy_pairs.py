@@ -14,6 +14,7 @@ SEEDS = range(6)
 
 
 @pytest.mark.release
+@pytest.mark.generated(1)
 @pytest.mark.parametrize("seed", SEEDS)
 def test_every_reversed_effect_has_a_reason(seed):
     refused, reversals = set(), []
@@ -41,7 +42,7 @@ def test_every_builtin_type_is_paired():
     assert paired == set(POLICY_TYPES), "enter each type in POLICIES of policy_relations/paired_policies.py"
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_every_policy_has_an_effect_that_could_be_reversed():
     assert [name for name in POLICIES if not find_effects(name, seed=0)] == []
 

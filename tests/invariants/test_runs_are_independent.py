@@ -43,7 +43,7 @@ NUMERIC = [
 
 
 @pytest.mark.slow
-@pytest.mark.sample(10)
+@pytest.mark.generated(10)
 @pytest.mark.parametrize("setting", NUMERIC, ids=str)
 def test_sweep_point_does_not_depend_on_extreme_points_beside_it(setting, tmp_path):
     base = setting.added_to({**EVENTFUL, "policies": [EASY_PACT]})
@@ -83,6 +83,7 @@ def test_sanctions_and_learning_do_not_depend_on_the_batch(step):
         np.testing.assert_array_equal(simulate_recorded_values(scenario, runs), together[runs])
 
 
+@pytest.mark.release
 @pytest.mark.end_to_end
 def test_results_do_not_depend_on_workers(monkeypatch):
     scenario = try_load_scenario(ALL_MECHANISMS)

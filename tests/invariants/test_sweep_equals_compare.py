@@ -135,7 +135,7 @@ def _work_in_own_folder(tmp_path, monkeypatch):
 
 
 @pytest.mark.slow
-@pytest.mark.sample(48)
+@pytest.mark.generated(48)
 @pytest.mark.parametrize("case", generate_cases(), ids=lambda case: case.path)
 def test_point_equals_the_comparison_or_both_are_refused(case):
     files = write_scenarios(case)
@@ -172,7 +172,7 @@ def list_single_scenario_cases() -> list[Case]:
 
 
 @pytest.mark.slow
-@pytest.mark.sample(48)
+@pytest.mark.generated(48)
 @pytest.mark.parametrize("case", list_single_scenario_cases(), ids=lambda case: case.path)
 def test_effect_equals_that_of_the_comparison_and_of_its_explanation(case):
     (file,) = write_scenarios(case)
@@ -224,6 +224,7 @@ def list_kinds_in_comparison(files, override):
 
 
 @pytest.mark.slow
+@pytest.mark.generated(1)
 @pytest.mark.parametrize(
     "case",
     [*DOUBTFUL_CASES, *(pytest.param(case, marks=pytest.mark.release) for case in generate_cases())],
@@ -256,6 +257,7 @@ def test_built_in_base_of_a_sweep_file_takes_the_last_year_and_no_policy():
     assert_points_equal_comparisons(worlds, ["status_quo", "a.yaml"], "tariff", [10, 40])
 
 
+@pytest.mark.slow
 def test_answer_gives_the_baseline_the_last_year_of_the_scenario():
     answer = sim.answer({"scenario": "extends: status_quo\nhorizon: 2031\n", "worlds": 2, "explain": False})
     assert not answer.get("problems")

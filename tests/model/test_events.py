@@ -94,6 +94,7 @@ def replay(table: pd.DataFrame, column: str, changes: pd.DataFrame, values: Any,
     return [labels[int(code)] for code in filled]
 
 
+@pytest.mark.sample(2)
 @pytest.mark.slow
 @pytest.mark.parametrize("case", CASES)
 def test_events_reproduce_the_yearly_tables(case: str) -> None:

@@ -41,6 +41,7 @@ def test_view_restricts_arrays():
     assert Subset.covering(FLAGS).view(Coefficients(heed=VALUES[0])).heed.tolist() == [1, 3]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("led", [True, False])
 def test_results_do_not_change_if_every_subset_is_the_whole_batch(monkeypatch, led):
     """Taiwan, Japan and the Philippines can all be conquered, and wars are frequent."""

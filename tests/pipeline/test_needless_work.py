@@ -14,6 +14,7 @@ from sim.studies.explanation import pact_terms
 SIZE = {"replicates": 6, "until": 2029, "workers": 1}
 
 
+@pytest.mark.sample(3)
 @pytest.mark.slow
 @pytest.mark.parametrize(
     "command", ["explain latest --no-figures", "explain {study} --no-figures", "evidence trust_in_us"]

@@ -39,6 +39,7 @@ def read_levers(*policies):
     return arrays.levers
 
 
+@pytest.mark.generated(6)
 @pytest.mark.parametrize(("end", "start"), [("2029-06-30", "2029-07-01"), (2028, 2029)], ids=["July", "January"])
 @pytest.mark.parametrize("whole", LASTING_POLICIES, ids=lambda entry: entry["type"])
 def test_two_periods_that_meet_equal_one(whole, end, start):

@@ -4,6 +4,8 @@ import ast
 import re
 from pathlib import Path
 
+import pytest
+
 import sim
 from sim.common.schema.outcomes.catalogue import build_outcome_catalogue
 
@@ -22,6 +24,7 @@ def read_sources(*exempt: Path) -> dict[str, str]:
     return {str(path.relative_to(PACKAGE)): path.read_text(encoding="utf-8") for path in paths}
 
 
+@pytest.mark.slow
 def test_only_its_declaration_spells_the_name_of_an_outcome() -> None:
     names = set(build_outcome_catalogue().all_names)
     quoted = re.compile(r"""["'](\w+\.\w+)["']""")
@@ -33,6 +36,7 @@ def test_only_its_declaration_spells_the_name_of_an_outcome() -> None:
     assert not found, "import the outcome, and use its `name`"
 
 
+@pytest.mark.slow
 def test_only_the_class_takes_a_label_or_a_unit_apart() -> None:
     found = [module for module, source in read_sources(OUTCOMES / "__init__.py").items() if PARSING.search(source)]
     assert not found, "read a field or a property of the outcome"

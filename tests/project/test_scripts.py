@@ -18,6 +18,7 @@ def test_scripts_are_found_in_the_manual() -> None:
     assert {"tests/cli/reference.py", "tests/benchmarks/bench.py"} <= set(SCRIPTS)
 
 
+@pytest.mark.release
 @pytest.mark.end_to_end
 @pytest.mark.parametrize("script", SCRIPTS)
 def test_script_finds_its_imports(script: str) -> None:

@@ -17,6 +17,7 @@ def test_script_runs():
     assert "'JPN': " in subprocess.check_output(command, cwd=Path(__file__).parents[2], text=True)
 
 
+@pytest.mark.slow
 def test_us_spares_its_allies_only_if_tariffs_cost_trust():
     def choose(tariff_trust):
         sets = {"parameters.tariff_trust": tariff_trust, "parameters.tariff_elasticity": 3}

@@ -9,7 +9,6 @@ from pathlib import Path
 
 import pytest
 from documented_names import drop_announced, find_missing_names
-from sampling import release_except
 
 import sim
 
@@ -81,9 +80,9 @@ def scale_down_function(function):
     return call
 
 
-@pytest.mark.slow
+@pytest.mark.release
 @pytest.mark.usefixtures("isolated_plugins")
-@pytest.mark.parametrize("page", release_except(EXAMPLES, "README.md"))
+@pytest.mark.parametrize("page", EXAMPLES)
 def test_examples_work_as_typed(page, pactsim, monkeypatch):
     for name in ("compare", "explain", "run", "run_sweep", "sweep"):
         monkeypatch.setattr(sim, name, scale_down_function(getattr(sim, name)))

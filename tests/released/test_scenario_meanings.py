@@ -35,6 +35,7 @@ def assert_old_meaning(scenario):
     assert scenario.countries["JPN"]["export_share_challenger"] == 0.3
 
 
+@pytest.mark.slow
 def test_repeated_study_keeps_its_meaning_also_with_an_override(evidence):
     request, _ = build_rerun_request(FILES, evidence)
     assert_old_meaning(request.scenarios[0])
@@ -67,6 +68,7 @@ def assert_meaning_of_format_3(scenario, evidence, mild=2):
     assert scenario.find_policy("wartime").when == "war.KOR >= 1"
 
 
+@pytest.mark.slow
 def test_study_of_format_3_keeps_its_meaning_also_with_an_override(evidence):
     request, _ = build_rerun_request(FILES_OF_FORMAT_3, evidence)
     (scenario,) = request.scenarios
@@ -76,6 +78,7 @@ def test_study_of_format_3_keeps_its_meaning_also_with_an_override(evidence):
     assert theatre.loc[2030, "challenger_gdp"] == pytest.approx(17495.45, abs=0.01)  # as 0.18.0 recorded it
 
 
+@pytest.mark.slow
 def test_sweep_of_format_3_keeps_its_meaning_when_it_is_saved_again(evidence, tmp_path):
     path = FILES_OF_FORMAT_3 / "sweep.yaml"
     for _ in range(2):
@@ -121,6 +124,7 @@ def test_migration_runs_once():
     assert migrate_to_current_format(migrated, path) == migrated
 
 
+@pytest.mark.slow
 def test_saved_sweep_keeps_its_meaning_when_it_is_saved_again(evidence, tmp_path):
     path = FILES / "sweep.yaml"
     for _ in range(2):
@@ -133,6 +137,7 @@ def test_saved_sweep_keeps_its_meaning_when_it_is_saved_again(evidence, tmp_path
         path.write_text(render_sweep_files(sweep)["sweep.yaml"], "utf-8")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("path", "value", "coercion"),
     [
@@ -176,6 +181,7 @@ def test_repeated_study_keeps_the_exempt_out_of_a_cut(evidence, tmp_path):
     assert_allies_miss_the_cut(request.scenarios[0])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("lever", "tariff"),
     [

@@ -41,6 +41,12 @@ COMPARISONS = [name for name in STUDIES if "/compare-" in name]
 
 OLDEST = "format_1/compare-status_quo-asian_nato-4d3df16f"
 NEWEST = "8eb804d/compare-status_quo-levels-e8f1eeeb"
+ONE_OF_EACH_FORMAT = (
+    OLDEST,
+    "format_2/compare-status_quo-asian_nato-0f94ad68",
+    "72df4b8/compare-status_quo-steps-337f2d22",
+    NEWEST,
+)
 OLDEST_EXPLANATION = "format_1/explain-asian_nato-status_quo-JPN-cbee3da7"
 OLDEST_SWEEP = "format_1/sweep-tariff_and_commitment-995c6eb5"
 KILLED_SWEEP = "1a5aed3/sweep-half-976addc2"
@@ -91,7 +97,7 @@ def read_table(folder: Path, table: str) -> pd.DataFrame:
 
 
 # --- Finished studies ---------------------------------------------------------------------------------------------
-@pytest.mark.parametrize("name", slow_except(STUDIES, OLDEST, NEWEST))
+@pytest.mark.parametrize("name", slow_except(STUDIES, *ONE_OF_EACH_FORMAT))
 def test_study_opens_whole_and_stays_unchanged(folder):
     before = read_folder(folder)
     study = sim.open_study(folder)

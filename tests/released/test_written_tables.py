@@ -76,6 +76,7 @@ def test_value_of_a_scenario_can_be_edited_to_the_default_in_a_part_of_a_data_fr
     assert list_values(WARY, countries=table.reset_index() if reset_index else table) == {"JPN": {"hub_trust": 0.48}}
 
 
+@pytest.mark.slow
 def test_typed_default_counts_on_the_page():
     text = "extends: status_quo\ncountry_table: [[country, trust_in_us], [Japan, 0.48]]\n"
     assert answer_explorer_request({"scenario": text, "worlds": 2})["file"]["countries"] == {"JPN": {"hub_trust": 0.48}}
@@ -87,6 +88,7 @@ def test_part_of_a_data_frame_counts_only_where_it_is_edited():
     assert list_values(WARY, countries=table) == {"JPN": {"hub_trust": 0.2}, "KOR": {"hub_trust": 0.3}}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("release", ["2d100e2", "72df4b8"])
 def test_released_export_changes_nothing_after_a_value_changes(folder, release):
     table = HERE / release / "files/table.csv"
@@ -94,11 +96,13 @@ def test_released_export_changes_nothing_after_a_value_changes(folder, release):
     assert list_values(WARY, countries=table) == {"JPN": {"hub_trust": 0.2}}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("name", "changed"), [("unedited.yaml", {}), ("edited.yaml", {"JPN": {"hub_trust": 0.3}})])
 def test_released_starter_counts_only_its_edits_after_a_value_changes(folder, name, changed):
     assert list_values(HERE / "2d100e2/files" / name, seeds=copy_evidence(folder / "later", 0.5)) == changed
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["all.csv", "all.xlsx"])
 def test_table_remembers_values_that_no_release_has(folder, name):
     earlier, later = copy_evidence(folder / "earlier", 0.5), copy_evidence(folder / "later", 0.52)

@@ -32,6 +32,7 @@ def test_a_dropped_country_is_not_put_back(evidence) -> None:
         check_scenarios_comparable(scenarios)
 
 
+@pytest.mark.slow
 def test_on_the_page_and_in_the_file_that_it_saves(evidence) -> None:
     answer = sim.answer({"scenario": {**MINE, "horizon": 2028}, "worlds": 2})
     assert "KHM" in answer["countries"]
@@ -90,6 +91,7 @@ def test_a_named_country_gets_the_values_of_its_group() -> None:
     assert scenario.countries["KHM"] == {"dispute": 0.1, "hub_trust": 0.9}
 
 
+@pytest.mark.slow
 def test_the_page_adds_a_named_country() -> None:
     answer = sim.answer({"scenario": naming(policies=INVITES_PNG, horizon=2028), "worlds": 2})
     assert "PNG" in answer["countries"]

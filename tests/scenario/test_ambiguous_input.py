@@ -143,6 +143,7 @@ def test_clear_value_is_accepted(override):
     assert load_scenario("whole_theatre", [override]).overrides
 
 
+@pytest.mark.slow
 def test_generated_values_are_not_refused(evidence):
     sweep = prepare_sweep(evidence, "Japan.tariff=0:2")
     assert sweep.points.columns[0].tolist() == [0, 0.5, 1, 1.5, 2]
@@ -159,6 +160,7 @@ def test_generated_values_are_not_refused(evidence):
     assert answer_explorer_request({"scenario": slider, "worlds": 2, "explain": False})["worlds"] == 2
 
 
+@pytest.mark.slow
 def test_saved_sweep_is_checked_once_its_values_are_edited(evidence):
     saved = render_sweep_files(prepare_sweep(evidence, "tariff=0%,0.5%"))["sweep.yaml"]
 

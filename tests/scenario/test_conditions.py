@@ -94,6 +94,7 @@ def test_a_name_reads_its_column(text, table, column, units, comparison):
     assert str(test.comparison) == comparison
 
 
+@pytest.mark.slow
 def test_and_or_not_bind_as_in_logic():
     """Random conditions have the truth table that Python gives the same text."""
     names = ("member", "nuclear", "changed")

@@ -17,6 +17,7 @@ SHIPPED = sorted(path.stem for path in (Path(__file__).parents[2] / "scenarios")
 
 
 @pytest.mark.slow
+@pytest.mark.generated(6)
 @pytest.mark.parametrize("name", SHIPPED)
 def test_copy_equals_original_except_for_name(write: Write, evidence: Evidence, name: str) -> None:
     source = find_scenario_files()[name]

@@ -159,7 +159,7 @@ def test_edited_cell_in_the_export_of_a_past_edition_is_still_checked() -> None:
     assert len(caught.value.problems) == 1
 
 
-@pytest.mark.sample(9)
+@pytest.mark.generated(9)
 @pytest.mark.slow
 @pytest.mark.parametrize("name", find_scenario_files(""))
 def test_every_export_is_read_back_unchanged(name: str) -> None:

@@ -124,6 +124,7 @@ def test_every_policy_has_words_of_its_own(told: Callable[..., ScenarioDescripti
     assert begins in made.sentence
 
 
+@pytest.mark.slow
 def test_other_powers_are_called_by_their_names(evidence: Evidence) -> None:
     sets = ["policies=[{type: coercion, start: 2016, strength: 2}]"]
     made = get_or_generate_scenario_texts(load_scenario("eastern_flank_2014", sets, evidence).resolved())

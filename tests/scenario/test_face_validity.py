@@ -85,6 +85,7 @@ def find_sign(measure: Measure, scenario: str, quantity: OutcomeToMeasure) -> tu
     return sign, f"{low:+.3g} to {high:+.3g} in {runs} runs"
 
 
+@pytest.mark.slow
 def test_every_present_day_scenario_has_expectations() -> None:
     assert set(EXPECTED) == {entry.name for entry in list_scenarios({})}
 

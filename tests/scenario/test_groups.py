@@ -64,6 +64,7 @@ def test_override_for_fewer_countries_takes_precedence_in_any_order(order: tuple
     assert scenario.effects["countries.all.hub_trust"].left_out == tuple(ALLIES)
 
 
+@pytest.mark.slow
 def test_override_for_all_replaces_a_table_a_file_and_an_operator(write) -> None:
     write("mine.csv", "country,trust_in_us\nJapan,0.3\nIndia,0.1..0.2\n")
     path = write("mine.yaml", TIMOR + "  KOR: {trust_in_us: 0.1}\n")
@@ -73,6 +74,7 @@ def test_override_for_all_replaces_a_table_a_file_and_an_operator(write) -> None
     assert len(scenario.notes) == 1
 
 
+@pytest.mark.slow
 def test_group_includes_countries_that_are_added_later(write, evidence: Evidence) -> None:
     path = write("timor.yaml", TIMOR)
     sets = ["all.trust_in_us*=0.5", "add+=Cambodia", "TLS.median_age+=1"]

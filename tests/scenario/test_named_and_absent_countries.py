@@ -46,6 +46,7 @@ def test_loaded_scenario_can_drop_an_invitee() -> None:
     assert read_terms(load_scenario(load_scenario("asian_nato"), ["drop=[PHL, AUS]"])) == (("JPN",), 1, 1)
 
 
+@pytest.mark.slow
 def test_dropping_an_invitee_gives_the_runs_of_not_inviting_it() -> None:
     dropped, uninvited = (
         sim.run("asian_nato", sets=sets, replicates=4, until=2030).table("countries")
@@ -55,6 +56,7 @@ def test_dropping_an_invitee_gives_the_runs_of_not_inviting_it() -> None:
     assert dropped.equals(uninvited)
 
 
+@pytest.mark.slow
 def test_page_takes_a_dropped_invitee_and_a_full_duty() -> None:
     baseline = {"extends": "status_quo", "until": 2029, "drop": ["PHL"]}
     scenario = {**baseline, "extends": "asian_nato", "policies": [{"id": "pact", "duty": "full"}]}
@@ -69,6 +71,7 @@ def test_quorum_that_cannot_be_met_is_refused() -> None:
         load_scenario("pact_with_korea", ["drop=[PHL, KOR]"])
 
 
+@pytest.mark.slow
 def test_stored_quorum_stays_and_is_described() -> None:
     stored = load_scenario("asian_nato", ["pact.quorum=3"]).resolved()
     stored["include"].remove("PHL")
@@ -76,6 +79,7 @@ def test_stored_quorum_stays_and_is_described() -> None:
     assert "The pact cannot form" in " ".join(str(sim.run(stored, replicates=2, until=2028)).split())
 
 
+@pytest.mark.slow
 def test_claim_adds_its_country() -> None:
     assert "BRN" in load_scenario("status_quo", ["south_china_sea.claims.BRN=0.9"]).include
     assert "BRN" not in load_scenario("status_quo", ["south_china_sea.claims.BRN=0"]).include

@@ -178,6 +178,7 @@ def test_edited_points_of_a_saved_sweep_are_checked(evidence):
         reopen(evidence, files, "sweep_points.csv", "0.5", "0.3")
 
 
+@pytest.mark.slow
 def test_edited_scenario_of_a_report_is_checked():
     scenario = sim.load_scenario("status_quo", ["Japan.tariff=0.5%", "horizon=2028"])
     study = sim.run(scenario, runs=2)

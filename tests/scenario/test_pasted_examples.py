@@ -66,6 +66,7 @@ def list_override_examples():
     return sorted(examples)
 
 
+@pytest.mark.slow
 def test_every_override_in_a_message_sets_its_number(evidence):
     examples = list_override_examples()
     assert {"Japan.trust_in_us=0.3", "Japan.trust_in_us=0.4", "Japan.tariff=25", "tariff=0:50"} <= set(examples)
@@ -87,6 +88,7 @@ def test_example_of_a_policy_has_an_effect(policy_class):
     assert list(describe_ineffective_settings([scenario])) == []
 
 
+@pytest.mark.slow
 def test_example_of_a_new_country_starts_as_the_country_that_it_is_like():
     with pytest.raises(sim.InputError) as caught:
         load_scenario("status_quo", ["add+=France"])

@@ -178,6 +178,7 @@ def test_override_in_place_of_an_assignment_sets_its_number(owner, name, words, 
     assert get_numeric_scenario_setting(sim.load_scenario("status_quo", **read_keywords(example)), path) == number
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["mistrust", "tie"])
 def test_path_of_a_pair_of_countries_sets_its_number(name):
     (path,) = find_advice(r"set (\S+) when creating", setattr, make_model().country("Japan"), name, 1)
@@ -252,6 +253,7 @@ def test_assignment_in_place_of_a_removal_conquers_the_country():
     assert read_last_year(model, "posture") == "conquered"
 
 
+@pytest.mark.slow
 def test_assignment_in_place_of_a_class_attribute_sets_the_parameter():
     (target,) = find_advice(r"assign `(self.\w+)` in", make_model, country=define_rule("hub_troops = 0"))
     for method in ("__init__(self, *args): super().__init__(*args);", "step(self):"):
@@ -319,6 +321,7 @@ def define_rule(body):
     return namespace["Worried"]
 
 
+@pytest.mark.slow
 def test_records_and_their_initial_value_give_a_column():
     def run(body):
         return sim.run("status_quo", country=define_rule(body), **QUICK)
@@ -328,6 +331,7 @@ def test_records_and_their_initial_value_give_a_column():
     assert set(run(f"records = {records}\n{value}").table("countries")["worry"]) == {0}
 
 
+@pytest.mark.slow
 def test_stacked_mean_keeps_a_rule_fast(caplog):
     rule = "import numpy as np\ndef step(self): self.alarm = self.np.mean(%s, axis=0)"
     sim.run("status_quo", country=define_rule(rule % "[self.trust, self.alarm]"), **QUICK)

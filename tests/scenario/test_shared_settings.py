@@ -46,6 +46,7 @@ def test_a_setting_for_one_scenario_is_refused(evidence) -> None:
         load_and_harmonise_scenarios(["status_quo", "us_retreat"], ["B:draws=central"], evidence)
 
 
+@pytest.mark.slow
 def test_a_sweep_takes_the_runs_of_the_users_file(write, evidence) -> None:
     def plan(*scenarios: str, **options):
         changes = SweepCommandLineOverrides(scenarios=scenarios, vary=("tariff=0,50",), **options)
@@ -58,6 +59,7 @@ def test_a_sweep_takes_the_runs_of_the_users_file(write, evidence) -> None:
     assert plan("other.yaml", "mine.yaml", replicates=5).replicates == 5
 
 
+@pytest.mark.slow
 def test_the_page_takes_the_draws_of_an_opened_file() -> None:
     def answer(**request):
         scenario = {"extends": "asian_nato", "horizon": 2028, "draws": "central", "runs": 9}

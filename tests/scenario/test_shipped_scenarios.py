@@ -110,6 +110,7 @@ def _alike(first: Levers, second: Levers) -> bool:
     )
 
 
+@pytest.mark.slow
 @pytest.mark.sample(8)
 @pytest.mark.parametrize("together", [EUROPE, TODAY, *([path] for path in HISTORY)], ids=lambda paths: paths[0].stem)
 def test_bundled_scenarios_run(factory: Callable[..., ModelFactory], together: list[Path]) -> None:

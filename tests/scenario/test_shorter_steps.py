@@ -19,6 +19,7 @@ def test_policy_with_a_condition_starts_in_the_second_year(keyword):
     assert japan["year"][japan["tariff_loss"] > 0].tolist() == [2027, 2027.25, 2027.5, 2027.75]
 
 
+@pytest.mark.slow
 def test_policy_with_a_condition_may_still_end_in_the_base_year():
     scenario = QUARTERLY | {"policies": [DUTY | {"when": "posture == ally", "end": 2026}]}
     japan = sim.run(scenario, replicates=1, until=2027).table("countries").query("country == 'JPN'")

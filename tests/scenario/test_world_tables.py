@@ -22,6 +22,7 @@ def load(tmp_path, rows, *sets: str, header=("country", "defence_effort")):
     return load_scenario({"extends": "status_quo", "countries_file": str(path)}, sets)
 
 
+@pytest.mark.slow
 def test_one_note_names_the_countries_without_a_value(tmp_path) -> None:
     names = {code: name for code, name in (WORLD | REGIONS).items() if code != "TWN"}
     rows = [(name, code, "Spending", ". ." if code == "VNM" else 2.27) for code, name in names.items()]

@@ -21,6 +21,7 @@ def _files(tmp_path: Path) -> None:
         (tmp_path / f"{name}.csv").write_text(text, encoding="utf-8")
 
 
+@pytest.mark.slow
 def test_a_landscape_from_files(run_cli: RunCli, tmp_path: Path) -> None:
     words = ("landscape", "actors.csv", "propensities.csv", "--neutral", "3")
     result = run_cli(*words, COLUMNS="80")
@@ -46,6 +47,7 @@ def test_landscape_with_a_fixed_country(run_cli: RunCli) -> None:
     assert Path(held["path"]).name != Path(free["path"]).name
 
 
+@pytest.mark.slow
 def test_higher_threshold_gives_fewer_friends_and_rivals(run_cli: RunCli) -> None:
     words = ("balance", "--scenario", "status_quo", "--year", "2026", "--json", "--no-figures")
     usual, strict = (json.loads(run_cli(*words, *more).out) for more in ((), ("--least", "1")))
@@ -66,6 +68,7 @@ def test_stability_with_trade(run_cli: RunCli, tmp_path: Path) -> None:
     assert not answer["stable"]
 
 
+@pytest.mark.slow
 def test_a_stronger_defence_leaves_fewer_vulnerable(run_cli: RunCli) -> None:
     words = ("stability", "--scenario", "status_quo", "--year", "2026", "--json", "--no-figures")
     weak, strong = (json.loads(run_cli(*words, *more).out)["vulnerable"] for more in ((), ("--gamma", "3")))

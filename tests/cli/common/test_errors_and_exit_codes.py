@@ -83,6 +83,7 @@ sys.exit(run_tolerating_broken_pipe(act))
 """
 
 
+@pytest.mark.slow
 @pytest.mark.skipif(os.name != "posix", reason="Windows cannot tell")
 @pytest.mark.parametrize(
     ("act", "leaves", "code"), [("print('x' * 100_000, flush=True)", True, 0), ("raise BrokenPipeError", False, 1)]
@@ -97,6 +98,7 @@ def test_broken_pipe_is_ignored_only_for_standard_streams(act: str, leaves: bool
         assert run.wait(60) == code
 
 
+@pytest.mark.sample(3)
 @pytest.mark.end_to_end
 @pytest.mark.skipif(os.name != "posix", reason="needs a POSIX shell")
 @pytest.mark.parametrize(
@@ -138,6 +140,7 @@ def test_json_is_lossless_in_any_terminal_encoding(monkeypatch: pytest.MonkeyPat
     assert text.isascii() == (encoding != "utf-8")
 
 
+@pytest.mark.slow
 def test_override_applies_to_all_scenarios_or_to_one(evidence: Evidence) -> None:
     sets = [
         "countries.JPN.hub_trust=0.4",

@@ -101,6 +101,7 @@ def test_repeat_with_another_value_keeps_before_and_after_apart(run_cli) -> None
     assert "Japan, trust in the US: 0.48 → 0.10" in read_text(output)
 
 
+@pytest.mark.slow
 def test_countries_shows_todays_tariff(run_cli) -> None:
     assert " tariff 13.1 fixed % " in read_text(run_cli("countries", "Japan"))
     assert "US tariffs in 2027: Japan 13.1% → 10%" in read_text(run_cli("countries", "--set", "Japan.tariff=10"))

@@ -148,6 +148,7 @@ def test_option_selects_the_values_of_pairs(lines, pattern, propensity):
 # --- Other analyses ---
 
 
+@pytest.mark.slow
 def test_candidates_of_a_coalition_are_examined(run):
     assert "such as AUS,JPN,PHL." in " ".join(run("coalitions --help").out.split())
     option = find(r"such as (--among AUS,JPN,PHL)", run("coalitions status_quo", code=2).err)
@@ -164,6 +165,7 @@ def test_missing_goal_and_cost_can_be_pasted_into_any_shell():
     assert [objective.text for objective in objectives] == ["lower wars.sum", "lower trade_loss.mean"]
 
 
+@pytest.mark.slow
 def test_conditions_of_a_threshold_are_accepted():
     def build(until, baseline=None):
         baseline = baseline and load_scenario(baseline)
@@ -180,6 +182,7 @@ def test_conditions_of_a_threshold_are_accepted():
 # --- Commands ---
 
 
+@pytest.mark.sample(3)
 @pytest.mark.parametrize(
     ("screen", "count"),
     [
@@ -222,6 +225,7 @@ def test_command_in_a_refusal_makes_its_study(run, mistake, pattern, kind, scena
     assert (manifest["kind"], len(manifest["scenarios"])) == (kind, scenarios)
 
 
+@pytest.mark.sample(3)
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("first", "second", "pattern", "setting", "value"),

@@ -103,6 +103,7 @@ def test_rows_follow_the_ranked_outcome(files):
     assert designs.index.tolist() == study.ranking().index.tolist()
 
 
+@pytest.mark.release
 def test_a_folder_has_the_rows_of_a_list(six, files):
     folder = sim.compare(files["two"].parent, **SIZE)
     assert folder.kind == "ranking"
@@ -343,6 +344,7 @@ def test_no_column_of_conquest_without_taiwan(files):
     assert "conquest" not in designs
 
 
+@pytest.mark.release
 @pytest.mark.sample(3)
 @pytest.mark.parametrize("route", ["folder", "list", "sweep"])
 def test_many_designs_leave_the_reruns_to_the_details(route, run_cli, tmp_path, monkeypatch):

@@ -127,6 +127,7 @@ def test_a_custom_policy_is_split_until_its_code_changes(run_cli, tmp_path):
     assert "now give other results" in refusal.err
 
 
+@pytest.mark.release
 def test_against_splits_a_custom_policy_only_on_request(run_cli, tmp_path):
     (tmp_path / "levy.py").write_text(PLUGIN.format(points=30), encoding="utf-8")
     (tmp_path / "mine.yaml").write_text("extends: status_quo\npolicies: [{type: levy, start: 2027}]", encoding="utf-8")

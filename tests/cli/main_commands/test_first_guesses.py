@@ -13,6 +13,7 @@ import sim
 SMALL = ("--runs", "2", "--until", "2028", "--no-figures", "--json")
 
 
+@pytest.mark.sample(3)
 @pytest.mark.slow
 @pytest.mark.parametrize(
     "words",
@@ -63,6 +64,7 @@ def test_python_is_pointed_to_its_own_function(scenarios):
     assert "pactsim" not in str(error.value)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("module", ["sim", "pactsim"])
 def test_package_is_the_command(module, tmp_path):
     command = [sys.executable, "-m", module, "--version"]
@@ -70,6 +72,7 @@ def test_package_is_the_command(module, tmp_path):
     assert done.stdout.startswith("pactsim 0.")
 
 
+@pytest.mark.sample(3)
 @pytest.mark.slow
 @pytest.mark.parametrize("values", ["2027-07-01,2028-01-01", "2028,2027-07-01", [date(2027, 7, 1), date(2028, 1, 1)]])
 def test_dates_are_swept_as_they_are_set(values, tmp_path):

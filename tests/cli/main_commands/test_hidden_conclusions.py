@@ -108,14 +108,14 @@ def test_clear_move_comes_before_a_pact_that_does_not_change() -> None:
     assert str(sim.explain(study)).startswith("Vietnam's alignment in 2031 is ")
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_sweep_leads_with_a_clear_move_before_a_pact_that_does_not_change() -> None:
     vary = {"Vietnam.trust_in_us": [0.1, 0.4], "Korea.trade_dependence": [20, 30]}
     screen = unwrap(sim.sweep("asian_nato", vary=vary, **SIZE))
     assert screen.index("Vietnam's alignment in 2031 is") < screen.index("The pact's chance by 2031")
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_first_hint_gives_the_other_order_if_the_baseline_has_the_policy(run_cli) -> None:
     size = ("--runs", "2", "--until", "2028", "--quick", "--no-figures")
     lines = run_cli("compare", "asian_nato", "status_quo", *size).out.splitlines()
@@ -150,6 +150,7 @@ def test_demand_among_other_changes_to_a_country_follows_its_alignment() -> None
     assert last.startswith("Mean defence spending to 2031 in Japan is ")
 
 
+@pytest.mark.sample(4)
 @pytest.mark.slow
 @pytest.mark.parametrize(
     "scenario",
@@ -165,7 +166,7 @@ def test_headline_of_any_demand_names_spending(scenario: dict[str, Any]) -> None
     assert read_headline(sim.compare("status_quo", scenario, **QUICK)).text.count("defence spending") == 1
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_run_and_sweep_of_a_demand_name_spending() -> None:
     scenario = {"extends": "status_quo", "policies": [demand("AUS")]}
     assert read_headline(sim.run(scenario, **SIZE)).text.startswith("Australia's mean defence spending to 2031")
@@ -200,6 +201,7 @@ def test_subject_from_the_kept_runs_gives_their_number(run_cli, tmp_path, keep: 
 # --- Names of subjects ---
 
 
+@pytest.mark.sample(3)
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("subject", "policy", "opening"),

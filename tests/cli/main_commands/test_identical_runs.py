@@ -49,6 +49,7 @@ def test_screen_has_no_interval_of_zero_width(run_cli: RunCli) -> None:
     assert "identical in every pair of runs." in flatten(run_cli(*f"{command}.Japan".split()).out)
 
 
+@pytest.mark.slow
 def test_explanation_says_so(study: sim.Comparison) -> None:
     text = flatten(sim.explain(study, "India", outcome="nuclear"))  # it has a bomb in every run
     assert "identical in every pair of runs" in text

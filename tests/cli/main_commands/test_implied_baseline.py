@@ -16,6 +16,7 @@ def write(name: str, text: str) -> None:
     Path(name).write_text(text, encoding="utf-8")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("text", "baseline"),
     [
@@ -46,6 +47,7 @@ def test_the_implied_baseline_follows_the_file_and_differs_from_it(run_cli, text
         assert (resolved["step"], tuple(resolved["include"])) == (written.step, written.include)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("source", "reason"),
     [
@@ -62,6 +64,7 @@ def test_a_scenario_without_a_baseline_is_refused_with_advice(run_cli, source: s
     assert f"pactsim run {source}" in result.err
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "command",
     [

@@ -70,6 +70,7 @@ def test_a_users_stored_outcome_never_gets_the_builtin_value():
         study.levels("gdp.end@2027")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["alignment.allies", "capability"])
 def test_a_folder_is_refused_before_it_is_simulated(run_cli, tmp_path, name):
     folder = tmp_path / "options"

@@ -106,6 +106,7 @@ def test_options_without_effect_are_reported(plot: RunCli) -> None:
         assert warning in result.err
 
 
+@pytest.mark.slow
 @pytest.mark.sample(6)
 @pytest.mark.parametrize(
     ("options", "message"),

@@ -79,6 +79,7 @@ def test_changed_names_it_only_if_it_follows(run_cli, arguments, is_named):
     assert (REMARK in screen) == is_named
 
 
+@pytest.mark.slow
 def test_changed_does_not_name_it_if_the_baseline_sets_it(run_cli):
     sets = "--set A:Japan.gdp=3000 --set A:Japan.gdp_ppp=5715 --set draws=central"
     screen = run_cli(*f"compare status_quo status_quo {sets} --until 2027 --runs 2 --no-figures".split()).out

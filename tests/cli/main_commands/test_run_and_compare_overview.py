@@ -40,6 +40,7 @@ def test_saved_study_is_shown_again_with_its_details(run_cli: RunCli, compared: 
     assert json.loads(run_cli("results", str(compared.folder), "--json").out)["study"] == compared.folder.name
 
 
+@pytest.mark.slow
 def test_footer_names_the_lead_figure(run_cli: RunCli, compared: CommandStudy, tmp_path: Path) -> None:
     folder = shutil.copytree(compared.folder, tmp_path / "results" / compared.folder.name)
     (folder / "figures").mkdir()
@@ -91,6 +92,7 @@ def test_headline_does_not_wait_for_pandas() -> None:
     assert subprocess.run([sys.executable, "-c", program], capture_output=True, text=True, check=True).stdout == "\n"
 
 
+@pytest.mark.sample(2)
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("opening", "parent"),

@@ -38,6 +38,7 @@ def read_figures(folder):
     return {path.name: path.read_bytes() for path in Path(folder).glob("*.png")}
 
 
+@pytest.mark.release
 @pytest.mark.sample(2)
 @pytest.mark.parametrize("command", release_except(SKIPPED, COMPARISON, TWEAK))
 def test_details_complete_a_study_as_if_they_had_been_asked_for_at_once(run_cli, command):

@@ -41,6 +41,7 @@ def test_custom_outcome_can_be_the_subject(run_cli, tmp_path):
     assert opening in run_cli("results", "latest").out
 
 
+@pytest.mark.sample(3)
 @pytest.mark.parametrize(
     ("command", "hint"),
     [

@@ -38,6 +38,7 @@ def export_workbook(run_cli, study: Path | str = "latest") -> openpyxl.Workbook:
     return openpyxl.load_workbook(result.out.strip())
 
 
+@pytest.mark.slow
 def test_comparison_has_the_stored_effects_in_the_units_of_its_headings(run_cli, compared) -> None:
     sheets = export_csv(run_cli, compared.folder)
     stored = sim.open_study(compared.folder).table("comparison").set_index(["outcome", "scope"]).sort_index()
@@ -105,6 +106,7 @@ def test_export_has_every_number_in_the_tables_of_the_screen(run_cli, command: s
     assert list_missing_numbers(result.out, export_workbook(run_cli)) == []
 
 
+@pytest.mark.slow
 def test_workbook_has_real_numbers_and_marks_those_that_may_be_noise(run_cli, compared) -> None:
     marks = set()
     for *_, effect, low, high in export_workbook(run_cli, compared.folder)["Region"].iter_rows(min_row=4):
@@ -229,6 +231,7 @@ def test_name_of_a_file_never_becomes_a_folder(run_cli, compared, tmp_path, comm
     assert not list(tmp_path.iterdir())
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("table", "sheet"), [("levels", "levels"), ("main", "Countries")])
 def test_export_writes_the_workbook_that_is_named(run_cli, compared, tmp_path, table, sheet) -> None:
     assert run_cli("export", str(compared.folder), "--table", table, "-o", "Memo.XLSX").out == "Memo.XLSX\n"

@@ -13,6 +13,7 @@ import sim
 pytestmark = pytest.mark.slow
 
 
+@pytest.mark.sample(2)
 @pytest.mark.parametrize(
     ("words", "name", "content"),
     [

@@ -30,6 +30,7 @@ def test_unknown_key_gets_the_right_advice(run_cli: RunCli, tmp_path: Path, text
     assert advice in " ".join(run_cli("check", "mine.yaml").err.split())
 
 
+@pytest.mark.slow
 def test_check_takes_several_files(run_cli: RunCli) -> None:
     assert run_cli("check", "status_quo", "asian_nato").code == 0
     result = run_cli("check", "lost.yaml", "asian_nato", "gone.yaml")
@@ -66,6 +67,7 @@ def test_pact_needs_all_and_has_a_full_duty_by_default(run_cli: RunCli) -> None:
     assert re.search(r"^duty .*  full  ", text, re.MULTILINE)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("duty", ["full", "1", "100%"])
 def test_full_duty_is_described_and_simulated_as_one(run_cli: RunCli, duty: str) -> None:
     text = " ".join(run_cli("check", "asian_nato", "--set", f"pact.duty={duty}").out.split())

@@ -59,6 +59,7 @@ def test_file_is_stored_in_the_documented_spelling() -> None:
     assert load_scenario(write(GUESSED)).resolved() == load_scenario(write(DOCUMENTED)).resolved()
 
 
+@pytest.mark.slow
 def test_page_opens_a_file_of_guesses() -> None:
     guessed, documented = (
         answer_explorer_request({"scenario": text, "fileName": "mine.yaml", "worlds": 2})
@@ -254,6 +255,7 @@ def test_unknown_type_is_looked_up_in_the_descriptions(guess: str, meant: str, r
     assert meant in " ".join(run_cli("levers", guess).err.split())
 
 
+@pytest.mark.slow
 def test_json_schema_has_both_spellings() -> None:
     schema = build_scenario_json_schema()
     keys, pact = schema["properties"], schema["$defs"]["FormalPact"]
@@ -317,6 +319,7 @@ def test_report_with_a_japanese_title_has_no_warnings(run_cli: Any, recwarn: pyt
     assert [str(warning.message) for warning in recwarn if "Glyph" in str(warning.message)] == []
 
 
+@pytest.mark.slow
 def test_study_points_to_the_function_that_explains_it() -> None:
     with pytest.raises(AttributeError, match=r"call sim\.explain\(study, \.\.\.\)$"):
         sim.run("status_quo", until=2027, **TINY).explain("Japan")

@@ -60,6 +60,7 @@ def test_explain_says_in_how_many_runs_the_pact_is_on_offer(run_cli):
     assert "intervention" not in result.out.lower()
 
 
+@pytest.mark.slow
 def test_a_mesa_model_reacts_to_a_value_that_was_assigned():
     policy = {"type": "tariff", "change": 20, "while": "trust < 0.02"}
     model = sim.PactModel({"extends": "status_quo", "policies": [policy]}, seed=1)

@@ -58,6 +58,7 @@ def test_scenario_that_cannot_run_as_written_is_refused(text, message):
         warnings_of(text)
 
 
+@pytest.mark.slow
 def test_override_that_acts_in_one_of_the_compared_scenarios_is_not_reported(evidence):
     def warnings(*names):
         return list(
@@ -102,6 +103,7 @@ def test_sweep_reports_the_overrides_that_it_replaces(sweep):
     assert [note.split()[1] for note in read.notes] == ["replicates=7", "policies.0.preparedness"]
 
 
+@pytest.mark.slow
 def test_sweep_reports_a_dimension_only_if_no_point_gives_it_an_effect(sweep):
     elasticity = {"parameters.tariff_elasticity": [2, 4]}
     (note,) = sweep(uncertainties=elasticity).notes
@@ -130,6 +132,7 @@ def test_sweep_names_the_mode_of_each_change(sweep, evidence):
     }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("command", [("check",), ("run", "--replicates", "2", "--no-figures", "--until", "2028")])
 def test_commands_print_warnings_and_modes(run_cli, command):
     sets = ("--set", "countries.JPN.hub_trust=0.3", "--set", "parameters.pact_anger=0.8")
@@ -142,6 +145,7 @@ def test_commands_print_warnings_and_modes(run_cli, command):
     assert "new baseline, with the model refitted to the new values: provocation caused by a pact." in printed
 
 
+@pytest.mark.slow
 def test_countries_and_new_give_the_year_of_their_data(run_cli, tmp_path) -> None:
     (tmp_path / "earlier.yaml").write_text("extends: history_2015\n", encoding="utf-8")
     assert " countries in 2015" in run_cli("countries", "--scenario", "earlier.yaml").out

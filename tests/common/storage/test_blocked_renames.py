@@ -85,6 +85,7 @@ def test_finished_study_is_kept_and_moved_into_place_later(small, tmp_path: Path
     assert {path.name for path in (tmp_path / "study").iterdir()} == {"manifest.json", "tables"}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("blocked", [("study",), (".partial-",), (".partial-", "study_old")])
 def test_both_studies_survive_a_failed_replacement(small, tmp_path: Path, blocked: tuple[str, ...]) -> None:
     save_study(small, tmp_path)

@@ -17,6 +17,7 @@ def folder(small, tmp_path):
     return write_study(tmp_path, "s", small.make_manifest(), small.to_arrow_tables(small.make_frames()))
 
 
+@pytest.mark.slow
 def test_columns_equal_the_whole_table_also_if_one_was_not_recorded(folder):
     path = folder / "tables" / "countries.parquet"
     pq.write_table(pq.read_table(path).drop_columns(["trust", "posture"]), path)

@@ -5,10 +5,12 @@ from __future__ import annotations
 from pathlib import Path
 
 import pyarrow.parquet as pq
+import pytest
 
 from sim.common.storage.chunked_table import ROWS_PER_CHUNK
 
 
+@pytest.mark.slow
 def test_parquet_file_of_several_row_groups_equals_its_input(small, tmp_path: Path) -> None:
     values = [row / 4 for row in range(2 * ROWS_PER_CHUNK + 3)]
     study = small.write_small_study(tmp_path, {"draws": small.make_draws_table({"law.a": values})})

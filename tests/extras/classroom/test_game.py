@@ -45,6 +45,7 @@ def test_hands_offer_a_choice_and_fit_on_a_phone(initial_state: ClassroomGameSta
         assert all(4 <= len(deck.get_playable_cards(power, "", number)) <= 5 for power in ("USA", "CHN"))
 
 
+@pytest.mark.slow
 def test_later_rounds_do_not_change_earlier_years(initial_state: ClassroomGameState) -> None:
     first = initial_state.play_round(SIGNED)
     second = first.play_round(LATER)
@@ -318,6 +319,7 @@ def test_single_signature_does_not_form_a_pact(initial_state: ClassroomGameState
     assert "willing" in next(entry["said"] for entry in describe_round_actions(state) if entry["seat"] == "PHL")
 
 
+@pytest.mark.slow
 def test_other_seats_can_be_played() -> None:
     deck = load_game_deck(None, ["India", "viet nam", "Indonesia", "china"])
     assert [*deck.seats] == ["IND", "VNM", "IDN", "CHN"]

@@ -47,6 +47,7 @@ def list_spans(state, policy_type):
     return [(policy.start, policy.end) for policy in policies if policy.type == policy_type]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["hub_exit", "aukus_delivered", "cptpp_return", "grand_bargain", "taiwan_attacked"])
 def test_game_equals_the_scenario_with_the_events_of_its_rounds(name):
     state = play_rounds(name, {}, {}, {})

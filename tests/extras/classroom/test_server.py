@@ -66,6 +66,7 @@ def browser(server: ClassroomGameServer) -> Iterator[Callable[[], Browser]]:
         client.connection.close()
 
 
+@pytest.mark.slow
 def test_round_played_on_phones_appears_on_projector(
     server: ClassroomGameServer, browser: Callable[[], Browser]
 ) -> None:

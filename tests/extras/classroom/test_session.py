@@ -32,6 +32,7 @@ def close_round(game: ClassroomGameSession) -> None:
     game.advance(START)
 
 
+@pytest.mark.slow
 def test_game_resumes_from_save_file(
     game: ClassroomGameSession, restart_session: Callable[[], ClassroomGameSession]
 ) -> None:
@@ -46,6 +47,7 @@ def test_game_resumes_from_save_file(
     assert [scene.scenario for scene in other.snapshots] == [scene.scenario for scene in game.snapshots]
 
 
+@pytest.mark.slow
 def test_save_file_is_copied_only_if_it_was_edited(
     game: ClassroomGameSession, file: Path, restart_session: Callable[[], ClassroomGameSession]
 ) -> None:
@@ -265,6 +267,7 @@ def test_deal_is_advised_only_while_a_group_can_accept_it(game: ClassroomGameSes
     assert [card["card"] for card in together["cards"] if card["warning"]] == ["ask_china"]
 
 
+@pytest.mark.slow
 def test_save_file_keeps_the_minutes_until_they_are_given_again(file: Path, game: ClassroomGameSession) -> None:
     for minutes in (3, 5):
         ClassroomGameSession(file, load_saved_game(file), minutes).update_game()
@@ -272,6 +275,7 @@ def test_save_file_keeps_the_minutes_until_they_are_given_again(file: Path, game
         assert resumed.public_view()["left"] == pytest.approx(60 * minutes, abs=5)
 
 
+@pytest.mark.slow
 def test_edit_of_a_played_card_names_the_cards_file(file: Path, caplog: pytest.LogCaptureFixture) -> None:
     cards = file.with_name("mine.yaml")
     text = find_scenario_files("class")["asia"].read_text()
@@ -348,6 +352,7 @@ def test_invalid_save_file_reports_located_error(
     assert re.search(place + message, read_edited_file(file, old, new))
 
 
+@pytest.mark.slow
 def test_save_file_records_its_format_and_model(
     game: ClassroomGameSession, file: Path, restart_session: Callable[[], ClassroomGameSession]
 ) -> None:
@@ -356,6 +361,7 @@ def test_save_file_records_its_format_and_model(
     assert restart_session().notices == []
 
 
+@pytest.mark.slow
 def test_card_that_is_unavailable_on_replay_is_kept_and_reported(
     file: Path, restart_session: Callable[[], ClassroomGameSession]
 ) -> None:
@@ -386,6 +392,7 @@ def test_custom_deck_path_is_relative_to_save_file(file: Path) -> None:
         load_saved_game(file)
 
 
+@pytest.mark.slow
 def test_save_file_needs_only_the_game_section(
     game: ClassroomGameSession, file: Path, restart_session: Callable[[], ClassroomGameSession]
 ) -> None:

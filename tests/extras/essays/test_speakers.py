@@ -47,6 +47,7 @@ def test_only_an_authors_own_view_is_scored(evidence: Evidence, claim_id: str, s
     assert not text.startswith(author)
 
 
+@pytest.mark.slow
 def test_copy_without_speakers_takes_those_of_its_unchanged_claims(evidence: Evidence, tmp_path: Path) -> None:
     copy = Path(shutil.copytree(evidence.root, tmp_path / "seeds"))
     text = re.sub(r" speaker: [^,]+,", "", (copy / "claims.yaml").read_text(encoding="utf-8"))

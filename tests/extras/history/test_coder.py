@@ -76,6 +76,7 @@ def test_posture_is_monotonic_in_cooperation(
     assert rung(record, measures(other, low, **rest)) >= rung(record, measures(other, high, **rest))
 
 
+@pytest.mark.slow
 @given(DEPTH, DEPTH, st.sampled_from([0.0, 1.0]), VOTE, VOTE)
 def test_votes_settle_ties_and_nothing_else(
     record: AlignmentHistory, hub: float, challenger: float, treaty: float, one: float, other: float
@@ -100,6 +101,7 @@ def test_nobody_is_an_ally_without_a_treaty_or_sides_with_the_challenger_with_on
     assert rule.posture in ("hedge", "ally")
 
 
+@pytest.mark.slow
 @given(st.data())
 def test_a_measure_lies_in_its_range_and_names_its_facts(record: AlignmentHistory, data: st.DataObject) -> None:
     country = data.draw(st.sampled_from(sorted(record.chronicles)))
@@ -140,6 +142,7 @@ def test_coding_firm_if_the_ranges_allow_one_posture(record: AlignmentHistory) -
     ).firm  # 0.4 against 0.35: another judge would call it an ally
 
 
+@pytest.mark.slow
 def test_periods_cover_each_year_once(record: AlignmentHistory) -> None:
     for country in record.chronicles:
         found = split_history_by_posture_rule(record, country)

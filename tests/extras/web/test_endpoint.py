@@ -100,6 +100,7 @@ def test_client_abandons_only_its_own_task(monkeypatch: pytest.MonkeyPatch) -> N
     assert tasks.advance("second", "other", compute("restarted")) == "other"
 
 
+@pytest.mark.slow
 def test_country_outside_a_pact_in_force_is_compared_with_joining() -> None:
     pact = {"type": "formal_pact", "start": 2027, "invited": ["AUS", "JPN"], "open_to": ["IDN"], "in_force": True}
     answer = sim.answer({**REQUEST, "scenario": {"extends": "status_quo", **SHORT, "policies": [pact]}, "world": 1})

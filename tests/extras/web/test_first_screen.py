@@ -22,6 +22,7 @@ def read_number(text: str) -> float:
     return float(text.replace("\N{MINUS SIGN}", "-").removesuffix("?"))
 
 
+@pytest.mark.sample(2)
 @pytest.mark.slow
 @pytest.mark.parametrize("scenario", ["asian_nato", "us_retreat"])
 def test_dashboard_has_the_summary_of_a_stored_study(scenario: str) -> None:
@@ -62,6 +63,7 @@ def test_pact_is_not_imposed_if_the_request_says_so() -> None:
     assert len(answer["overview"]["columns"]) == 1
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("scenario", "series"), [("asian_nato", "pact_in_force"), ("taiwan_attacked", "conquered.TWN")]
 )
@@ -74,6 +76,7 @@ def test_mark_is_the_headline_and_lies_on_its_series(scenario: str, series: str)
     assert mark["value"] == pytest.approx(1 - drawn if "title" in mark else drawn)
 
 
+@pytest.mark.slow
 def test_hub_consent_is_read_from_the_votes() -> None:
     results, _ = simulate_web_request({"scenario": "asian_nato", "worlds": 20, "explain": False})
     consents = results.scenario_rows("pact_votes", "asian_nato")[0]["hub_consents"]

@@ -3,12 +3,15 @@
 import json
 from typing import Literal
 
+import pytest
+
 from sim.extras.web.explorer import controls
 from sim.policy import builtin
 from sim.policy.base import Policy, bounded_number_field
 from sim.scenario.loader import load_scenario
 
 
+@pytest.mark.slow
 def test_own_policy_type_is_named_only_on_the_dashboard(evidence, monkeypatch):
     class SecretDeal(Policy):
         """A deal."""

@@ -129,6 +129,7 @@ def test_wider_embargo_costs_more_in_every_year():
     assert (np.diff(losses, axis=0) > 0).all()
 
 
+@pytest.mark.slow
 def test_total_embargo_costs_nearly_as_much_as_a_closed_market():
     assert (compute_losses(lasting_embargo(1)) >= 0.7 * compute_losses(CLOSED_MARKET)).all()
 

@@ -177,6 +177,7 @@ def test_invitee_that_nearly_always_refuses_is_named() -> None:
     assert "The pact is refused by India in nearly every run." in text
 
 
+@pytest.mark.slow
 def test_pact_on_a_condition_needs_the_hub_too() -> None:
     pact = build_summary(sim.run("pact_after_crisis", **SMALL).material).pact
     assert pact is not None

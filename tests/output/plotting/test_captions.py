@@ -15,6 +15,7 @@ def read_caption(figure) -> str:
     return " ".join(word for text in figure.texts for word in text.get_text().split())
 
 
+@pytest.mark.sample(3)
 @pytest.mark.parametrize(
     ("others", "name"),
     [(["us_retreat"], "overview"), (["asian_nato"], "overview"), (["us_retreat", "asian_nato"], "ranking")],

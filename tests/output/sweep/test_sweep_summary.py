@@ -265,6 +265,7 @@ def test_scenarios_give_the_lines_and_their_paired_difference_is_marked_if_uncle
         assert cell == "\N{MIDDLE DOT}" or cell.endswith("?") == is_unclear
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("low", "mark"), [(-0.3, "?"), (0.05, "")])
 def test_change_is_marked_if_its_interval_includes_zero(one_way: sim.Sweep, low: float, mark: str) -> None:
     changes = one_way.table("overview_baseline").assign(difference=0.1, ci_low=low, ci_high=0.2 - low)

@@ -31,6 +31,7 @@ def list_significant(rows: Sequence[Row]) -> list[str]:
     return [row["parameter"] for row in rows if row["significant"]]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("kind", ["event", "rare event", "heavy tails"])
 def test_noise_is_rarely_reported_as_an_effect(kind: str) -> None:
     rng = np.random.default_rng(0)

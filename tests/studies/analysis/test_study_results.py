@@ -39,6 +39,7 @@ def test_table_is_available_as_rows_and_as_a_frame(small, as_frame) -> None:
     pd.testing.assert_frame_equal(results.frame("votes"), pd.DataFrame(rows))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("kind", ["all", "country"])
 def test_differences_computed_on_demand_equal_the_table_exactly(study, on_demand, kind) -> None:
     expected = analyse_stored_worlds(study).comparison_rows("trust.mean", "storm", kind)

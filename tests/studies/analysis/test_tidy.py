@@ -253,6 +253,7 @@ def test_study_without_draws_has_only_outcomes() -> None:
     assert [*study.table("tidy")][:5] == ["scenario", "point", "replicate", "seed", "pact_in_force.ten_years"]
 
 
+@pytest.mark.slow
 def test_study_without_worlds_has_no_tidy_table() -> None:
     with pytest.raises(InputError, match="tidy"):
         sim.ask("landscape", scenario="status_quo").table("tidy")

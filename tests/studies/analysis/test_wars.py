@@ -38,6 +38,7 @@ def make_war_frames(small: ModuleType) -> dict[str, pd.DataFrame]:
     return frames
 
 
+@pytest.mark.slow
 def test_wars_table_counts_helpers_and_survival(small: ModuleType, tmp_path: Path) -> None:
     study = small.write_small_study(tmp_path, make_war_frames(small), replicates=WORLDS)
     wars = build_study_analysis_tables(study)["wars"]
@@ -56,6 +57,7 @@ def test_wars_table_counts_helpers_and_survival(small: ModuleType, tmp_path: Pat
     assert subset["holds"].to_dict() == {"all": 0, "no_hub": 0, "BBB": 0}
 
 
+@pytest.mark.slow
 def test_same_war_in_two_scenarios_gives_a_paired_difference(small: ModuleType, tmp_path: Path) -> None:
     frames = make_war_frames(small)
     calm = {"scenario": "calm", "year": 2027, "country": "BBB"}

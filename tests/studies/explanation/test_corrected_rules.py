@@ -46,6 +46,7 @@ def test_main_cause_is_the_one_that_a_reader_expects(before, after, code, outcom
     assert sizes.get("other", 0) == pytest.approx(0, abs=1e-3)
 
 
+@pytest.mark.release
 @pytest.mark.sample(2)
 @pytest.mark.parametrize(("led", "phrase"), [(False, "a pact without the US"), (True, "a pact with the US")])
 def test_chance_of_a_pact_is_traced_to_its_leader(led, phrase):

@@ -15,6 +15,7 @@ from sim.studies.simulation.batches import simulate_world_batch
 from sim.studies.simulation.factory import ModelFactory
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("table_format", ["parquet", "csv"])
 def test_files_do_not_depend_on_the_size_of_chunks(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, table_format

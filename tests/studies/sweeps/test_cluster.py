@@ -307,6 +307,7 @@ def test_changed_evidence_is_not_sent(sweep: PreparedSweep, evidence: Evidence) 
         SweepWorkerPayload.from_sweep(replace(sweep, plan=sweep.plan.model_copy(update={"seeds": "0" * 64})), evidence)
 
 
+@pytest.mark.release
 def test_dask_client_warnings_are_silenced() -> None:
     with DaskSweepExecutor(None, 1, print):
         assert not logging.getLogger("distributed.client").isEnabledFor(logging.WARNING)

@@ -103,6 +103,7 @@ def test_python_and_a_resumed_sweep_give_the_same_labelled_study(evidence: Evide
     assert add_tidy_table(study)[0].dynamic_columns[shift["path"]].unit == "points"
 
 
+@pytest.mark.slow
 def test_operator_changes_the_name_of_the_study_only_if_there_is_one(evidence: Evidence) -> None:
     plans = [prepare(evidence, f"Japan.trust_in_us{operator}=0.1,0.2").plan for operator in ("", "+", "-")]
     assert len({plan.study for plan in plans}) == 3

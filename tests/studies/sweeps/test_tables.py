@@ -163,6 +163,7 @@ def test_rounding_is_no_effect() -> None:
     assert not row["clear"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("rows", "clear"), [("0,3 10,2 20,6 30,4 40,8 50,7", [False, False]), ("0,2 0,8 50,2 50,8", [True, False])]
 )
@@ -231,6 +232,7 @@ def test_summary_tables_match_worlds_table(read: Read, study: Callable[..., Path
     assert dimensions.loc["policies.pact.quorum"].tolist() == ["", "listed", "2, 3"]
 
 
+@pytest.mark.slow
 def test_failed_worlds_are_counted_and_named(read: Read, study: Callable[..., Path]) -> None:
     sweep = read("uncertainties: {countries.JPN.hub_trust: [0.3, 0.6]}\ndesign: {type: grid}\nreplicates: 3")
     broken = SweepDesignPoints([np.array([0.3, np.nan])])

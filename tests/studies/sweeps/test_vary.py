@@ -105,6 +105,7 @@ def test_invalid_argument_is_quoted_in_the_error(argument: str, fragment: str, e
     assert fragment in str(caught.value)
 
 
+@pytest.mark.slow
 def test_file_needs_no_design_and_accepts_short_forms(read: Read) -> None:
     long_form = read("levers: {policies.tariff.rate: [0, 25, 50]}\ndesign: {type: grid}").plan
     for design in ("", "design: grid"):
@@ -126,6 +127,7 @@ def assert_saved_file_repeats(sweep: PreparedSweep, folder: Path, evidence: Evid
         assert getattr(plan, field) == getattr(sweep.plan, field), field
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["pact_or_network", "disputed_numbers"])
 def test_saved_file_repeats_a_built_in_sweep(name: str, evidence: Evidence, tmp_path: Path) -> None:
     changes = SweepCommandLineOverrides(sets=("KOR.trade_dependence*=0.5",), show=("alignment.Korea",), seed=7)

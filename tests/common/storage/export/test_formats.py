@@ -70,6 +70,7 @@ def test_parquet_carries_labels(make_study: StudyFactory, tmp_path: Path) -> Non
     }
 
 
+@pytest.mark.slow
 def test_stata_has_labels_and_valid_names(make_study: StudyFactory, tmp_path: Path) -> None:
     study = make_study("outcomes", "countries")
     export_study(study, tmp_path, "stata")
@@ -85,6 +86,7 @@ def test_stata_has_labels_and_valid_names(make_study: StudyFactory, tmp_path: Pa
     assert "`members.end` (`members_end` in the file)" in (tmp_path / "codebook.md").read_text(encoding="utf-8")
 
 
+@pytest.mark.slow
 def test_stata_drops_infinity_and_keeps_long_text(make_study: StudyFactory, tmp_path: Path) -> None:
     long_text = "é" * 1500
     failures = pa.table({"scenario": ["calm"], "replicate": [3], "error": ["e"], "traceback": [long_text]})
@@ -107,6 +109,7 @@ def test_text_that_looks_like_a_formula_stays_text(make_study: StudyFactory, tmp
     assert [row[2].value for row in cells] == [0.1, -3, 5e300, 0]
 
 
+@pytest.mark.slow
 def test_workbook_has_booleans_empty_cells_and_a_codebook(make_study: StudyFactory, tmp_path: Path) -> None:
     flips = make_study("flips").table("flips").to_dict("records")
     flips[0]["needed"], flips[1]["needed"] = math.inf, math.nan

@@ -43,6 +43,7 @@ def test_memory_is_linear_in_the_number_of_rows() -> None:
         tracemalloc.stop()
 
 
+@pytest.mark.slow
 @given(LOSSES, st.integers(1, 6))
 def test_representatives_include_the_best_in_each_objective(losses: np.ndarray, most: int) -> None:
     rows = select_spread_pareto_points(losses, most)

@@ -20,6 +20,7 @@ from sim.extras.analyses.coalitions.payoffs import build_pact_payoff_game
 ContextFactory = Callable[..., PactNegotiationContext]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("accession", [PactAdmissionRule.open, PactAdmissionRule.unanimous])
 def test_commitment_ranges_match_a_full_evaluation(accession: PactAdmissionRule, make_context: ContextFactory) -> None:
     context = make_context(among=("JPN", "KOR", "PHL", "TWN"), stochastic=True)
@@ -55,6 +56,7 @@ def test_mask_is_converted_to_intervals() -> None:
     assert (low, high, *last) == pytest.approx((0.7, 1.1, 3.3, 4.0), abs=0.01)
 
 
+@pytest.mark.slow
 def test_half_the_access_to_bases_doubles_the_commitment_needed(make_context):
     context = make_context(among=("JPN", "KOR", "PHL"), stochastic=True)
     thresholds = []

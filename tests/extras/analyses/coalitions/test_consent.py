@@ -16,6 +16,7 @@ def prepare(*sets, **options):
     return build_pact_negotiation_context(scenario.evidence, scenario, among=[*FOUNDERS, "TWN"], **options)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("members", [FOUNDERS, [*FOUNDERS, "TWN"]])
 def test_chance_is_the_share_of_runs_in_which_the_us_is_willing(members):
     context = prepare(stochastic=True)

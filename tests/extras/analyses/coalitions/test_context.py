@@ -38,6 +38,7 @@ def test_too_few_or_too_many_candidates_are_rejected(
         make_context(among=FOUR)
 
 
+@pytest.mark.slow
 def test_nobody_signs_before_the_analysed_year(make_context: ContextFactory) -> None:
     model = make_context(year=2044, stochastic=True).run_until_negotiation(range(50))
     assert not model.state.signed.any()

@@ -67,6 +67,7 @@ def test_alliances_follow_treaties_and_defence_bodies(
     assert all(any(pair <= body for body in binding) for pair in pairs)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("name", "led"), [("asian_nato", True), ("spokes_ally_among_themselves", False)])
 def test_pact_members_are_allies_and_friends(
     name: str, led: bool, evidence: Evidence, read_scenario: ReadScenario
@@ -82,6 +83,7 @@ def test_pact_members_are_allies_and_friends(
     assert (relations.signs[among] == relations.allied[among]).all()
 
 
+@pytest.mark.slow
 def test_same_world_is_reproducible_and_worlds_differ(evidence: Evidence, read_scenario: ReadScenario) -> None:
     scenario = read_scenario("asian_nato")
     first, again, other = (

@@ -27,6 +27,7 @@ def test_expected_ranges_are_unchanged() -> None:
     )
 
 
+@pytest.mark.slow
 def test_expectations_and_experiments_are_consistent(evidence: Evidence) -> None:
     expectations = read_behaviour_check_expectations()
     experiments = read_development_check_experiments()
@@ -43,6 +44,7 @@ def test_expectations_and_experiments_are_consistent(evidence: Evidence) -> None
     )
 
 
+@pytest.mark.slow
 def test_experiment_is_measured_against_its_baseline(evidence: Evidence) -> None:
     tariff_expectations = [
         expectation

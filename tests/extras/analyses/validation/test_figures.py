@@ -90,6 +90,7 @@ def test_labels_are_not_cut_off_or_overlapping(small: ModuleType, tmp_path: Path
     assert layout.covered == []
 
 
+@pytest.mark.slow
 def test_no_figure_without_a_scorecard(small: ModuleType, tmp_path: Path) -> None:
     assert (
         draw_figure_by_name(

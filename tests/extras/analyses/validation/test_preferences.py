@@ -57,6 +57,7 @@ def test_past_editions_have_no_surveys(factory: MakeFactory) -> None:
     assert all(row.survey is None for row in rows)
 
 
+@pytest.mark.slow
 def test_preferences_are_returned_for_each_requested_year(factory: MakeFactory) -> None:
     preferences = simulate_preferences_for_hub(factory("us_retreat"), (2026, 2040), 10)
     assert list(preferences) == [BASE_YEAR, 2026, 2040]

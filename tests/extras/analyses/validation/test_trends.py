@@ -14,6 +14,7 @@ from sim.extras.analyses.validation.trends import describe_missing_historical_se
 from sim.studies.simulation.factory import ModelFactory
 
 
+@pytest.mark.slow
 def test_no_change_has_the_mean_observed_change_as_its_error(evidence: Evidence) -> None:
     spending, exports, earlier_spending = score_trends_against_no_change(evidence, 4, 1)
     assert spending.rivals == {"no change": pytest.approx(5.44 / 13)}

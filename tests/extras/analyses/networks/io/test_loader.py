@@ -202,6 +202,7 @@ def test_skips_total_row(write_file: WriteFile) -> None:
     assert "line 4" in loader.notes[0]
 
 
+@pytest.mark.slow
 def test_python_api_accepts_paths_as_strings(write_file: WriteFile) -> None:
     actors, alliances = write_file("actor,strength\nA,3\nB,1\nC,2\n", "actors.csv"), write_file("a,b,end\nA,B,2018\n")
     study = sim.ask("stability", actors=str(actors), alliances=str(alliances), year=2020, results=Path.cwd())
