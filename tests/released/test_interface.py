@@ -60,7 +60,8 @@ def scale_down_command(line: str) -> list[str]:
     if words[:2] in (["explain", "latest"], ["run", "--from"]):  # a saved study brings its runs and years
         return [*words, "--no-figures"]
     if command == "plot" and not {"--figure", "--outcome"} & set(words):
-        return [*words, "--figure", "paths"]
+        is_sweep = sim.open_study("latest").manifest.kind == "sweep"
+        return words if is_sweep else [*words, "--figure", "paths"]
     needs_its_years = re.search(r"\.yaml|\b20[3-9]\d|--until|_test", line)
     if command in ("compare", "explain", "run", "sweep") and not needs_its_years:
         words += ["--until", "2031"]
