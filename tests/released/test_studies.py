@@ -172,7 +172,8 @@ def test_study_is_copied_to_csv_and_back(folder):
 def test_comparison_answers_with_its_stored_numbers(folder, pactsim):
     stored = read_table(folder, "comparison").query("outcome == 'trust.mean' and scope == 'JPN'")
     records = json.loads(pactsim("results", folder.name, "--outcome", "trust.Japan", "--json"))["selected"]
-    assert [record["difference"] for record in records] == stored["difference"].to_list() != []
+    shown = {record["b"]: record["difference"] for record in records}  # designs have their own order
+    assert shown == stored.set_index("b")["difference"].to_dict() != {}
     assert pactsim("results", folder.name, "--details")
 
 
