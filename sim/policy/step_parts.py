@@ -53,7 +53,11 @@ class StepParts(TimeGrid):
         for name in AVERAGED_LEVERS:
             values = getattr(by_part, name)
             changes = values - values[firsts].repeat(counts, axis=0)  # so that equal parts keep their exact value
-            getattr(levers, name)[steps] = values[firsts] + np.add.reduceat((changes.T * self.weights).T, firsts)
+            means = values[firsts] + np.add.reduceat((changes.T * self.weights).T, firsts)
+
+            # Another country's dates may have divided the step. That must not change even the rounding.
+            whole = getattr(levers, name)
+            whole[steps] = np.where(abs(means - whole[steps]) < ROUNDING, whole[steps], means)
 
         # A withdrawal ends the treaties if it is complete throughout a step.
         has_ended = np.logical_and.reduceat(by_part.treaty == 0, firsts)
